@@ -8,15 +8,18 @@ from pathlib import Path
 from rich.console import Console
 
 from quorate.audit.auditing import run_audit
+from quorate.audit.report.document import audit_document
 from quorate.audit.report.report import Report
-from quorate.audit.report.terminal import terminal_text
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.report import terminal
+from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
 from quorate.drills.drill import default_drills
 from quorate.rehearse.rehearsing import rehearse_manifests
-from quorate.rehearse.report.terminal import print_report
+from quorate.rehearse.report.document import rehearsal_document
+from quorate.report import terminal
+from quorate.report.document import Document
+from quorate.report.output import rich_text
 from quorate.sources.manifests.reader import evidence_of, read_manifests
 
 ROOT = Path(__file__).parent.parent
@@ -24,24 +27,28 @@ MANIFEST = "examples/spoiled/etcd-no-budget.yaml"
 DUMP = "examples/broken-rollback.tar.xz"
 
 
+def show(console: Console, document: Document) -> None:
+    console.print(rich_text(terminal.lines(document, console.width)), soft_wrap=True)
+
+
 def rehearsal(console: Console) -> None:
     report = rehearse_manifests(read_manifests([str(ROOT / MANIFEST)]), default_drills(), seed=0)
     console.print(f"$ quorate rehearse {MANIFEST}")
-    print_report(report, console)
+    show(console, rehearsal_document(report))
 
 
 def audit(console: Console) -> None:
     with chdir(ROOT):
         result = run_audit(evidence_of(read_manifests([MANIFEST]), MANIFEST))
     console.print(f"$ quorate audit {MANIFEST}")
-    console.print(terminal_text(Report(result), console.width))
+    show(console, audit_document(Report(result)))
 
 
 def diagnosis(console: Console) -> None:
     target = Target("StatefulSet", "db", "prod")
     answered = diagnose_dump([ROOT / DUMP], DiagnosisRequest(((target, None),)))
     console.print(f"$ quorate diagnose statefulset/db -n prod --dump {DUMP}")
-    terminal.show(console, answered.diagnoses, one=True, live=False)
+    show(console, diagnosis_formats(answered, one=True).document("text"))
 
 
 def picture(name: str, title: str, width: int, draw: Callable[[Console], None]) -> None:

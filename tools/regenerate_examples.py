@@ -4,19 +4,14 @@ Also write examples/broken-rollback.tar.xz, the dump of that scenario as `python
 python tools/regenerate_examples.py [NAME...]      all, or only those whose path contains a name
 """
 
-import io
 import os
 import shutil
 import sys
 from pathlib import Path
 
-import orjson
-from rich.console import Console
-
 from quorate.drills.drill import default_drills
 from quorate.rehearse.rehearsing import rehearse_manifests
-from quorate.rehearse.report.data import report_data
-from quorate.rehearse.report.terminal import print_report
+from quorate.rehearse.report.formats import rehearsal_formats
 from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parent.parent
@@ -35,13 +30,9 @@ def examples() -> list[str]:
 def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
     """The expected files of an example: {file name: content}. The working directory must be the root."""
     report = rehearse_manifests(read_manifests([example]), default_drills(), seed=0, jobs=jobs)
-    text = io.StringIO()
-    for warning in report.warnings:
-        text.write(f"warning: {warning}\n")
-    print_report(report, Console(file=text, width=COLUMNS, highlight=False, color_system=None))
-    data = orjson.dumps(report_data(report), option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE)
+    formats, warnings = rehearsal_formats(report), "".join(f"warning: {warning}\n" for warning in report.warnings)
     name = example.removeprefix("examples/").removesuffix(".yaml").replace("/", "-")
-    return {f"{name}.txt": text.getvalue(), f"{name}.json": data.decode()}
+    return {f"{name}.txt": warnings + formats.render("table", COLUMNS), f"{name}.json": formats.render("json")}
 
 
 def main() -> None:

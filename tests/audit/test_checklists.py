@@ -23,7 +23,7 @@ from tests.audit.backup_objects import (
 from tests.programs import program
 
 from quorate.audit.checklist.items import Checklist, ChecklistItem
-from quorate.audit.checklist.report import ChecklistReport, checklist_markdown, checklist_text
+from quorate.audit.checklist.report import ChecklistReport, checklist_formats
 from quorate.audit.checklist.ticking import tick
 from quorate.audit.checklists import RULES, fill_in
 from quorate.audit.configuration import Configuration
@@ -128,8 +128,10 @@ def test_a_finding_is_not_done_and_an_ignored_one_is_no_tick() -> None:
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
     assert [e.check for e in item(checklist, "p5").entries] == ["backup-missing"] and checklist.exit_code == 1
     report = ChecklistReport(checklist, "test", KubeconfigOptions("eu"))
-    assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in checklist_text(report, 40)
-    assert "- [x] **StorageClass validated**: done\n" in checklist_markdown(report)
+    assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in checklist_formats(report).render(
+        "table", 40
+    )
+    assert "- [x] **StorageClass validated**: done\n" in checklist_formats(report).render("markdown")
     objects[0]["metadata"]["annotations"] = {"audit.quorate.dev/ignore.backup-missing": "test data"}
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
     assert item(checklist, "p5").state == "does not apply" and checklist.exit_code == 2

@@ -11,7 +11,7 @@ from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volu
 
 from quorate.audit.inventory.days import further_days
 from quorate.audit.inventory.entries import inventory_of
-from quorate.audit.inventory.report import InventoryReport, inventory_html, inventory_markdown, inventory_text
+from quorate.audit.inventory.report import InventoryReport, inventory_formats
 from quorate.cli.main import app, main
 from quorate.kube.clock import DAY, HOUR
 from quorate.model.command import KubeconfigOptions
@@ -63,17 +63,27 @@ def test_the_commands_of_the_days_exist() -> None:
 
 def test_the_formats() -> None:
     made = report(manifests([database()]))
-    assert "\n    quorate drill restore statefulset/db -n shop --context eu\n" in inventory_text(made, 40)
-    assert "| shop | statefulset/db | PostgreSQL |" in inventory_markdown(made)
-    assert "<td>statefulset/db</td>" in inventory_html(made) and "<test>" not in inventory_html(made)
-    assert inventory_text(report(manifests([])), None) == "Inventory of <test>: 0 stateful workloads\n"
+    assert "\n    quorate drill restore statefulset/db -n shop --context eu\n" in inventory_formats(made).render(
+        "table", 40
+    )
+    assert "| shop | statefulset/db | PostgreSQL |" in inventory_formats(made).render("markdown")
+    assert "<td>statefulset/db</td>" in inventory_formats(made).render("html") and "<test>" not in inventory_formats(
+        made
+    ).render("html")
+    assert (
+        inventory_formats(report(manifests([]))).render("table", None) == "Inventory of <test>: 0 stateful workloads\n"
+    )
 
 
 def test_columns_that_do_not_fit_go_below() -> None:
     made = report(manifests([database()]))
-    rows = [line for line in inventory_text(made, 60).split("\n") if line.startswith(("WORKLOAD", "statefulset/"))]
+    rows = [
+        line
+        for line in inventory_formats(made).render("table", 60).split("\n")
+        if line.startswith(("WORKLOAD", "statefulset/"))
+    ]
     assert len(rows) == 4 and max(map(len, rows)) <= 60 and rows[2].endswith("BACKUP")
-    assert inventory_text(made, None).count("WORKLOAD") == 1
+    assert inventory_formats(made).render("table", None).count("WORKLOAD") == 1
 
 
 def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:

@@ -13,7 +13,7 @@ from tests.change.cluster import NAMESPACE, statefulset
 from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, minutes_left, needs_alertmanager
 from tests.e2e.prometheus import free_port, until
 
-from quorate.cli.change_output import ChangePrinter
+from quorate.change.report import ChangePrinter
 from quorate.cli.main import main
 from quorate.testing import Cluster
 

@@ -1,17 +1,15 @@
 """A lost node is one finding, which lists all affected workloads, the worst first."""
 
-import io
 import json
 from pathlib import Path
 from typing import Any
 
 import pytest
-from rich.console import Console
 
 from quorate.diagnose.diagnosing import diagnose_dump, diagnose_world
 from quorate.diagnose.playbook import built_in
-from quorate.diagnose.report import terminal
 from quorate.diagnose.report.data import report
+from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError
 from quorate.kube.clock import MINUTE
@@ -54,11 +52,7 @@ def diagnose(world: World, *targets: Target) -> DiagnosisResult:
 
 
 def printed(result: DiagnosisResult) -> list[str]:
-    console = Console(file=io.StringIO(), width=None, color_system=None, highlight=False)
-    about = result.node.message if result.node is not None else ""
-    terminal.show(console, result.diagnoses, one=False, shared=result.shared, about=about)
-    assert isinstance(console.file, io.StringIO)
-    return console.file.getvalue().splitlines()
+    return diagnosis_formats(result).render("text").splitlines()
 
 
 def test_a_lost_node_is_told_once(world: World) -> None:

@@ -8,9 +8,9 @@ from quorate.diagnose import detection
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause, autoscalers_conflict, load
 from quorate.diagnose.finding import Assessment, Finding
-from quorate.diagnose.report import render
 from quorate.diagnose.report.data import report
-from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
+from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError, parse_target, resolve
 from quorate.diagnose.workload import ALONE, OTHERS
 from quorate.kube import api_resources
@@ -142,7 +142,9 @@ def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch
     ]
     assert report([caller])["diagnoses"][0]["causedBy"] == {"kind": "Service", "namespace": "shop", "name": "front"}
     for output in ("markdown", "html"):
-        assert "Deployment/caller in shop: " in (text := render([caller], output))
+        assert "Deployment/caller in shop: " in (
+            text := diagnosis_formats(DiagnosisResult(evidence, (caller,))).render(output)
+        )
         assert "problem, caused by Service/front" in text
 
 

@@ -5,15 +5,14 @@ from dataclasses import dataclass
 from typing import Any
 
 import pytest
-from rich.console import Console
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
-from quorate.cli.diagnose_fix import _FixPrinter
 from quorate.diagnose.fixing.result import FixResult, report, report_all
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.fixing.steps import Plan
 from quorate.diagnose.fixing.targets import WorldTransport, world_target
+from quorate.diagnose.report.fixing import FixPrinter
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
@@ -385,7 +384,7 @@ def stopped(result: FixResult, message: str) -> None:
 
 def test_a_refusal_is_a_few_short_lines(play: ScenarioCluster, capsys: pytest.CaptureFixture[str]) -> None:
     result = repair(play, of_cause("node-lost")(play))
-    _FixPrinter(Console(soft_wrap=True), "", asks_user=False).end(result)
+    FixPrinter("", asks_user=False, err=False).end(result)
     left, reason, by_hand, *commands = capsys.readouterr().out.splitlines()
     assert left == f"{result.label} was left as it is: {result.headline}"
     assert reason == "  no remedy for node-lost can be run automatically"
@@ -561,7 +560,7 @@ def test_the_manifest_of_a_deleted_set_is_never_lost(
     result = fix(target, request, lambda _: True)
     assert result.state == "partly" and "(the server may have done it)" in result.message
     assert report(result)["steps"][-1]["manifest"]["metadata"]["name"] == name
-    _FixPrinter(Console(soft_wrap=True), "", asks_user=False)._stopped(result)
+    FixPrinter("", asks_user=False, err=False).end(result)
     out = capsys.readouterr().out
     assert "Nothing was changed" not in out and "podManagementPolicy: Parallel" in out
 

@@ -1,16 +1,13 @@
 """Warnings about the manifests themselves."""
 
-import io
-
 import pytest
 import yaml
-from rich.console import Console
 
 from quorate.model.application import applications_of
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload
 from quorate.rehearse.cautions import cautions
-from quorate.rehearse.report.terminal import print_report
+from quorate.rehearse.report.formats import rehearsal_formats
 
 
 def warnings_for(etcd) -> list[str]:
@@ -109,9 +106,8 @@ def test_a_missing_governing_service_is_the_thing_to_do(etcd, rehearse) -> None:
     assert warning.startswith(
         "a.yaml:2: Service etcd is not in these manifests: without it the names of etcd's members"
     )
-    text = io.StringIO()
-    print_report(report, Console(file=text, width=120))
-    assert text.getvalue().endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")
+    text = rehearsal_formats(report).render("table", 120)
+    assert text.endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")
     added = yaml.safe_load(warning.partition("Add: ")[2])
     assert added["spec"].items() <= {**service["spec"]}.items()
     etcd.service = added

@@ -8,7 +8,7 @@ import pytest
 from quorate.drills.verdict import Outcome, Verdict
 from quorate.kube.clock import SECOND
 from quorate.rehearse.sweep.grid import Case, GridError, choices, combinations, seeds
-from quorate.rehearse.sweep.plot import page
+from quorate.rehearse.sweep.plot import plot_file
 from quorate.rehearse.sweep.replay_command import ReplayCommand
 from quorate.rehearse.sweep.results import CaseResult, from_data, to_data
 from quorate.rehearse.sweep.summary import SweepReport, distribution, summarise
@@ -65,8 +65,8 @@ def test_the_worst_seeds_come_first_one_for_each_reason() -> None:
 
 
 def test_the_page_separates_what_was_set_from_what_happened() -> None:
-    found = page(report([outcome("fail", 3)]), ReplayCommand(["kafka.yaml"], ["chaos"]))
-    assert "kafka replicas 3, zones 1: fail: no writes for 3s" in found
+    found = plot_file(report([outcome("fail", 3)]), ReplayCommand(["kafka.yaml"], ["chaos"]), ".html")
+    assert "<p>kafka replicas 3, zones 1; judged as" in found and "fail</span>: no writes for 3s" in found
 
 
 def test_errors_are_counted_by_message() -> None:

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.kube import go_yaml
-from quorate.report.redaction import redact
+from quorate.model.redaction import redact
 from quorate.software.configuration import Configuration, configuration_of
 from quorate.software.entry import catalogue
 from quorate.software.recognition import as_software, recognise

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import io
-import shutil
-import sys
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
@@ -15,7 +12,9 @@ from quorate.cli.inputs import Source, monitoring_options, source_options, sugge
 from quorate.cli.options import Typed, all_namespaces, output_option
 from quorate.cli.parsing import PATH, command, flag, option, refuse_if, repeatable
 from quorate.errors import UsageError
-from quorate.report.output import echo, print_data, progress
+from quorate.model.finding import SEVERITIES, Severity
+from quorate.report.output import echo, print_data, print_diff, progress, show, warn
+from quorate.report.terminal import UNLIMITED
 
 if TYPE_CHECKING:
     from quorate.audit.baseline import Baseline
@@ -23,6 +22,8 @@ if TYPE_CHECKING:
     from quorate.audit.fixing.combination import Combination
     from quorate.checks import Check
 
+SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
+"""The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
 EPILOG = """\
 "Played" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
 only if its harm was played. To ignore one, annotate its object with
@@ -126,18 +127,20 @@ def audit(
     from quorate.audit.fixing.combination import Selection
     from quorate.audit.fixing.writing import fix_files
     from quorate.audit.ignoring import configured
+    from quorate.audit.report.check_texts import check_formats, list_formats
+    from quorate.audit.report.formats import audit_formats
     from quorate.audit.report.owners import writers_of
     from quorate.audit.report.report import Report
-    from quorate.cli import audit_output
     from quorate.system.output_file import OutputFile
+    from quorate.system.repository import folders_up_to_root
     from quorate.system.signals import exit_on_signals
 
-    threshold, checks = audit_output.threshold(fail_on), _chosen_checks(only, skip)
+    threshold, checks = _threshold(fail_on), _chosen_checks(only, skip)
     if explain is not None:
-        audit_output.print_explanation(_named_check(explain), output)
+        check_formats(_named_check(explain)).print(output if output in ("json", "yaml") else "table", width=100)
         return 0
     if list_checks:
-        audit_output.print_checks(checks, output)
+        list_formats(checks).print(output if output in ("json", "yaml") else "table")
         return 0
     source.check()
     namespace = source.namespace or ""
@@ -159,7 +162,7 @@ def audit(
         fix and (changed or write_baseline),
         "--fix goes with neither --changed nor --write-baseline: run it first, by itself",
     )
-    audit_output.check_files(reports, [*source.paths, *source.dump, config, baseline, write_baseline])
+    _check_files(reports, [*source.paths, *source.dump, config, baseline, write_baseline])
     configuration, known = read_configuration(config), _read_baseline(baseline, write_baseline)
     with exit_on_signals(), progress() as tell, suggesting_this_command(), ExitStack() as opened:
         baseline_file = opened.enter_context(OutputFile(write_baseline, "baseline"))
@@ -198,14 +201,16 @@ def audit(
             threshold,
             namespaces,
             writers_of(result.findings, given) if given is not None else {},
-            audit_output.kubeconfig_options(source),
+            source.kubeconfig_options,
             show_ignored,
             verbose,
             is_fixed=fixes is not None and bool(fixes.fixed) and not dry_run,
         )
+        formats = audit_formats(report, Path.cwd(), folders_up_to_root()[-1])
         for file, opened_file in report_files.items():
-            opened_file.write(audit_output.file_content(report, file))
-    audit_output.print_report(report, output)
+            opened_file.write([formats.render(SUFFIXES[file.suffix]).encode()])
+    warn(*result.warnings)
+    formats.print(output, UNLIMITED)
     if write_baseline is not None:
         option_of_later = f"--baseline {quote(str(write_baseline))}"
         echo(f"Wrote {write_baseline}. Commit it, and give later audits {option_of_later}", err=True)
@@ -272,15 +277,12 @@ def _text(file: Path) -> str:
 def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:
     """Print the diff and what it means, below the report; on stderr if stdout is for a program."""
     from quorate.audit.fixing.summary import diff, summary
-    from quorate.audit.report.terminal import printable
 
-    words = summary(combination, is_written=not dry_run, width=min(shutil.get_terminal_size().columns, 120))
-    stream = sys.stdout if output == "table" else sys.stderr
-    if isinstance(stream, io.TextIOWrapper):  # patch needs the bytes of a file's name, also if they are not UTF-8
-        stream.reconfigure(errors="surrogateescape")
-    for text in filter(None, (diff(combination).removesuffix("\n"), words)):
-        lines = (printable(line.removesuffix("\r")) if stream.isatty() else line for line in text.split("\n"))
-        print("", *lines, sep="\n", file=stream)
+    err = output != "table"
+    if changes := diff(combination):
+        print_diff(f"\n{changes}", err=err)
+    echo(err=err)
+    show(*summary(combination, is_written=not dry_run), err=err)
 
 
 def _print_policies(checks: Sequence[Check], are_named: bool, enforce: bool, namespace: str, output: str) -> None:
@@ -299,4 +301,34 @@ def _print_policies(checks: Sequence[Check], are_named: bool, enforce: bool, nam
     if output == "json":
         print_data({"apiVersion": "v1", "kind": "List", "items": objects}, output)
     else:
-        sys.stdout.write("---\n".join(map(go_yaml.dump, objects)))
+        echo("---\n".join(map(go_yaml.dump, objects)), end="", redact=False)
+
+
+def _check_files(reports: Sequence[Path], others: Sequence[Path | str | None]) -> None:
+    """Raise UsageError if the format of a report is not known, or if it would replace one of the other files."""
+    taken = {Path(other).resolve() for other in others if other is not None}
+    for file in reports:
+        if file.suffix not in SUFFIXES:
+            raise UsageError(f"--report {file}: its name must end in one of {', '.join(SUFFIXES)}")
+        if file.resolve() in taken:
+            raise UsageError(f"--report {file}: the command has this file twice")
+        if file.suffix == ".json" and _has_manifests(file):
+            raise UsageError(f"--report {file}: it holds Kubernetes objects, and is not overwritten")
+        taken.add(file.resolve())
+
+
+def _has_manifests(file: Path) -> bool:
+    from quorate.sources.manifests.reader import ManifestError, read_manifests
+
+    try:
+        return file.is_file() and bool(read_manifests([str(file)]))
+    except ManifestError:
+        return False
+
+
+def _threshold(fail_on: str) -> Severity | None:
+    """Return the severity from which the command fails; None: never. Raises UsageError."""
+    found = next((s for s in SEVERITIES if fail_on.lower() in (s, s[0])), None)
+    if found is None and fail_on != "never":
+        raise UsageError(f"--fail-on {fail_on}: choose {', '.join(SEVERITIES)} or never")
+    return found

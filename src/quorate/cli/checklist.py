@@ -10,7 +10,7 @@ from quorate.cli.audit import config_option, read_configuration
 from quorate.cli.inputs import Source, monitoring_options, source_options
 from quorate.cli.options import output_option
 from quorate.cli.parsing import OneOf, argument, command, refuse_if
-from quorate.report.output import echo, print_data, progress
+from quorate.report.output import progress, warn
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
@@ -40,27 +40,20 @@ NAMES = ("pre-production", "production", "incident")
 @output_option("table", "json", "yaml", "markdown")
 def checklist(list_name: str, source: Source, config: Path | None, output: str) -> int:
     """Go through a checklist for stateful workloads: each item is ticked by evidence, or says what is missing."""
-    from quorate.audit.checklist.report import ChecklistReport, checklist_data, checklist_markdown, checklist_text
+    from quorate.audit.checklist.report import ChecklistReport, checklist_formats
     from quorate.audit.checklists import fill_in
     from quorate.audit.report.report import subject_of
-    from quorate.cli import audit_output
     from quorate.system.signals import exit_on_signals
 
     configuration = read_configuration(config)
     with exit_on_signals(), progress() as tell:
         given = _read_incident(source, tell) if list_name == "incident" else source.read(tell)
         filled = fill_in(list_name, given, configuration, on_progress=tell)
-    audit_output.print_warnings(given.remarks)
+    warn(*given.remarks)
     subject = subject_of(given.source, given.namespaces)
     refuse_if(not any(item.entries for item in filled.items), f"{subject}: no stateful workload with members was found")
-    report = ChecklistReport(filled, subject, audit_output.kubeconfig_options(source))
-    if output in ("json", "yaml"):
-        print_data(checklist_data(report), output)
-    else:
-        echo(
-            checklist_text(report, audit_output.terminal_width()) if output == "table" else checklist_markdown(report),
-            end="",
-        )
+    report = ChecklistReport(filled, subject, source.kubeconfig_options)
+    checklist_formats(report).print(output)
     return filled.exit_code
 
 

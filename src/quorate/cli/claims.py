@@ -49,10 +49,10 @@ def claims(
 ) -> int:
     """List the PersistentVolumeClaims that nobody uses, and mark, back up or delete them."""
     from quorate.change.claims import claims_of, read_inventory
+    from quorate.change.claims_report import claims_formats
     from quorate.change.decision import RefusedError
     from quorate.change.run import MANAGER
     from quorate.cli.claims_change import ClaimChange
-    from quorate.cli.claims_output import print_claims
     from quorate.cli.live_change import place_of
     from quorate.sources.cluster.api_writer import live_writer
 
@@ -74,7 +74,7 @@ def claims(
         refuse_if(missing, f"no claim {missing} in namespace {where} (quorate claims --all -n {where})")
         found = [by_name[name] for name in dict.fromkeys(wanted)]
     if not verb:
-        print_claims(seen, found, where, price, output, everything=everything or bool(wanted))
+        claims_formats(seen, found, where, price, everything=everything or bool(wanted)).print(output)
         return 0
     change = ClaimChange(writer, seen, found, output)
     try:

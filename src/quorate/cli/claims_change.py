@@ -3,8 +3,6 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from rich.markup import escape
-
 from quorate.change.claim_removal import (
     back_up,
     backup_name,
@@ -17,8 +15,8 @@ from quorate.change.claim_removal import (
 )
 from quorate.change.claims import Claim, Inventory
 from quorate.change.decision import Done, Stop
+from quorate.change.report import ChangePrinter
 from quorate.change.run import Show, send
-from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import GOOD
 from quorate.diagnose.external_owners import helm_release
 from quorate.kube import go_yaml
@@ -76,12 +74,12 @@ class ClaimChange:
                 fate = "its volume and data are lost" + ("" if claim.volume else ", if its reclaim policy is Delete")
             steps.append(partial(delete, self.writer, claim))
             fates += [f"{claim.obj['metadata']['name']}: {fate}"] if self.printer.output != "text" else []
-            text = f"delete claim [bold]{escape(claim.obj['metadata']['name'])}[/] ({claim.size}): {fate}"
+            text = f"delete claim {claim.obj['metadata']['name']} ({claim.size}): {fate}"
             if claim.member:
-                text += f"\n  [cyan]Note:[/] if {claim.owner} gets a {claim.member} again, it starts on an empty volume"
+                text += f"\n  Note: if {claim.owner} gets a {claim.member} again, it starts on an empty volume"
             if release := helm_release(claim.obj):
-                text += f"\n  [cyan]Note:[/] if Helm release {release[0]} still has it, its next upgrade creates it again, empty"
-            self.printer.console.print(text)
+                text += f"\n  Note: if Helm release {release[0]} still has it, its next upgrade creates it again, empty"
+            self.printer.say(text)
         if dry_run:
             return self.end("planned", "--dry-run: nothing was changed", notes=fates)
         if place and not self.printer.ask(place):

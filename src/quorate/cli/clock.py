@@ -1,12 +1,11 @@
 """quorate clock: the time of a running world."""
 
-import sys
 from datetime import UTC, datetime
 from pathlib import Path
 
 from quorate.cli.options import world_kubeconfig
 from quorate.cli.parsing import argument, group
-from quorate.report.output import echo
+from quorate.report.output import echo, is_terminal
 
 EPILOG = """\
 Examples:
@@ -29,7 +28,7 @@ def advance(duration: str, kubeconfig: Path | None) -> None:
 
     now = WorldClient(kubeconfig).advance(duration)["now"]
     echo(now)
-    if sys.stderr.isatty() and datetime.fromisoformat(now) > datetime.now(UTC):
+    if is_terminal(err=True) and datetime.fromisoformat(now) > datetime.now(UTC):
         echo(
             "The cluster's clock is ahead of yours: kubectl get shows the right ages, but kubectl describe computes them with "
             "your clock, and shows <invalid>.",

@@ -24,12 +24,14 @@ from quorate.cli.options import (
 from quorate.cli.parsing import DURATION, PATH, Parsed, command, flag, gathered, option, pair, refuse_if, repeatable
 from quorate.cli.playbooks import playbook_names
 from quorate.errors import UsageError
-from quorate.report.output import echo, progress
+from quorate.report.output import echo, is_terminal, print_data, progress
 
 if TYPE_CHECKING:
+    from quorate.diagnose.fixing.targets import FixRequest
     from quorate.diagnose.playbook import Playbook
     from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
     from quorate.diagnose.target import AmbiguousTargetError, Target
+    from quorate.sources.cluster.client import ClusterClient
 
 EPILOG = """\
 Examples:
@@ -171,8 +173,8 @@ def diagnose(
 
 
 def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full: bool) -> int:
-    from quorate.cli.diagnose_output import show
     from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump
+    from quorate.diagnose.report.formats import diagnosis_formats
     from quorate.kube.clock import SECOND
 
     def diagnosis(*on_progress: Any) -> DiagnosisResult:
@@ -184,7 +186,6 @@ def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full
     if not options.dump:
         kube.cluster.max_requests = options.requests
     if options.fix:
-        from quorate.cli.diagnose_fix import run_fix
         from quorate.diagnose.fixing.targets import FixRequest
 
         to_fix = FixRequest(
@@ -195,14 +196,33 @@ def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full
             dry_run=options.dry_run,
             within=options.timeout,
         )
-        return run_fix(to_fix, kube.cluster, options.output)
+        return _fix(to_fix, kube.cluster, options.output)
     if options.watch:
         from quorate.cli.diagnose_watch import follow
 
         return follow(diagnosis, max(0.1, options.every / SECOND), verbose=options.verbose, one=one)
     with progress() as tell:
         result = diagnosis(tell)
-    return show(result, options.output, verbose=options.verbose, one=one, full=full)
+    diagnosis_formats(result, one=one, verbose=options.verbose, full=full).print(options.output)
+    return result.exit_code
+
+
+def _fix(request: FixRequest, cluster: ClusterClient, output: str) -> int:
+    """Fix what is wrong and return the exit code. Raises TargetError, and RequestError if the cluster does not answer."""
+    from quorate.diagnose.fixing.result import report_all
+    from quorate.diagnose.fixing.targets import fix_each, live_target
+    from quorate.diagnose.report.fixing import FixPrinter
+
+    where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
+    printer = FixPrinter(where, asks_user=not (request.yes or request.dry_run), err=output != "text")
+    results = []
+    for result in fix_each(live_target(cluster), request, printer.agree, printer.done):
+        results.append(result)
+        if output == "text":
+            printer.end(result)
+    if output != "text":
+        print_data(report_all(results), output)
+    return max(result.exit_code for result in results)
 
 
 def _with_metrics(request: DiagnosisRequest, options: Options, default_namespace: str) -> DiagnosisRequest:
@@ -221,7 +241,7 @@ def _with_metrics(request: DiagnosisRequest, options: Options, default_namespace
 
 def _choose_target(error: AmbiguousTargetError) -> Target:
     """Ask the user which object is meant. Raises the error again if there is no terminal, or no answer."""
-    if not (sys.stdin.isatty() and sys.stderr.isatty()):
+    if not (sys.stdin.isatty() and is_terminal(err=True)):
         raise error
     for number, choice in enumerate(error.choices, 1):
         echo(f"{number}. {choice.label}{f' in {choice.namespace}' if choice.namespace else ''}", err=True)

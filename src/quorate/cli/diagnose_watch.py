@@ -3,17 +3,16 @@
 import time
 from collections.abc import Callable, Iterator, Sequence
 
-from rich.console import Console
-
-from quorate.cli.diagnose_output import print_text
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.finding import Finding
+from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.times import time_text
+from quorate.report.output import echo
 from quorate.sources.cluster.api_connection import ClusterError
 
 
@@ -24,13 +23,12 @@ def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose:
     or listing the workloads, it retries. Raises ClusterError if the first diagnosis fails, and TargetError, also if the workload
     was deleted.
     """
-    console = Console(highlight=False)
     result = diagnose()
     began = result.evidence.now
-    print_text(result, verbose=verbose, one=one)
+    diagnosis_formats(result, verbose=verbose, one=one).print("text")
     had_problem, unreachable = not _all_healthy(result), False
     if not had_problem:
-        console.print("watching for problems; Ctrl-C ends it", style="dim")
+        echo("watching for problems; Ctrl-C ends it", style="dim")
     while not (had_problem and _all_healthy(result)):
         time.sleep(interval)
         try:
@@ -40,19 +38,19 @@ def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose:
             problem = str(error)
         if problem:
             if not unreachable:
-                console.print(f"{problem}; retrying", style="yellow", markup=False, soft_wrap=True)
+                echo(f"{problem}; retrying", style="warning")
             unreachable = True
             continue
         if unreachable:
-            console.print("it responds again", style="yellow")
+            echo("it responds again", style="warning")
         unreachable = False
         lines = list(changes(result.diagnoses, new_result.diagnoses))
         stamp = f"{time_text(new_result.evidence.now)} (+{_span(new_result.evidence.now - began)})"
         for line in lines:
-            console.print(f"{stamp}  {line}", markup=False, soft_wrap=True)
+            echo(f"{stamp}  {line}")
         if main_cause_changed(result.diagnoses, new_result.diagnoses):
-            console.print()
-            print_text(new_result, verbose=verbose, one=one)
+            echo()
+            diagnosis_formats(new_result, verbose=verbose, one=one).print("text")
         result = new_result
         # An update in progress is no problem: the watch goes on after it.
         had_problem = had_problem or any(d.verdict in ("problem", "unknown") for d in result.diagnoses)

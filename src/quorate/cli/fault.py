@@ -11,6 +11,8 @@ import click
 
 from quorate.cli.options import Typed, listed, names_of, text_output, world_kubeconfig, zones
 from quorate.cli.parsing import Decorator, Group, argument, combined, command, flag, group, option, refuse_if
+from quorate.report import terminal
+from quorate.report.document import Document, table
 from quorate.report.output import echo, print_data
 from quorate.simulator.faults.injection.catalogue import Fault, fault_named, names
 from quorate.simulator.faults.injection.fault import Parameter
@@ -84,9 +86,8 @@ def _print(output: str, data: Any, text: str) -> None:
         print_data(data, output)
 
 
-def _table(*rows: tuple[str, ...]) -> str:
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    return "\n".join("   ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
+def _table(headings: Sequence[str], *rows: Sequence[str]) -> str:
+    return terminal.render(Document("", [table(headings, rows)])).removesuffix("\n")
 
 
 def _arguments_of(item: dict[str, Any]) -> str:

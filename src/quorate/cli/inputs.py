@@ -16,6 +16,7 @@ import click
 from quorate.cli.options import KubeOptions, cluster_options, dump_option, prometheus_option
 from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable
 from quorate.errors import UsageError
+from quorate.model.command import KubeconfigOptions
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
@@ -106,6 +107,15 @@ class Source(ManifestOptions):
     @property
     def is_cluster(self) -> bool:
         return not (self.has_manifests or self.dump)
+
+    @property
+    def kubeconfig_options(self) -> KubeconfigOptions:
+        """What the commands in a report need to reach the cluster that was read."""
+        return (
+            KubeconfigOptions(self.cluster.context, str(self.kubeconfig or ""))
+            if self.is_cluster
+            else KubeconfigOptions()
+        )
 
     def check(self) -> None:
         """Raises UsageError."""

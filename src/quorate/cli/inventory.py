@@ -3,7 +3,7 @@
 from quorate.cli.inputs import Source, source_options
 from quorate.cli.options import all_namespaces, output_option
 from quorate.cli.parsing import command
-from quorate.report.output import echo, print_data, progress
+from quorate.report.output import progress, warn
 
 EPILOG = """\
 Examples:
@@ -22,22 +22,15 @@ Exit code: 0 the inventory is complete, 2 workloads could not be read.
 @output_option("table", "json", "yaml", "markdown", "html")
 def inventory(source: Source, output: str) -> int:
     """List every stateful workload with software, volumes, budget, spread and newest backup, and what to do next."""
-    from quorate.audit.inventory import report as formats
     from quorate.audit.inventory.days import further_days
     from quorate.audit.inventory.entries import inventory_of
+    from quorate.audit.inventory.report import InventoryReport, inventory_formats
     from quorate.audit.report.report import subject_of
-    from quorate.cli import audit_output
 
     with progress() as tell:
         given = source.read(tell)
         found = inventory_of(given)
-    audit_output.print_warnings(given.remarks)
-    days = further_days(found.entries, audit_output.kubeconfig_options(source))
-    report = formats.InventoryReport(found, days, subject_of(given.source, given.namespaces))
-    if output in ("json", "yaml"):
-        print_data(formats.inventory_data(report), output)
-    elif output == "table":
-        echo(formats.inventory_text(report, audit_output.terminal_width()), end="")
-    else:
-        echo(formats.inventory_markdown(report) if output == "markdown" else formats.inventory_html(report), end="")
+    warn(*given.remarks)
+    days = further_days(found.entries, source.kubeconfig_options)
+    inventory_formats(InventoryReport(found, days, subject_of(given.source, given.namespaces))).print(output)
     return 2 if found.gaps else 0

@@ -12,9 +12,9 @@ from quorate.change.guards import notes_on_nodes
 from quorate.change.leadership import Leads
 from quorate.change.machine import Begin, Machine
 from quorate.change.record import kind_of
+from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
 from quorate.change.view import SetView, ordinals, read_view
-from quorate.cli.change_output import ChangePrinter
 from quorate.kube.ages import human_duration
 from quorate.model.leaders import Leaders
 from quorate.report.output import progress

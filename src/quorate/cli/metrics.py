@@ -1,7 +1,5 @@
 """quorate metrics: a live cluster's metrics for Prometheus."""
 
-import sys
-
 from quorate.cli.options import KubeOptions, kube_options, listen_options
 from quorate.cli.parsing import command, flag
 from quorate.report.output import echo
@@ -28,7 +26,7 @@ def metrics(kube: KubeOptions, port: int, listen: str, once: bool) -> None:
     options = ExportOptions(kube.kubeconfig, kube.context, kube.namespace or "", listen, port)
     try:
         if once:
-            sys.stdout.buffer.write(export_once(options, _log))
+            echo(export_once(options, _log).decode(), end="")
         else:
             export(options, _ready, _log)
     except KeyboardInterrupt:

@@ -7,7 +7,8 @@ from typing import Any
 from quorate.cli.options import Typed, text_output
 from quorate.cli.parsing import PATH, argument, command, flag, option
 from quorate.errors import UsageError
-from quorate.report.output import echo, print_data
+from quorate.report.document import table
+from quorate.report.output import echo, print_data, show
 
 EPILOG = """\
 Examples:
@@ -89,6 +90,4 @@ def _print(rows: list[dict[str, Any]], output: str, columns: tuple[str, ...]) ->
     if output != "text":
         print_data(rows, output)
         return
-    widths = [max(len(row[c]) for row in rows) for c in columns]
-    for row in rows:
-        echo("  ".join(row[c].ljust(w) for c, w in zip(columns, widths, strict=True)).rstrip())
+    show(table((), ([row[column] for column in columns] for row in rows)))

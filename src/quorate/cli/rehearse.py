@@ -25,7 +25,7 @@ from quorate.cli.parsing import (
     repeatable,
 )
 from quorate.errors import UsageError
-from quorate.report.output import echo, print_data, progress
+from quorate.report.output import echo, print_data, progress, warn
 from quorate.system.memory import loading_modules
 
 if TYPE_CHECKING:
@@ -34,6 +34,8 @@ if TYPE_CHECKING:
     from quorate.rehearse.drill_sources import KnownDrills
     from quorate.rehearse.engine import Report
 
+DEFAULT_WIDTH = 160
+"""Columns of a report without a terminal: in a file, a pipe, a CI log."""
 EPILOG = """\
 Columns:
   VERDICT   pass      no outage of more than 5s
@@ -193,10 +195,11 @@ def rehearse(
     with loading_modules():
         from quorate.rehearse.drill_sources import known_drills
         from quorate.rehearse.rehearsing import rehearse_manifests
-    from quorate.cli.rehearse_output import page_content, print_drills, print_report, trace_lines
     from quorate.drills.cluster_options import ClusterOptions
     from quorate.drills.trial import Recording
     from quorate.model.workload import Judgement
+    from quorate.rehearse.report.formats import drill_formats, rehearsal_formats
+    from quorate.report.data import json_bytes
     from quorate.system.output_file import OutputFile
     from quorate.system.signals import exit_on_signals
 
@@ -214,7 +217,7 @@ def rehearse(
     _check_outputs(given, page, trace, write_fixes, no_fixes)
     known = known_drills(own_drills, given.read())
     if list_drills:
-        print_drills(known.drills, output)
+        drill_formats(known.drills).print(output if output in ("json", "yaml") else "table")
         return 0
     selected, judge_alerts = chosen_drills(known, drill), None
     if alerts:
@@ -242,9 +245,11 @@ def rehearse(
             tell("evaluating alerts")
             report = judge_alerts(report)
         report = replace(report, warnings=(*known.warnings, *report.warnings))
-        trace_file.write(trace_lines(report))
-        page_file.write(page_content(report) if page is not None else ())
-    print_report(report, output, selected, failing)
+        formats = rehearsal_formats(report, selected, failing, Path.cwd())
+        trace_file.write(json_bytes(line) + b"\n" for line in report.trace)
+        page_file.write([formats.render("html").encode()] if page is not None else ())
+    warn(*report.warnings)
+    formats.print(output, DEFAULT_WIDTH)
     _write_fixes(write_fixes, report, known.manifests, given)
     return int(any(outcome.verdict in failing for outcome in report.outcomes))
 

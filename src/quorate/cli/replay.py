@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -9,7 +10,7 @@ from typing import TYPE_CHECKING
 from quorate.cli.parsing import PATH, argument, command, flag, option
 from quorate.cli.rehearse import drill_names
 from quorate.errors import UsageError
-from quorate.report.output import echo
+from quorate.report.output import echo, full_screen
 
 if TYPE_CHECKING:
     from quorate.rehearse.recording import RecordedDrill
@@ -71,20 +72,18 @@ def _read(trace: Path) -> list[RecordedDrill]:
 
 def _show(drills: tuple[RecordedDrill, ...]) -> None:
     """Show the drills until the user quits."""
-    from rich.console import Console
-
     from quorate.rehearse.replay import KEYS, Replay
     from quorate.rehearse.report.replay_screen import screen
     from quorate.system.keyboard import Keyboard
     from quorate.system.signals import exit_on_signals
 
-    console = Console(highlight=False)
     position, shown, last = Replay(drills), None, time.monotonic()
-    with exit_on_signals(), Keyboard() as keyboard, console.screen() as display:
+    with exit_on_signals(), Keyboard() as keyboard, full_screen() as display:
         while True:
-            if shown != (position, console.size):
-                shown = position, console.size
-                display.update(screen(position, *console.size))
+            size = shutil.get_terminal_size()
+            if shown != (position, size):
+                shown = position, size
+                display(screen(position, *size))
             key = keyboard.read(FRAME_SECONDS)
             now = time.monotonic()
             if key is None or key in ("q", "Q"):

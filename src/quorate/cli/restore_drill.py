@@ -8,6 +8,7 @@ from quorate.change.backups import Backup, read_newest_backup
 from quorate.change.changing import copy_of, rehearse
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.isolation import LISTENER
+from quorate.change.report import ChangePrinter
 from quorate.change.restore import Drill, plan_drill, without_velero
 from quorate.change.restore_cleanup import read_leftovers
 from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
@@ -15,9 +16,7 @@ from quorate.change.restored_pod import template_names
 from quorate.change.run import MANAGER, Show
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view
-from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import place_of
-from quorate.cli.output_format import print_data
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
@@ -25,7 +24,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
-from quorate.report.output import progress
+from quorate.report.output import echo, print_data, progress
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient
@@ -211,7 +210,7 @@ def show_results(cluster: ClusterClient, namespace: str, name: str, output: str)
         print_data(rows, output)
         return 0
     for row in rows:
-        print(f"{row['at']}  statefulset/{row['name']}  {row['summary']}")
+        echo(f"{row['at']}  statefulset/{row['name']}  {row['summary']}")
     if not rows:
-        print(f"no drill is noted in namespace {namespace}")
+        echo(f"no drill is noted in namespace {namespace}")
     return 0

@@ -17,7 +17,7 @@ from quorate.cli.options import output_option
 from quorate.cli.parsing import ARGUMENTS, PATH, POSITIVE, command, gathered, option, refuse_if, repeatable
 from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, chosen_drills, drill_names, judging_options
 from quorate.errors import UsageError
-from quorate.report.output import echo
+from quorate.report.output import echo, progress_bar, warn
 
 if TYPE_CHECKING:
     from quorate.rehearse.sweep.grid import Case, Combination
@@ -135,8 +135,9 @@ def _number(name: str, text: str) -> int:
 @gathered("options", Options)
 def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], output: str, plot: Path | None) -> int:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
-    from quorate.cli.sweep_output import plot_content, print_report
+    from quorate.rehearse.sweep.plot import plot_file
     from quorate.rehearse.sweep.replay_command import STDIN_FILE, ReplayCommand
+    from quorate.rehearse.sweep.report import sweep_formats
     from quorate.system.output_file import OutputFile
 
     refuse_if(
@@ -144,14 +145,15 @@ def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], outpu
     )
     given.check()
     options = replace(options, drill=options.drill or ("chaos",))
-    with OutputFile(plot, "plot") as plot_file:
+    with OutputFile(plot, "plot") as picture:
         report, stopped = _run(given, options)
         if not report.rows and not stopped:
             raise UsageError(report.errors[0].message)
         replay = ReplayCommand([*given.arguments(), *options.arguments()], options.drill, "-" in given.paths)
         if report.rows or report.errors:
-            print_report(report, replay, output)
-            plot_file.write(plot_content(report, replay, plot) if plot is not None else ())
+            warn(*report.warnings)
+            sweep_formats(report, replay).print(output)
+            picture.write([plot_file(report, replay, plot.suffix).encode()] if plot is not None else ())
     if stopped and options.journal is None:
         echo("quorate: interrupted. With --journal FILE a sweep can go on where it ended.", err=True)
     elif stopped:
@@ -162,7 +164,6 @@ def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], outpu
 
 def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     """Rehearse what the journal does not have yet. Return the report, and the exit code if the sweep ended early, else 0."""
-    from quorate.cli.sweep_output import SweepProgress
     from quorate.rehearse.drill_sources import known_drills
     from quorate.rehearse.sweep import grid
     from quorate.rehearse.sweep.dask_cluster import DaskCluster
@@ -171,6 +172,7 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     from quorate.rehearse.sweep.summary import summarise
     from quorate.rehearse.sweep.sweeping import sweep as rehearse_all
     from quorate.system.parallel import ParallelMap, WorkerError
+    from quorate.system.signals import exit_on_signals
 
     seeds = grid.seeds(options.seeds)
     combinations = grid.combinations([grid.choices(name, text) for name, text in options.parameters()])
@@ -192,17 +194,18 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
                 ) from None
         try:
             with (
-                SweepProgress(len(seeds) * len(combinations)) as progress,
+                exit_on_signals(),
+                progress_bar(len(seeds) * len(combinations), "rehearsals") as advance,
                 ParallelMap(options.jobs) if options.scheduler is None else DaskCluster(options.scheduler) as workers,
             ):
-                progress.add(sum(grid.Case(c, seed) in results for c in combinations for seed in seeds))
+                advance(sum(grid.Case(c, seed) in results for c in combinations for seed in seeds))
                 for case, result in rehearse_all(
                     known.manifests, drills, variants, seeds, workers.as_completed, results
                 ):
                     results[case] = result
                     if journal is not None:
                         journal.append(to_data(case, result))
-                    progress.add(1)
+                    advance(1)
         except SystemExit as stop:  # a signal
             stopped = int(stop.code or 0)
         except WorkerError as error:

@@ -34,7 +34,7 @@ from quorate.cli.options import (
 )
 from quorate.cli.parsing import DURATION, PATH, Parsed, argument, flag, gathered, group, option, refuse_if, repeatable
 from quorate.errors import UsageError
-from quorate.report.output import LossyOutput, echo, print_data, progress
+from quorate.report.output import LossyOutput, echo, progress
 
 if TYPE_CHECKING:
     from quorate.watch.serving import ServingOptions
@@ -197,7 +197,6 @@ def watch(
 
 
 def _print_once(kube: KubeOptions, options: WatchOptions, output: str) -> int:
-    from quorate.cli.watch_output import print_state
     from quorate.watch import report
 
     log = LossyOutput(err=True)
@@ -208,13 +207,12 @@ def _print_once(kube: KubeOptions, options: WatchOptions, output: str) -> int:
         if problem := watcher.problem() or watcher.absence():
             raise UsageError(problem)
         _warn(watcher, log)
-        print_state(watcher.name, workloads, watcher.now, output)
+        report.state_formats(watcher.name, workloads, watcher.now).print(output)
     return int(any(workload.state in report.WRONG for workload in workloads))
 
 
 def _serve(kube: KubeOptions, options: WatchOptions, serving: ServingOptions, *, shows_token: bool) -> None:
     """Serve until a signal ends it. A token of the user's is not printed: the output may go to a log."""
-    from quorate.cli.watch_output import entry_line
     from quorate.system.signals import exit_on_signals
     from quorate.watch import report
     from quorate.watch.serving import WatchService
@@ -230,7 +228,7 @@ def _serve(kube: KubeOptions, options: WatchOptions, serving: ServingOptions, *,
             say(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n", redact=False)
             _warn(watcher, log)
             say(report.summary(report.worst_first(watcher.overview.workloads())))
-            service.run(lambda entry: say(entry_line(entry)))
+            service.run(lambda entry: say(report.entry_line(entry)))
     except SystemExit:
         log("Stopped.")
 
@@ -390,9 +388,8 @@ def _own_query(text: str) -> tuple[str, str]:
 @output_option("table", "json", "yaml")
 def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[str, str]], output: str) -> int:
     """Measure the indicators M1 to M15 against their targets."""
-    from quorate.cli.audit_output import terminal_width
     from quorate.watch.indicators.measuring import measure_cluster, measure_prometheus
-    from quorate.watch.indicators.report import measurements_data, measurements_text
+    from quorate.watch.indicators.report import measurements_formats
 
     kube.check_namespace()
     namespace, ids = kube.namespace or "", [id for id, _ in query]
@@ -412,10 +409,7 @@ def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[
         )
         source, found = prometheus, measure_prometheus(prometheus, namespace, dict(query))
     source += f", namespace {namespace}" if namespace else ""
-    if output == "table":
-        echo(measurements_text(found, source, terminal_width()), end="")
-    else:
-        print_data(measurements_data(found, source), output)
+    measurements_formats(found, source).print(output)
     return int(any(measurement.missed for measurement in found))
 
 
@@ -469,12 +463,11 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
 @gathered("source", Source)
 def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
-    from quorate.cli import audit_output
     from quorate.watch.questions.asking import of_one_namespace
     from quorate.watch.questions.child import ask
     from quorate.watch.questions.reading import read_cluster, read_dump
     from quorate.watch.questions.targets import event_named
-    from quorate.watch.questions.text import answer_data, answer_text
+    from quorate.watch.questions.text import answer_formats
     from quorate.watch.what_if import Question
 
     source.check()
@@ -485,8 +478,5 @@ def what_if(event: str, target: str, source: Source, story: bool, output: str) -
         tell("playing")
         answer = ask(question, read.objects, read.now, namespace)
     answer = of_one_namespace(answer, read.only) if read.only else answer
-    if output == "text":
-        echo(answer_text(answer, min(audit_output.terminal_width() or 120, 120), story), end="")
-    else:
-        print_data(answer_data(answer), output)
+    answer_formats(answer, story).print(output, width=120)
     return int(any(effect.verdict != "degraded" for effect in answer.effects))

@@ -13,7 +13,7 @@ from quorate.cli.options import Typed, all_namespaces, output_option
 from quorate.cli.parsing import PATH, OneOf, Parsed, argument, command, flag, option, refuse_if, repeatable
 from quorate.cli.rules import LABEL, RuleOptions, rule_options
 from quorate.errors import UsageError
-from quorate.report.output import echo, print_data, progress, warn
+from quorate.report.output import echo, progress, warn
 
 TEST = """\
 Prometheus' own engine (promtool) plays each rule on the metrics of simulated clusters.
@@ -163,12 +163,14 @@ def test(
     output: str,
 ) -> int:
     """Test alerts: each must fire in its drill, and stay silent in good changes."""
+    from quorate.model.wording import plural
     from quorate.system.signals import exit_on_signals
-    from quorate.watch.alert_tests import formats, running
-    from quorate.watch.alert_tests.report import count, report_data
+    from quorate.watch.alert_tests import running
+    from quorate.watch.alert_tests.drills import alert_drills
+    from quorate.watch.alert_tests.report import drill_formats, result_formats
 
     if list_drills:
-        _print_drills(output)
+        drill_formats(alert_drills()).print(output if output in ("json", "yaml") else "table")
         return 0
     is_built_in = given == RehearsalInput()
     if not is_built_in:
@@ -185,27 +187,13 @@ def test(
         result = running.play_suite(suite, manifests, workload, tell)
         tell("writing unit tests")
         written = running.write_unit_tests(result, unit_tests) if unit_tests is not None else None
-    if output in ("json", "yaml"):
-        print_data(report_data(result), output)
-    else:
-        echo({"table": formats.text, "markdown": formats.markdown, "junit": formats.junit}[output](result), end="")
+    result_formats(result).print(output)
     if untested:
         warn(untested)
     if written is not None:
         run = f": promtool test rules {quote(str(unit_tests))}/*.test.yaml" if written else ", as no alert fires"
-        echo(f"Wrote {count(written, 'unit test')}{run}", err=True)
+        echo(f"Wrote {plural(written, 'unit test')}{run}", err=True)
     return int(result.has_failed)
-
-
-def _print_drills(output: str) -> None:
-    from quorate.watch.alert_tests.drills import alert_drills
-    from quorate.watch.alert_tests.formats import drill_list
-    from quorate.watch.alert_tests.report import drill_data
-
-    if output in ("json", "yaml"):
-        print_data([drill_data(drill) for drill in alert_drills()], output)
-    else:
-        echo(drill_list(alert_drills()))
 
 
 @command(INIT)

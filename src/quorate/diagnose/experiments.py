@@ -13,6 +13,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.logs.lines import parse_lines
+from quorate.model.redaction import redact
 from quorate.software.configuration import image_name
 
 _APPLIED = lazy_regex(r"^Successfully (apply|recover) chaos for ([^/\s]+/[^/\s]+)")
@@ -67,7 +68,7 @@ def _victims(evidence: Evidence, lines: Sequence[str]) -> dict[str, tuple[str, I
                 out.pop(pod, None)
             elif DISTURBS.search(line):
                 message = next(iter(parse_lines([line])), None)
-                out[pod] = (message.text[:120], message.at) if message is not None else (line[:120], None)
+                out[pod] = (message.text[:120], message.at) if message is not None else (redact(line)[:120], None)
 
     def lasts(text: str, at: Instant | None) -> bool:
         return at is None or evidence.now - at < (LATELY if KILLS.search(text) else 12 * HOUR)

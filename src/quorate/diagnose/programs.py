@@ -14,6 +14,7 @@ from quorate.diagnose.target import workloads
 from quorate.kube.images import repository
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.lines import KNOWN_LINES, searcher
+from quorate.model.redaction import redact
 
 Obj = dict[str, Any]
 
@@ -93,7 +94,7 @@ def program_mismatches(
             continue  # another version or copy of the same server
         label, image = f"{other['kind']}/{other['metadata']['name']}", repository_of(container).rpartition("/")[2]
         if words(same[0]) == words(container) and words(container):
-            yield ProgramMismatch(f"runs the same command as {label}: `{words(container)[:120]}`", 0.6, where)
+            yield ProgramMismatch(f"runs the same command as {label}: `{redact(words(container))[:120]}`", 0.6, where)
         elif words(same[0]) == words(container) and _fits(image, other["metadata"]["name"]) and not _fits(image, name):
             yield ProgramMismatch(f"has the image of {label}, {container['image']}", 0.65, where, ("image",))
     is_shared = any(
@@ -157,7 +158,7 @@ def program_of_another(case: Case, container: Obj, *, changed: bool) -> ProgramM
     other = next((f"{kind}/{name}" for name, kind, p, same in alike if p == program and same and _fits(p, name)), None)
     if other is None or len(alike) < MIN_ALIKE or not all(p and _fits(p, name) for name, _, p, _ in alike):
         return None
-    text = f"runs {words(container)[:120]}, the program of {other}, while the others with its image run one with their own name"
+    text = f"runs {redact(words(container))[:120]}, the program of {other}, while the others with its image run one with their own name"
     return ProgramMismatch(text, 0.65, f"{case.label} spec.template.spec.containers[{container['name']}].command")
 
 

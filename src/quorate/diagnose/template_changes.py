@@ -1,7 +1,6 @@
 """What the newest revision of a workload changed in its pod template."""
 
 import json
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -11,15 +10,14 @@ from quorate.diagnose.fixing.revisions import newest, template_of, unhealthy_pod
 from quorate.diagnose.rollback import reason_against_update
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.redaction import may_be_secret
 
 Obj = dict[str, Any]
 
 MAX_CHANGES = 4
 """A revision that changes more is another version of the whole: a list of that tells nothing."""
 LONGEST = 100
-SECRET = lazy_regex(r"passw|secret|token$|credential|api_?key|private|://[^/\s]*:[^/\s]*@", re.I)
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +31,7 @@ class TemplateChange:
     @property
     def is_secret(self) -> bool:
         """Whether its values must not be shown."""
-        return SECRET.search(f"{self.what} {self.old} {self.new}") is not None
+        return may_be_secret(self.what, self.old, self.new)
 
     @property
     def text(self) -> str:

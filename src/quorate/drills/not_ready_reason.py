@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
 from quorate.kube.pod import is_ready
+from quorate.model.redaction import redact
 from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
 
@@ -100,7 +101,7 @@ def _last_claim_warning(warnings: list[Obj], application: SimulatedApplication) 
 
 def shorten(message: str) -> str:
     """Return the message on one line, without the scheduler's details about preemption."""
-    text = " ".join(message.split())
+    text = " ".join(redact(message).split())
     for start in SCHEDULER_DETAILS:
         text = text.split(start)[0]
     text = text.rstrip(".,: ")

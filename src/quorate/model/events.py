@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.kube.clock import HOUR, Duration, Instant
 from quorate.kube.times import parse_time
+from quorate.model.redaction import redact
 
 Obj = dict[str, Any]
 
@@ -88,7 +89,7 @@ def parse_event(event: Obj) -> Event | None:
     return Event(
         type=str(event.get("type") or "Normal"),
         reason=str(event["reason"]),
-        message=str(event.get("message") or event.get("note") or ""),
+        message=redact(str(event.get("message") or event.get("note") or "")),
         first=min(known),
         last=max(known),
         count=int(series.get("count") or event.get("count") or event.get("deprecatedCount") or 1),

@@ -17,6 +17,7 @@ from quorate.model.events import Event, about_of, parse_event
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
+from quorate.model.redaction import redact
 from quorate.software.log_phrases import Phrase
 
 Obj = dict[str, Any]
@@ -198,8 +199,8 @@ class Evidence:
         return index
 
     def log(self, pod: Obj, container: str, previous: bool = False) -> Sequence[str]:
-        """Return the last lines of a container's log, without the times of the runtime; empty if it was not read."""
-        return [RUNTIME_TIME.sub("", line) for line in self.timed_log(pod, container, previous)]
+        """Return the last lines of a container's log, without secrets and the times of the runtime; empty if it was not read."""
+        return [redact(RUNTIME_TIME.sub("", line)) for line in self.timed_log(pod, container, previous)]
 
     def timed_log(self, pod: Obj, container: str, previous: bool = False) -> Sequence[str]:
         """Return the lines as they were read: a live cluster puts the time before each."""

@@ -9,6 +9,7 @@ from quorate.kube import api_resources
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.redaction import redact
 
 Obj = dict[str, Any]
 
@@ -84,7 +85,7 @@ def _conditions(status: Obj, where: str) -> Iterator[Complaint]:
         # Argo CD lists errors only while they hold, without a status.
         if not (value in ("True", "") if bad else value in ("False", "Unknown") and good):
             continue
-        message = str(condition.get("message") or "").strip()
+        message = redact(str(condition.get("message") or "").strip())
         at = instant(condition.get("lastTransitionTime"))
         busy = (_BUSY.match(reason) or (value == "Unknown" and not message)) and not _BROKEN.search(message)
         yield Complaint(
@@ -117,7 +118,7 @@ def _phases(status: Obj, where: str) -> Iterator[Complaint]:
     error = status.get("error")
     if isinstance(error, dict) and error.get("message"):
         yield Complaint(
-            "failed", "it reports an error", str(error["message"]), f"{where}.error", instant(error.get("time"))
+            "failed", "it reports an error", redact(str(error["message"])), f"{where}.error", instant(error.get("time"))
         )
     operation = status.get("operationState")
     if isinstance(operation, dict):

@@ -8,6 +8,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 from quorate.model.events import instant
+from quorate.model.redaction import redact
 
 Obj = dict[str, Any]
 
@@ -171,7 +172,7 @@ def state_of(
             _ended(pod, exit_) or created,
             container[0]["name"] if container else "",
             reason=status.get("reason") or (exit_.reason if exit_ else ""),
-            message=status.get("message") or "",
+            message=redact(status.get("message") or ""),
             exit=exit_,
             ordinal=ordinal,
             init=bool(container and container[1]),
@@ -190,7 +191,7 @@ def state_of(
             "gated" if gated else "unscheduled",
             created,
             reason=found_condition.get("reason") or "",
-            message=found_condition.get("message") or "",
+            message=redact(found_condition.get("message") or ""),
             ordinal=ordinal,
         )
     marked = node not in ready_nodes and marked_by_node_controller(pod)
@@ -256,7 +257,7 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
             status["name"],
             init,
             waiting.get("reason") or "",
-            waiting.get("message") or "",
+            redact(waiting.get("message") or ""),
             exit_of(exit_),
             int(status.get("restartCount") or 0),
             ordinal,
@@ -404,7 +405,7 @@ def exit_of(terminated: Obj | None) -> Exit | None:
         int(terminated.get("exitCode") or 0),
         int(terminated.get("signal") or 0),
         terminated.get("reason") or "",
-        terminated.get("message") or "",
+        redact(terminated.get("message") or ""),
         instant(terminated.get("startedAt")),
         instant(terminated.get("finishedAt")),
     )

@@ -1,6 +1,6 @@
-"""Durations and lists of names as messages have them."""
+"""Durations, counts and lists of names as messages have them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.times import duration_text
@@ -24,3 +24,13 @@ def join_words(words: Iterable[str]) -> str:
         named = [*named[:3], f"{len(named) - 3} more"]
     *start, last = named
     return f"{', '.join(start)} and {last}" if start else last
+
+
+def plural(count: int, one: str, several: str = "") -> str:
+    """Return "1 pod" or "2 pods". `several`: the plural if it is not made with an s."""
+    return f"{count} {one if count == 1 else several or one + 's'}"
+
+
+def some(names: Sequence[str], most: int = 3, separator: str = ", ") -> str:
+    """Return "a, b, c and 4 more"."""
+    return separator.join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")

@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from quorate.report.redaction import sanitize, sanitize_data
+from quorate.model.redaction import sanitize, sanitize_data
 
 
 def json_text(data: Any) -> str:

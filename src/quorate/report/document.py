@@ -3,13 +3,15 @@
 All text is plain and untrusted: the renderers sanitize and escape it.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal, TypeAlias
 
-from quorate.report.redaction import MASK, printable, redact, sanitize
+from quorate.model.redaction import MASK, printable, redact, sanitize
 
 Style = Literal["", "strong", "dim", "code", "good", "warning", "bad", "info"]
+Fold = Literal["", "open", "closed"]
 
 STATUS_STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("pass", "passed", "healthy", "done", "correlated"), "good"),
@@ -32,6 +34,7 @@ class Span:
 
 
 Text: TypeAlias = str | Span | Sequence[str | Span]
+"""A string by itself is prose, whose spaces are collapsed. Parts keep theirs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +68,7 @@ class Code:
         """The sanitized lines. A command that has lost a secret is commented out: it would overwrite that with the mask."""
         text = printable(self.text).rstrip("\n")
         lines = redact(text).split("\n")
-        if redact(text) == text:
+        if "\n".join(lines) == text:
             return lines
         return [MASKED_NOTE, *(f"# {line}" if self.language == "sh" else line for line in lines)]
 
@@ -105,7 +108,7 @@ class Section:
 
     title: Text
     blocks: Sequence["Block"] = ()
-    fold: Literal["", "open", "closed"] = ""
+    fold: Fold = ""
     id: str = ""
     mark: str = ""
     indent: int = 0
@@ -146,6 +149,23 @@ def table(headings: Sequence[str], rows: Iterable[Sequence[Text]], **layout: Any
     return Table(headings, [Row(cells) for cells in rows], **layout)
 
 
+def labelled(label: str, text: str, style: Style = "strong") -> list[Block]:
+    """Return a paragraph such as "Risk: ..."; nothing if there is no text."""
+    return [Paragraph((Span(f"{label}:", style), f" {text}"))] if text else []
+
+
+def code(lines: Iterable[object], language: str = "sh", indent: int = 2) -> list[Block]:
+    """Return commands as one block; nothing if there are none."""
+    text = "\n".join(map(str, lines))
+    return [Code(text, language, indent)] if text else []
+
+
+def with_code(text: str) -> Text:
+    """Return the text with what stands between backquotes as code."""
+    parts = re.split(r"`([^`]+)`", sanitize(text))
+    return [Span(part, "code" if number % 2 else "") for number, part in enumerate(parts)]
+
+
 def optional(title: Text, blocks: Iterable[Block], **options: Any) -> list[Block]:
     """Return a Section; nothing if there are no blocks."""
     found = list(blocks)
@@ -154,7 +174,7 @@ def optional(title: Text, blocks: Iterable[Block], **options: Any) -> list[Block
 
 def spans(text: Text, style: Style = "") -> list[Span]:
     """Return the sanitized parts of a text, on one line. Renderers read text only through this."""
-    parts = [text] if isinstance(text, str | Span) else text
+    parts = [" ".join(sanitize(text).split())] if isinstance(text, str) else [text] if isinstance(text, Span) else text
     found = (Span(part) if isinstance(part, str) else part for part in parts)
     return [Span(_one_line(s.text), s.style or style, sanitize(s.link), s.is_status) for s in found if s.text]
 

@@ -9,8 +9,8 @@ from typing import Any
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup
 
+from quorate.model.redaction import sanitize
 from quorate.report.document import Document, Figure, plain, spans, status, with_lists
-from quorate.report.redaction import sanitize
 
 
 def render(document: Document) -> str:

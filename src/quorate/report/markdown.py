@@ -83,7 +83,7 @@ def _inline(text: Sequence[Span]) -> str:
 
 
 def _span(span: Span) -> str:
-    if span.is_status:
+    if span.is_status or span.style == "bad":
         return f"{SIGNS[span.style]} {_escape(span.text)}"
     if span.style == "code" and not set(span.text) & set("`|<"):
         return f"`{span.text}`"

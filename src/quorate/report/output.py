@@ -1,4 +1,4 @@
-"""The only module that writes to stdout and stderr. All that it writes has passed redaction.py."""
+"""The only module that writes to stdout and stderr. All that it writes has been sanitized."""
 
 import io
 import os
@@ -10,14 +10,12 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, TextIO
 
+from quorate.model.redaction import printable, sanitize
 from quorate.report import terminal
-from quorate.report.document import Block, Document, Paragraph, Span, Style, Text, spans
-from quorate.report.redaction import printable, sanitize
+from quorate.report.document import Block, Document, Paragraph, Span, Style
 
 if TYPE_CHECKING:
     from rich.console import Console
-
-DATA_FORMATS = ("json", "yaml")
 
 
 def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
@@ -42,7 +40,7 @@ def say(*text: str | Span, err: bool = False) -> None:
 
 def show(*blocks: Block, err: bool = False, width: int | None = None) -> None:
     """Print blocks for a terminal. `width` None: that of the terminal."""
-    if lines := terminal.lines(Document("", blocks), width or terminal_width(err)):
+    if lines := terminal.lines(Document("", blocks), width or _width(err, None)):
         _write(lines, err)
 
 
@@ -63,23 +61,9 @@ def print_data(data: Any, format: str) -> None:
     print_rendered({"json": json_text, "yaml": yaml_text, "csv": csv_text}[format](data))
 
 
-def print_document(document: Document, format: str, width: int | None = None) -> None:
-    """Print as "markdown" or "html", and else for a terminal. `width`: the columns if stdout is none; None: no limit."""
-    if format in ("markdown", "html"):
-        print_rendered(render(document, format))
-    else:
-        _write(terminal.lines(document, terminal_width() or width), err=False)
-
-
-def render(document: Document, format: str) -> str:
-    """Return the document as "markdown" or "html"."""
-    if format == "html":
-        from quorate.report import html
-
-        return html.render(document)
-    from quorate.report import markdown
-
-    return markdown.render(document)
+def print_document(document: Document, width: int | None = None) -> None:
+    """Print for a terminal. `width`: where lines are wrapped if stdout is none and $COLUMNS is not set; None: nowhere."""
+    _write(terminal.lines(document, _width(False, width)), err=False)
 
 
 def print_rendered(text: str) -> None:
@@ -104,9 +88,9 @@ def is_terminal(err: bool = False) -> bool:
     return _stream(err).isatty()
 
 
-def terminal_width(err: bool = False) -> int | None:
-    """Return the columns of the terminal or of $COLUMNS; None in a file, a pipe or the log of a CI server."""
-    return shutil.get_terminal_size().columns if is_terminal(err) or "COLUMNS" in os.environ else None
+def _width(err: bool, default: int | None) -> int | None:
+    """Return the columns of the terminal, or those for a file, a pipe or the log of a CI server."""
+    return shutil.get_terminal_size().columns if is_terminal(err) or (default and "COLUMNS" in os.environ) else default
 
 
 def _stream(err: bool) -> TextIO:
@@ -119,7 +103,8 @@ def _console(err: bool = False) -> "Console":
     return Console(stderr=err, highlight=False, markup=False, emoji=False, soft_wrap=True)
 
 
-def _rich_text(lines: Sequence[terminal.Line]) -> Any:
+def rich_text(lines: Sequence[terminal.Line]) -> Any:
+    """Return the lines as a Text of rich."""
     from rich.text import Text
 
     return Text("\n").join(Text.assemble(*((s.text, terminal.STYLES.get(s.style, "")) for s in line)) for line in lines)
@@ -129,7 +114,7 @@ def _write(lines: Sequence[terminal.Line], err: bool, end: str = "\n") -> None:
     stream = _stream(err)
     has_colours = stream.isatty() or "FORCE_COLOR" in os.environ or "TTY_COMPATIBLE" in os.environ
     if has_colours and any(span.style for line in lines for span in line):
-        _console(err).print(_rich_text(lines), end=end)
+        _console(err).print(rich_text(lines), end=end)
     else:
         stream.write("\n".join("".join(span.text for span in line) for line in lines) + end)
         stream.flush()
@@ -147,7 +132,7 @@ def progress() -> Iterator[Callable[[str], None]]:
         def update(text: str) -> None:
             nonlocal spinner
             if is_terminal(err=True):
-                shown = _rich_text([[Span(sanitize(text))]])
+                shown = rich_text([[Span(sanitize(text))]])
                 spinner = spinner or cleanup.enter_context(_console(err=True).status(shown))
                 spinner.update(shown)
 
@@ -169,12 +154,12 @@ def progress_bar(total: int, unit: str) -> Iterator[Callable[[int], None]]:
 
 
 @contextmanager
-def full_screen() -> Iterator[Callable[[Sequence[Text]], None]]:
-    """Yield a function that replaces what the terminal shows with these lines, each cut at its width."""
+def full_screen() -> Iterator[Callable[[Sequence[terminal.Line]], None]]:
+    """Yield a function that replaces what the terminal shows with these lines, which `document.spans` has sanitized."""
     with _console().screen() as screen:
 
-        def update(lines: Sequence[Text]) -> None:
-            text = _rich_text([spans(line) for line in lines])
+        def update(lines: Sequence[terminal.Line]) -> None:
+            text = rich_text(lines)
             text.no_wrap, text.overflow = True, "ellipsis"
             screen.update(text)
 

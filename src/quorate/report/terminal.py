@@ -43,7 +43,11 @@ MAX_COLUMN = 44
 
 def render(document: Document, width: int | None = None) -> str:
     """Return the text without colours. `width` None: no line is wrapped, so that grep works."""
-    return "".join(f"{_plain(line)}\n" for line in lines(document, width))
+    return text_of(lines(document, width))
+
+
+def text_of(lines: Iterable[Line]) -> str:
+    return "".join(f"{_plain(line)}\n" for line in lines)
 
 
 def lines(document: Document, width: int | None) -> list[Line]:
@@ -57,6 +61,13 @@ def lines(document: Document, width: int | None) -> list[Line]:
     return found if not found or found[-1] else found[:-1]
 
 
+def fitted(line: Line, width: int, *, pad: bool = False) -> Line:
+    """Return the line cut at this width with an ellipsis; `pad`: and filled up to it."""
+    if _length(line) > width:
+        return [*_slice(line, 0, width - 1), Span("…")]
+    return [*line, Span(" " * (width - _length(line)))] if pad else line
+
+
 def _blocks(blocks: Iterable[Block], indent: int, width: int) -> Iterator[Line]:
     margin = Span(" " * indent)
     for block in blocks:
@@ -64,7 +75,7 @@ def _blocks(blocks: Iterable[Block], indent: int, width: int) -> Iterator[Line]:
             case Paragraph():
                 yield from _wrapped([margin], spans(block.text, block.style), indent + block.hang, width)
             case Item():
-                head = [margin, *spans(block.mark)]
+                head = [margin, *spans([block.mark])]
                 yield from _wrapped(head, spans(block.text), _length(head), width)
                 yield from _blocks(block.blocks, _length(head), width)
             case Section():

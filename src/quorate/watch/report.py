@@ -1,6 +1,6 @@
 """The state of all workloads at one time, for a terminal and for scripts."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any, get_args
 
 import orjson
@@ -9,6 +9,9 @@ from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import time_text
+from quorate.report.document import Block, Document, Gap, Paragraph, Section, Text, code, labelled, plain, status, table
+from quorate.report.formats import Formats
+from quorate.watch.overview import Entry
 from quorate.watch.workload import State, Workload
 
 WRONG = ("down", "problem", "degraded")
@@ -36,11 +39,11 @@ def summary(workloads: Sequence[Workload]) -> str:
     return f"{first.id} {state}: {first.ready} of {first.wanted} members are ready.{more}"
 
 
-def row(workload: Workload) -> tuple[str, ...]:
+def row(workload: Workload) -> tuple[Text, ...]:
     budget = workload.error_budget
     return (
         workload.id,
-        workload.state,
+        status(workload.state),
         f"{workload.ready}/{workload.wanted}",
         str(workload.needed),
         "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
@@ -49,11 +52,22 @@ def row(workload: Workload) -> tuple[str, ...]:
     )
 
 
-def problem_lines(workload: Workload, now: Instant) -> Iterator[str]:
-    if (problem := workload.problem) is not None:
-        yield f"{workload.id}, for {human_duration(max(0, now - problem.since))}: {problem.headline}"
-        yield from (f"  {line}" for line in (problem.remedy, problem.risk and f"Risk: {problem.risk}") if line)
-        yield from (f"    {command}" for command in (*problem.commands, problem.diagnose))
+def state_document(workloads: Sequence[Workload], now: Instant) -> Document:
+    """The workloads are the worst first."""
+    blocks: list[Block] = []
+    for workload in workloads:
+        if (problem := workload.problem) is not None:
+            title = f"{workload.id}, for {human_duration(max(0, now - problem.since))}: {problem.headline}"
+            advice = [Paragraph(problem.remedy), *labelled("Risk", problem.risk, "warning")]
+            blocks.append(Section(title, [*advice, *code((*problem.commands, problem.diagnose))], indent=2))
+    if workloads:
+        blocks += (Gap(), table(COLUMNS, map(row, workloads)), Paragraph(LEGEND, "dim"))
+    return Document(summary(workloads), blocks)
+
+
+def entry_line(entry: Entry) -> str:
+    """Return a line of the timeline."""
+    return plain([f"{time_text(entry.at)}  {entry.workload}{': ' if entry.workload else ''}", entry.text])
 
 
 def as_data(name: str, workloads: Sequence[Workload], now: Instant) -> Obj:
@@ -68,3 +82,7 @@ def _with_times(value: Any) -> Any:
     if isinstance(value, dict):
         return {key: time_text(item) if key == "since" and item else _with_times(item) for key, item in value.items()}
     return [_with_times(item) for item in value] if isinstance(value, list) else value
+
+
+def state_formats(name: str, workloads: Sequence[Workload], now: Instant) -> Formats:
+    return Formats(lambda: as_data(name, workloads, now), lambda _: state_document(workloads, now))

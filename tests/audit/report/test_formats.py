@@ -1,19 +1,17 @@
 """Each format has the findings with their proofs, and never shows as a pass what could not be told."""
 
+import json
 from dataclasses import replace
 from pathlib import PurePosixPath
+from typing import Any
 from xml.etree.ElementTree import fromstring
 
 import pytest
 from tests.audit.results import CHECK, OTHER, finding, result
 
 from quorate.audit.report.data import report_data
-from quorate.audit.report.junit import junit
-from quorate.audit.report.markdown import markdown
-from quorate.audit.report.page import html
+from quorate.audit.report.formats import audit_formats
 from quorate.audit.report.report import Report
-from quorate.audit.report.sarif import sarif
-from quorate.audit.report.terminal import terminal_text
 from quorate.audit.result import Ignored
 from quorate.model.command import kubectl
 from quorate.model.finding import Severity, undecided
@@ -34,8 +32,28 @@ MIXED = result(
 ROOT = PurePosixPath("/repository")
 
 
+def terminal_text(report: Report, width: int | None) -> str:
+    return audit_formats(report).render("table", width).removesuffix("\n")
+
+
+def markdown(report: Report) -> str:
+    return audit_formats(report).render("markdown")
+
+
+def html(report: Report) -> str:
+    return audit_formats(report).render("html")
+
+
+def junit(report: Report) -> str:
+    return audit_formats(report).render("junit")
+
+
+def sarif(report: Report, folder: PurePosixPath, root: PurePosixPath) -> Any:
+    return json.loads(audit_formats(report, folder, root).render("sarif"))
+
+
 def test_the_table() -> None:
-    assert terminal_text(Report(replace(MIXED, findings=(finding(),)), show_ignored=True), None).plain == (
+    assert terminal_text(Report(replace(MIXED, findings=(finding(),)), show_ignored=True), None) == (
         """\
 Audit of k8s/
 
@@ -70,22 +88,22 @@ Not counted
 
 def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
     report = Report(result(*(finding(f"db-{i}", f"team-{i % 100}", check=(CHECK, OTHER)[i % 2]) for i in range(300))))
-    wide, narrow = (terminal_text(report, width).plain for width in (None, 80))
+    wide, narrow = (terminal_text(report, width) for width in (None, 80))
     assert len(wide.splitlines()) < 340 and wide.count("149 more findings of this check") == 2
     assert max(map(len, narrow.splitlines())) <= 80 and "statefulset/db-299 in team-99" in narrow
     few = replace(report.result, findings=report.result.findings[:20])
-    assert terminal_text(Report(few, verbose=True), 80).plain.count("maxUnavailable") == 20
+    assert terminal_text(Report(few, verbose=True), 80).count("maxUnavailable") == 20
 
 
 def test_reasons_that_differ_in_numbers_are_shown_once() -> None:
     reasons = ("1 volume of node-2", "3 volumes of node-7", "forbidden")
-    text = terminal_text(Report(result(undecided=tuple(undecided("a", r, check=CHECK) for r in reasons))), None).plain
+    text = terminal_text(Report(result(undecided=tuple(undecided("a", r, check=CHECK) for r in reasons))), None)
     assert [line for line in text.splitlines() if line[:1] == "-"] == [f"- {reasons[0]} (and 1 like it)", "- forbidden"]
 
 
 def test_input_without_stateful_workloads_is_no_pass() -> None:
     report = Report(result(workloads=()))
-    assert "No stateful workload" in terminal_text(report, 80).plain and "✅" not in markdown(report)
+    assert "No stateful workload" in terminal_text(report, 80) and "✅" not in markdown(report)
     assert {case.find("skipped") is not None for case in fromstring(junit(report)).iter("testcase")} == {True}
 
 
@@ -101,7 +119,7 @@ def test_a_file_that_was_not_read_is_a_pass_nowhere() -> None:
     assert report_data(report)["exitCode"] == 2 and "passed" not in report_data(report)["checks"].values()
     assert [case[0].tag for case in fromstring(junit(report)).iter("testcase")] == ["error"]
     assert not sarif(report, ROOT, ROOT)["runs"][0]["invocations"][0]["executionSuccessful"]
-    assert all("not YAML" in text for text in (markdown(report), html(report), terminal_text(report, 80).plain))
+    assert all("not YAML" in text for text in (markdown(report), html(report), terminal_text(report, 80)))
 
 
 def test_sarif_has_rules_fingerprints_and_suppressions() -> None:
@@ -139,10 +157,12 @@ def test_each_result_of_sarif_has_a_place_in_the_repository(place: str, uri: str
 
 def test_text_of_manifests_becomes_no_markup() -> None:
     text = "<img src=x>|\x1b[2J @team"
-    report = Report(result(finding(text, message=text, fix=Fix(text, ("```",), risk=text)), source=text))
+    report = Report(
+        result(finding(text, message=text, fix=Fix(text, (kubectl("get", "```"),), risk=text)), source=text)
+    )
     assert "<img" not in html(report) and "http" not in html(report).replace("http-equiv", "")
     assert "<img" not in markdown(report) and "@team" not in markdown(report) and "````sh" in markdown(report)
-    assert "\x1b" not in terminal_text(report, 80).plain and fromstring(junit(report)).get("failures") == "1"
+    assert "\x1b" not in terminal_text(report, 80) and fromstring(junit(report)).get("failures") == "1"
 
 
 def test_warnings_that_say_the_same_of_a_cluster_share_a_row() -> None:
@@ -152,13 +172,13 @@ def test_warnings_that_say_the_same_of_a_cluster_share_a_row() -> None:
     ]
     errors = [finding(name, place="") for name in "abc"]
     report = Report(result(*errors, *alike, finding("last", place="", check="budget-blocks", severity="note")))
-    for text in (terminal_text(report, None).plain, markdown(report)):
+    for text in (terminal_text(report, None), markdown(report)):
         assert (
             text.count("Delete on") == 1
             and "likewise 13 more: db-1, db-2, db-3, db-4, db-5, db-6 in team-0; db-7" in text
         )
         assert text.count("no budget covers it") == 4 and "5. statefulset/last" in text
-    assert terminal_text(replace(report, verbose=True), None).plain.count("Delete on") == 14
+    assert terminal_text(replace(report, verbose=True), None).count("Delete on") == 14
 
 
 def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> None:
@@ -173,6 +193,6 @@ def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> Non
         undecided("a", f"the operator of {owner} may take backups", check=CHECK)
         for owner in ("Kafka/bus", "Cluster/pg")
     ]
-    text = terminal_text(Report(result(undecided=tuple(undecided))), None).plain
+    text = terminal_text(Report(result(undecided=tuple(undecided))), None)
     assert "9 checks, for namespace a and namespace b\n    kubectl get pods -A -o yaml" in text
     assert text.count("may take backups") == 1

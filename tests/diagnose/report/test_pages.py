@@ -12,9 +12,10 @@ from scenarios.scenario import Scenario
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.report import render
+from quorate.diagnose.report.document import incident_report
 from quorate.diagnose.target import parse_target, resolve
 from quorate.model.kubectl import shell_lines
+from quorate.report import html, markdown
 from quorate.sources.dump.reader import Dump
 
 SOME = SCENARIOS[::5]
@@ -37,13 +38,13 @@ class Page(HTMLParser):
     def __init__(self, text: str) -> None:
         super().__init__()
         self.open: list[str] = []
-        self.seen: set[str] = set()
+        self.source, self.seen = text, list[str]()
         self.text = ""
         self.feed(text)
         assert not self.open
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        self.seen.add(tag)
+        self.seen.append(tag)
         assert not {name for name, _ in attrs} & {"src", "href", "onclick"}, "the page needs nothing from elsewhere"
         if tag not in self.VOID:
             self.open.append(tag)
@@ -58,7 +59,7 @@ class Page(HTMLParser):
 @pytest.mark.parametrize("case", SOME, ids=lambda c: c.id)
 def test_html(case: Scenario) -> None:
     found = answer(case)
-    page = Page(render([found], "html", source="a dump"))
+    page = Page(html.render(incident_report([found], "a dump")))
     assert found.headline in page.text and "a dump" in page.text
     for finding in found.findings:
         assert finding.sentence in page.text and all(c in page.text for c in shell_lines(finding.advice.steps))
@@ -68,8 +69,8 @@ def test_html(case: Scenario) -> None:
 @pytest.mark.parametrize("case", SOME, ids=lambda c: c.id)
 def test_markdown(case: Scenario) -> None:
     found = answer(case)
-    text = render([found], "markdown", source="a dump")
-    assert text.startswith("# Diagnosis of a dump\n") and text.endswith("\n") and "\n\n\n" not in text
+    text = markdown.render(incident_report([found], "a dump"))
+    assert text.startswith("## Diagnosis of a dump\n") and text.endswith("\n") and "\n\n\n" not in text
     assert text.count("```") % 2 == 0
     for block in re.findall(r"(?:^\|.*\n)+", text, re.M):
         columns = {len(re.findall(r"(?<!\\)\|", row)) for row in block.splitlines()}
@@ -82,7 +83,7 @@ def test_text_of_objects_is_escaped() -> None:
     found = answer(SCENARIOS[0])
     first = replace(found.findings[0], sentence=EVIL, title=EVIL)
     evil = replace(found, headline=EVIL, findings=(first,), remarks=(EVIL,))
-    page = Page(render([evil], "html", source=EVIL))
-    assert "script" not in page.seen and page.text.count(EVIL) >= 4
-    text = render([evil], "markdown", source=EVIL)
+    page = Page(html.render(incident_report([evil], EVIL)))
+    assert page.seen.count("script") == 1 and "<script>alert" not in page.source and page.text.count(EVIL) >= 4
+    text = markdown.render(incident_report([evil], EVIL))
     assert "<script" not in text and "](http" not in text.replace("\\](http", "")

@@ -14,8 +14,9 @@ from scenarios.scenario import Scenario
 from quorate.cli.main import main
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.playbook import built_in, built_in_names
-from quorate.diagnose.report import render
 from quorate.diagnose.report.data import SCHEMA_VERSION, schema
+from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import parse_target, resolve
 from quorate.sources.dump.reader import Dump
 
@@ -40,10 +41,11 @@ def test_every_dump(case: Scenario) -> None:
     parsed = parse_target([target], NAMESPACE)
     assert parsed is not None
     found = [diagnose(evidence, obj) for obj in resolve(evidence, parsed)]
-    report = json.loads(render(found, "json", source=str(path)))
+    render = diagnosis_formats(DiagnosisResult(evidence, tuple(found))).render
+    report = json.loads(render("json"))
     check(report)
     assert report["schemaVersion"] == SCHEMA_VERSION
-    assert yaml.load(render(found, "yaml", source=str(path)), yaml.CSafeLoader) == report
+    assert yaml.load(render("yaml"), yaml.CSafeLoader) == report
 
 
 @pytest.mark.parametrize("name", built_in_names())
@@ -52,7 +54,11 @@ def test_every_playbook(name: str) -> None:
     target = parse_target(["sts/db"], NAMESPACE)
     assert target is not None
     (obj,) = resolve(evidence, target)
-    check(json.loads(render([diagnose(evidence, obj, built_in(name))], "json")))
+    check(
+        json.loads(
+            diagnosis_formats(DiagnosisResult(evidence, (diagnose(evidence, obj, built_in(name)),))).render("json")
+        )
+    )
 
 
 def test_it_refuses_what_does_not_fit() -> None:

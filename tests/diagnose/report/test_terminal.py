@@ -1,10 +1,8 @@
 """The terminal output: the first screen has the problem, its start, cause and confidence, and the commands."""
 
-import io
 from dataclasses import replace
 
 import pytest
-from rich.console import Console
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE
 from scenarios.record import recorded
@@ -12,12 +10,14 @@ from scenarios.scenario import Scenario
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.report import terminal
+from quorate.diagnose.report.document import View, notes, overview
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import time_text
 from quorate.model.evidence import UnreadResource
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import shell_lines
+from quorate.report import terminal
+from quorate.report.document import Document
 from quorate.sources.dump.reader import Dump
 
 SCREEN = 24
@@ -36,12 +36,7 @@ def answer(case: Scenario) -> Diagnosis:
 def shown(
     found: list[Diagnosis], *, width: int | None = 80, one: bool = True, verbose: bool = False, live: bool = False
 ) -> list[str]:
-    console = Console(
-        file=io.StringIO(), width=width, force_terminal=width is not None, color_system=None, highlight=False
-    )
-    terminal.show(console, found, one=one, verbose=verbose, live=live)
-    assert isinstance(console.file, io.StringIO)
-    return console.file.getvalue().splitlines()
+    return terminal.render(Document("", [*overview(found, View(one, verbose, live=live))]), width).splitlines()
 
 
 @pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)
@@ -146,15 +141,12 @@ def test_markup_in_objects_is_escaped() -> None:
 
 
 def test_what_was_not_read_is_a_line_for_each_reason() -> None:
-    console = Console(file=io.StringIO(), width=100, highlight=False)
     unread = [
         UnreadResource("events", "prod", "forbidden"),
         UnreadResource("nodes", "", "forbidden"),
         UnreadResource("jobs.batch", "", "not served"),
     ]
-    terminal.notes(console, ["a remark"], unread)
-    assert isinstance(console.file, io.StringIO)
-    assert console.file.getvalue().splitlines() == [
+    assert terminal.render(Document("", notes(["a remark"], unread))).splitlines() == [
         "a remark",
         "not read (forbidden): events in prod, nodes",
         "not read (not served): jobs.batch",

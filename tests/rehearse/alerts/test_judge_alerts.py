@@ -11,9 +11,7 @@ from quorate.drills.trial import Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.rehearse.alerting import AlertJudge
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.alerts import alert_notes, alert_rows
-from quorate.rehearse.report.data import report_data
-from quorate.rehearse.report.markdown import markdown
+from quorate.rehearse.report.formats import rehearsal_formats
 
 pytestmark = pytest.mark.skipif(program("promtool") is None, reason="no promtool here: tools/prometheus.sh fetches it")
 CRASH, DELETE = ("etcd", "node-crash"), ("etcd", "pod-delete")
@@ -57,16 +55,15 @@ def test_a_drill_that_nobody_would_hear_of(judged: Callable[..., Report]) -> Non
     )
     assert report.alerts is not None
     assert [report.alerts.is_unnoticed(outcome) for outcome in report.outcomes] == [True, False]
-    data = report_data(report)
-    (crash, delete) = alert_rows(data)
-    assert crash[0] == "node-crash" and crash[1].startswith("Fyi after ")
-    assert crash[2].startswith("nobody would hear that nothing was written for 1")
-    assert delete == ("pod-delete", "none", "")
-    assert list(alert_notes(data["alerts"])) == [
+    text = rehearsal_formats(report).render("table").partition("Alerts that would fire in each drill\n")[2]
+    crash, delete, *notes = text.partition("\n\n")[0].splitlines()
+    assert crash.startswith("node-crash  Fyi after ") and ": nobody would hear that nothing was written for 1" in crash
+    assert delete == "pod-delete  none"
+    assert notes == [
         "Fires before anything happens: Watchdog.",
         "Cannot be judged here: NoLeader (the simulated cluster has no etcd_server_has_leader).",
     ]
-    assert "❌ nobody would hear that nothing was written" in markdown(data, "")
+    assert "❌ nobody would hear that nothing was written" in rehearsal_formats(report).render("markdown")
 
 
 def test_recording_rules_and_rules_that_fail(judged: Callable[..., Report]) -> None:

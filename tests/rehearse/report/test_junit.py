@@ -4,7 +4,11 @@ from dataclasses import replace
 from xml.etree import ElementTree
 
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.junit import junit
+from quorate.rehearse.report.formats import rehearsal_formats
+
+
+def junit(report: Report, failing: tuple[str, ...]) -> str:
+    return rehearsal_formats(report, failing=failing).render("junit")
 
 
 def test_a_suite_for_each_application_and_a_case_for_each_drill(recorded: Report) -> None:
@@ -39,7 +43,7 @@ def test_text_that_xml_does_not_allow(recorded: Report) -> None:
     outcome = replace(recorded.outcomes[0], why='a\x00b \x1b[1m<&>"]]> \ud800 é')
     suites = ElementTree.fromstring(junit(replace(recorded, outcomes=(outcome,)), ("fail",)).encode())
     failure = suites.find(".//failure")
-    assert failure is not None and failure.get("message") == 'a\ufffdb \ufffd[1m<&>"]]> \ufffd é'
+    assert failure is not None and failure.get("message") == 'a\ufffdb <&>"]]> \ufffd é'
 
 
 def test_skipped_drills(recorded: Report) -> None:

@@ -1,33 +1,24 @@
 """The Markdown report: what matters first, the rest folded; names and messages of a user's manifests do not become markup."""
 
+from dataclasses import replace
+
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.data import report_data
-from quorate.rehearse.report.markdown import markdown
+from quorate.rehearse.report.formats import rehearsal_formats
 
 
 def test_a_report(recorded: Report) -> None:
-    summary, *details = markdown(report_data(recorded), "To do: apply this fix.\nNobody takes over.").split("<details>")
-    assert summary.startswith(
-        "## ❌ Rehearsal: fail\n\n**To do: apply this fix.**\n\nNobody takes over.\n\n- etcd: judged as etcd; 2 of 3 must serve"
-    )
+    summary, drills, fixes = rehearsal_formats(recorded).render("markdown").split("<details>")
+    assert summary.startswith("## ❌ Rehearsal of etcd\n\n**To do: apply this fix. Then every drill passes.**\n\n")
+    assert "judged as: etcd; 2 of 3 must serve" in summary
     assert "| node-drain | ❌ fail | 17.5s |" in summary and "node-crash" not in summary
-    assert details[0].startswith("<summary>All drills of etcd: 1 pass, 1 fail</summary>\n\n| Drill |")
-    assert "| node-crash | ✅ pass |" in details[0]
-    fixes = "<details>".join(details[1:])
-    assert "   - etcd node-drain: fail → pass\n" in fixes and "   ```yaml\n   apiVersion: policy/v1\n" in fixes
-    assert all(text.count("</details>") == 1 for text in (details[0], *details[2:-1]))
+    assert drills.startswith("<summary>All drills of etcd: 1 fail, 1 pass</summary>\n\n| Drill |")
+    assert "| node-crash | ✅ pass |" in drills
+    assert "node-drain: ❌ fail -> ✅ pass\n" in fixes and "```yaml\napiVersion: policy/v1\n" in fixes
+    assert all(text.count("</details>") == 1 for text in (drills, fixes))
 
 
-def test_text_is_no_markup() -> None:
-    drill = {"workload": "prod/db", "drill": "<b>x", "verdict": "skipped", "why": "a|b <script>\n*c* @team `d`"}
-    workload = {"namespace": "prod", "name": "db", "replicas": 3, "quorum": 2, "judgedAs": "a group"}
-    report = {
-        "verdict": "skipped",
-        "warnings": [],
-        "workloads": [workload],
-        "drills": [drill],
-        "fixes": None,
-        "left": None,
-    }
-    (row,) = (line for line in markdown(report, "Nothing to do").splitlines() if "skipped |" in line)
-    assert row == "| &lt;b>x | ➖ skipped |  |  | a\\|b &lt;script> \\*c\\* @\u200bteam \\`d\\` |"
+def test_text_is_no_markup(recorded: Report) -> None:
+    outcome = replace(recorded.outcomes[0], drill="<b>x", verdict="skipped", why="a|b <script>\n*c* @team `d`")
+    text = rehearsal_formats(replace(recorded, outcomes=(outcome,))).render("markdown")
+    (row,) = (line for line in text.splitlines() if "skipped |" in line)
+    assert row == "| &lt;b>x | ➖ skipped | - | - | - | - | a\\|b &lt;script> \\*c\\* @\u200bteam \\`d\\` |"

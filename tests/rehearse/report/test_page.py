@@ -9,11 +9,16 @@ import pytest
 from tests.browser import CHROMIUM, Tab, browser
 
 from quorate.kube.clock import SECOND
+from quorate.rehearse.alerts.report import Alert, AlertReport
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.page.page import html
+from quorate.rehearse.report.formats import rehearsal_formats
 
-ALERTS = {("etcd", "node-crash"): ((40 * SECOND, "KubePodNotReady"),)}
+ALERTS = {("etcd", "node-crash"): (Alert(40 * SECOND, "KubePodNotReady"),)}
 in_a_browser = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
+
+
+def html(report: Report, alerts: dict[tuple[str, str], tuple[Alert, ...]] | None = None) -> str:
+    return rehearsal_formats(replace(report, alerts=alerts and AlertReport(alerts))).render("html")
 
 
 @pytest.fixture(scope="module")
@@ -58,9 +63,9 @@ def test_text_from_manifests_is_no_markup(recorded: Report) -> None:
             sources=sources,
             warnings=(evil,),
         ),
-        {(evil, "node-crash"): ((0, evil),)},
+        {(evil, "node-crash"): (Alert(0, evil),)},
     )
-    assert "<img" not in text and text.count("&lt;img src=x onerror=alert(1)&gt;&quot;&#x27;&amp;") > 20
+    assert "<img" not in text and text.count("&lt;img src=x onerror=alert(1)&gt;&#34;&#39;&amp;") > 20
 
 
 @in_a_browser
@@ -107,7 +112,7 @@ def test_the_page_works_by_keyboard(tab: Tab, page: str) -> None:
 def test_a_fix_can_be_copied(tab: Tab, page: str) -> None:
     tab.open(page)
     script = """(async () => { let copied = ''; navigator.clipboard.writeText = async text => { copied = text };
-        const button = document.querySelector('.yaml button'); button.click(); await null;
+        const button = document.querySelector('.code button'); button.click(); await null;
         return [button.hidden, copied, button.textContent] })()"""
     hidden, copied, label = tab.evaluate(script)
     assert not hidden and copied.startswith("apiVersion: policy/v1\nkind: PodDisruptionBudget\n") and label == "Copied"
@@ -121,5 +126,5 @@ def test_a_screen_reader_has_a_name_for_each_picture_and_a_table_behind_it(tab: 
     roles = [(n["role"]["value"], n.get("name", {}).get("value", "")) for n in nodes if not n["ignored"]]
     pictures = [name for role, name in roles if role in ("image", "img")]
     assert [p.split(":")[0] for p in pictures] == ["node-drain", "node-crash"]
-    assert sum(role == "table" for role, _ in roles) == 3
+    assert sum(role == "table" for role, _ in roles) == 4
     assert all(name for role, name in roles if role in ("button", "link", "heading"))

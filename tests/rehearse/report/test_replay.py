@@ -11,6 +11,7 @@ from quorate.rehearse.engine import Report
 from quorate.rehearse.recording import RecordedDrill, TraceError, recorded_drills
 from quorate.rehearse.replay import KEYS, Replay
 from quorate.rehearse.report.replay_screen import screen, story_lines
+from quorate.report.terminal import text_of
 
 
 @pytest.fixture(scope="module")
@@ -72,15 +73,15 @@ def test_playing_skips_quiet_stretches_and_ends(drills: tuple[RecordedDrill, ...
 
 @pytest.mark.parametrize(("width", "height"), [(200, 50), (120, 30), (80, 24), (40, 10), (10, 3)])
 def test_the_screen_has_the_size_of_the_terminal(drills: tuple[RecordedDrill, ...], width: int, height: int) -> None:
-    lines = screen(press(Replay(drills), "o"), width, height).plain.split("\n")
+    lines = text_of(screen(press(Replay(drills), "o"), width, height)).splitlines()
     assert len(lines) == height and max(map(len, lines)) <= width
 
 
 def test_the_screen_shows_the_members_and_the_log(drills: tuple[RecordedDrill, ...]) -> None:
-    text = screen(replace(Replay(drills), at=8 * SECOND), 150, 40).plain
+    text = text_of(screen(replace(Replay(drills), at=8 * SECOND), 150, 40))
     assert "is down: evicted · node-3 · Running 0/1" in text and "×" in text
     assert "0s  drain leader, follower" in text and "catching up" not in text.partition("█ leads")[0]
-    crash = screen(press(Replay(drills), "down", "o"), 80, 40).plain
+    crash = text_of(screen(press(Replay(drills), "down", "o"), 80, 40))
     (writes,) = (line for line in crash.splitlines() if line.startswith("writes"))
     assert "×" in writes or writes[7] == "│", "an outage of a second shows beside a quarter of an hour"
 
@@ -96,4 +97,4 @@ def test_a_drill_without_length(drills: tuple[RecordedDrill, ...]) -> None:
         {"length": 0, "members": {"db-0": [{"start": 0, "status": "serving"}]}, "outages": [], "steps": []}
     )
     drill = replace(drills[0], timeline=empty, pods={"db-0": ()}, story=(), events=())
-    assert "db-0" in screen(press(Replay((drill,)), "right", "left", "o"), 100, 20).plain
+    assert "db-0" in text_of(screen(press(Replay((drill,)), "right", "left", "o"), 100, 20))

@@ -1,26 +1,18 @@
 """The report fits every width, has colours only in a terminal, and contains valid YAML."""
 
-import io
 import re
 
 import pytest
 import yaml
-from rich.console import Console
 from tests.rehearse.conftest import Etcd
 
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
-from quorate.rehearse.report.terminal import _duration, print_report
+from quorate.rehearse.report.document import duration_cell
+from quorate.rehearse.report.formats import rehearsal_formats
 
 
-def shown(report, width: int, colour: bool = False) -> str:
-    out = io.StringIO()
-    print_report(
-        report,
-        Console(
-            file=out, width=width, highlight=False, force_terminal=colour, color_system="standard" if colour else None
-        ),
-    )
-    return out.getvalue()
+def shown(report, width: int) -> str:
+    return rehearsal_formats(report).render("table", width)
 
 
 @pytest.fixture(scope="module")
@@ -51,8 +43,12 @@ def test_reasons_move_below_in_a_narrow_terminal(ill) -> None:
     assert lines[5].startswith("  no writes for 17.5s: etcd-0 and etcd-1 down (evicted);")
 
 
-def test_colour_is_for_terminals(ill) -> None:
-    text = shown(ill, 120, colour=True)
+def test_colour_is_for_terminals(ill, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delenv("NO_COLOR", raising=False)
+    for name, value in {"FORCE_COLOR": "1", "TERM": "xterm", "COLUMNS": "120"}.items():
+        monkeypatch.setenv(name, value)
+    rehearsal_formats(ill).print("table")
+    text = capsys.readouterr().out
     assert "\x1b[1;31mfail" in text and "\x1b[32mpass" in text
     assert re.sub(r"\x1b\[[0-9;]*m", "", text) == shown(ill, 120)
 
@@ -118,4 +114,4 @@ def test_skipped_drills_have_no_figures(etcd, rehearse) -> None:
     ],
 )
 def test_spans(span: int, text: str) -> None:
-    assert _duration(span) == text
+    assert duration_cell(span) == text

@@ -14,8 +14,7 @@ from tests.programs import program
 
 from quorate.cli.main import app
 from quorate.sources.manifests.reader import read_manifests
-from quorate.watch.alert_tests import formats
-from quorate.watch.alert_tests.report import report_data
+from quorate.watch.alert_tests.report import report_data, result_formats
 from quorate.watch.alert_tests.running import Selection, check_folder, play_suite, read_suite, write_unit_tests
 from quorate.watch.alert_tests.suite import Result
 from quorate.watch.alert_tests.verdicts import outages
@@ -95,15 +94,19 @@ def test_an_outage_must_page(result: Result) -> None:
     gaps = tuple(outages(tickets, result.drills, result.inputs))
     unpaged = replace(result, verdicts=(), outages=gaps)
     assert unpaged.has_failed
-    assert "quorum-loss: prod/kafka takes no writes for 30m, and nothing pages" in formats.text(unpaged)
+    assert "quorum-loss: prod/kafka takes no writes for 30m, and nothing pages" in result_formats(unpaged).render(
+        "text"
+    )
 
 
 def test_the_formats_agree(result: Result) -> None:
     summary = report_data(result)["summary"]
     assert summary.startswith("1 of 12 alerts fires in its drill and stays silent in 1 good change; 1 fires in a good")
-    assert formats.text(result).splitlines()[0] == summary
-    assert "| quorum-loss | Lost | 4m | within 5m |" in formats.markdown(result)
-    failed = [case.get("name") for case in fromstring(formats.junit(result)).iterfind(".//testcase[failure]")]
+    assert result_formats(result).render("text").splitlines()[0] == summary
+    assert "| quorum-loss | Lost | 4m | within 5m |" in result_formats(result).render("markdown")
+    failed = [
+        case.get("name") for case in fromstring(result_formats(result).render("junit")).iterfind(".//testcase[failure]")
+    ]
     assert failed == ["Late", "Noisy", "Always", "Ambiguous"]
 
 

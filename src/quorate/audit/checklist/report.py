@@ -1,15 +1,15 @@
-"""A checklist as text, as Markdown and as data."""
+"""A checklist as a document and as data."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from textwrap import wrap
+from functools import partial
 from typing import Any
 
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, ItemState
 from quorate.audit.report.data import ref_data
-from quorate.audit.report.terminal import printable, text_columns
 from quorate.model.command import KubeconfigOptions
-from quorate.rehearse.report.markdown import code_block, escaped
+from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span, code
+from quorate.report.formats import Formats
 
 SIGNS: dict[ItemState, str] = {
     "done": "[x]",
@@ -49,35 +49,14 @@ class ChecklistReport:
             yield entry, [str(c.for_cluster(self.kubeconfig)) for c in entry.commands if last[c] is entry]
 
 
-def checklist_text(report: ChecklistReport, width: int | None) -> str:
-    """Commands are never broken, so that they can be pasted. `width` None: nothing is."""
-    columns = text_columns(width)
-    lines = wrap(report.title, columns)
+def checklist_document(report: ChecklistReport) -> Document:
+    blocks: list[Block] = []
     for item in report.checklist.items:
-        lines += ["", f"{SIGNS[item.state]} {item.title}: {item.state}"]
-        for entry, commands in report.with_commands(item):
-            text = report.statement(item, entry)
-            lines += wrap(
-                text,
-                columns,
-                initial_indent="    - ",
-                subsequent_indent=" " * 6,
-                break_on_hyphens=False,
-                break_long_words=False,
-            )
-            lines += [f"        {line}" for command in commands for line in command.split("\n")]
-    return "".join(f"{printable(line)}\n" for line in (*lines, "", f"{report.checklist.summary}."))
-
-
-def checklist_markdown(report: ChecklistReport) -> str:
-    lines = [f"## {escaped(report.title)}", ""]
-    for item in report.checklist.items:
-        lines.append(f"- [{'x' if item.state == 'done' else ' '}] **{item.title}**: {item.state}")
-        for entry, commands in report.with_commands(item):
-            lines.append(f"  - {escaped(report.statement(item, entry))}")
-            if code := "\n".join(commands):
-                lines += [f"    {line}" for line in code_block(code, "sh")]
-    return "\n".join((*lines, "", f"{report.checklist.summary}.", ""))
+        entries = [
+            Item(report.statement(item, entry), code(commands)) for entry, commands in report.with_commands(item)
+        ]
+        blocks += (Gap(), Item((Span(item.title, "strong"), f": {item.state}"), entries, f"{SIGNS[item.state]} "))
+    return Document(report.title, [*blocks, Gap(), Paragraph(f"{report.checklist.summary}.")])
 
 
 def checklist_data(report: ChecklistReport) -> dict[str, Any]:
@@ -97,3 +76,7 @@ def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
         "check": entry.check or None,
         "commands": report.commands(entry),
     }
+
+
+def checklist_formats(report: ChecklistReport) -> Formats:
+    return Formats(partial(checklist_data, report), lambda _: checklist_document(report))

@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterator
 from difflib import unified_diff
-from textwrap import fill
 
 from quorate.audit.fixing.combination import Combination
 from quorate.model.finding import Finding
+from quorate.report.document import Block, Item, Paragraph
 
 
 def diff(combination: Combination) -> str:
@@ -23,26 +23,25 @@ def _lines(text: str) -> list[str]:
     return re.findall(r"[^\n]*\n|[^\n]+", text)
 
 
-def summary(combination: Combination, *, is_written: bool, width: int) -> str:
+def summary(combination: Combination, *, is_written: bool) -> list[Block]:
     """Return which fixes were made, what they cost, and which were not made."""
-    lines = [line for f in combination.fixed for line in _fixed(f, "fixed" if is_written else "would fix")]
-    for finding, reason in combination.refused:
-        lines += [f"not fixed: {finding.check} in {finding.subject.argument}", f"  {reason}"]
-    lines.append(_conclusion(combination, is_written))
-    return "\n".join(
-        fill(line, width, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False) for line in lines
-    )
+    entries = [list(_fixed(finding, "fixed" if is_written else "would fix")) for finding in combination.fixed]
+    entries += [[f"not fixed: {f.check} in {f.subject.argument}", reason] for f, reason in combination.refused]
+    blocks: list[Block] = []
+    for first, *more in entries:
+        blocks += [Paragraph(first, hang=4), *(Item(line, mark="  ") for line in more)]
+    return [*blocks, Paragraph(_conclusion(combination, is_written), hang=4)]
 
 
 def _fixed(finding: Finding, verb: str) -> Iterator[str]:
     fix = finding.fix
     yield f"{verb}: {finding.check} in {finding.subject.argument}: {fix.title}"
     if fix.risk:
-        yield f"  Mind: {fix.risk}"
+        yield f"Mind: {fix.risk}"
     if fix.immutable:
-        yield f"  {fix.immutable} is immutable: a cluster that has the object refuses this manifest."
+        yield f"{fix.immutable} is immutable: a cluster that has the object refuses this manifest."
         if any(change.new["kind"] == "StatefulSet" for change in fix.edits):
-            yield "  docs/resize.md says what quorate resize can change there without a restart."
+            yield "docs/resize.md says what quorate resize can change there without a restart."
 
 
 def _conclusion(combination: Combination, is_written: bool) -> str:

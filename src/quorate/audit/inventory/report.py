@@ -1,21 +1,19 @@
-"""The inventory and the other days of the plan: as text, Markdown, a page and data."""
+"""The inventory and the other days of the plan: as a document and as data."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from textwrap import wrap
+from functools import partial
 from typing import Any
 
 from quorate.audit.inventory.days import PlanDay
 from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
-from quorate.audit.report.terminal import printable, text_columns
 from quorate.checks.backups.status import BackupStatus
-from quorate.diagnose.case import plural
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.times import time_text
-from quorate.rehearse.report.markdown import code_block, escaped, table_row
-from quorate.rehearse.report.page.document import copyable, document, table
-from quorate.rehearse.report.page.markup import tag
+from quorate.model.wording import plural, some
+from quorate.report.document import Document, Gap, Paragraph, Section, Span, code, optional, table
+from quorate.report.formats import Formats
 
 HEADINGS = ("Namespace", "Workload", "Software", "Members", "Class", "Size", "Reclaim", "Budget", "Spread", "Backup")
 UNKNOWN = "unknown"
@@ -45,12 +43,8 @@ class InventoryReport:
                 reasons.setdefault(entry.backup.reason, []).append(entry.workload.ref.name)
         return [
             *(f"There may be more workloads: {gap}." for gap in self.inventory.gaps),
-            *(f"Backups of {_some(names)} are unknown: {reason}." for reason, names in reasons.items()),
+            *(f"Backups of {some(names)} are unknown: {reason}." for reason, names in reasons.items()),
         ]
-
-
-def _some(names: Sequence[str]) -> str:
-    return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
 
 
 def _cells(entry: InventoryEntry) -> list[str]:
@@ -83,59 +77,15 @@ def _backup_cell(status: BackupStatus | None) -> str:
     return f"{human_duration(status.age)} ({status.backup.kind}{remark})"
 
 
-def inventory_text(report: InventoryReport, width: int | None) -> str:
-    """Commands are never broken. The namespace has a column only if there are several."""
-    columns = text_columns(width)
-    first = 0 if len({row[0] for row in report.rows}) > 1 else 1
-    rows = [row[first:] for row in ([h.upper() for h in HEADINGS], *report.rows)] if report.rows else []
-    sections = [
-        wrap(report.title, columns),
-        [FIRST_DAY] * bool(rows) + list(_tables(rows, 2 - first, columns)),
-        [line for note in report.notes for line in wrap(note, columns)],
-        [
-            line
-            for day in report.days
-            for line in (*wrap(_heading(day), columns, subsequent_indent="  "), *(f"    {c}" for c in day.commands))
-        ],
-    ]
-    return "\n\n".join("\n".join(map(printable, lines)) for lines in sections if lines) + "\n"
-
-
-def _tables(rows: Sequence[Sequence[str]], names: int, width: int) -> Iterator[str]:
-    """Yield the lines. Columns that do not fit go to a further table, which repeats the first `names` columns."""
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    tables: list[list[int]] = []
-    for column in range(names, len(widths)):
-        if not tables or sum(widths[c] + 2 for c in tables[-1]) + widths[column] > width:
-            tables.append(list(range(names)))
-        tables[-1].append(column)
-    for number, shown in enumerate(tables):
-        yield from [""] * bool(number)
-        yield from ("  ".join(row[c].ljust(widths[c]) for c in shown).rstrip() for row in rows)
-
-
-def _heading(day: PlanDay) -> str:
-    return f"Day {day.number}: {day.title}{f' ({day.note})' if day.note else ''}"
-
-
-def inventory_markdown(report: InventoryReport) -> str:
-    lines = [f"## {escaped(report.title)}", ""]
-    if report.rows:
-        lines += [f"### {FIRST_DAY}", "", table_row(HEADINGS), table_row(["---"] * len(HEADINGS))]
-        lines += [*(table_row(map(escaped, row)) for row in report.rows), ""]
-    lines += [line for note in report.notes for line in (escaped(note), "")]
+def inventory_document(report: InventoryReport, format: str = "table") -> Document:
+    """In a terminal the namespace has a column only if there are several."""
+    first = int(format == "table" and len({row[0] for row in report.rows}) == 1)
+    workloads = table(HEADINGS[first:], (row[first:] for row in report.rows), keys=2 - first)
+    blocks = [*optional(FIRST_DAY, [workloads] if report.rows else []), Gap(), *map(Paragraph, report.notes)]
     for day in report.days:
-        lines += [f"### {escaped(_heading(day))}", ""]
-        lines += [*code_block("\n".join(day.commands), "sh"), ""] if day.commands else []
-    return "\n".join(lines)
-
-
-def inventory_html(report: InventoryReport) -> str:
-    parts = [tag("h2", FIRST_DAY), table(HEADINGS, report.rows), *(tag("p", note) for note in report.notes)]
-    for day in report.days:
-        parts += [tag("h2", f"Day {day.number}: {day.title}"), *([tag("p", day.note)] if day.note else [])]
-        parts += [copyable("Commands", "\n".join(day.commands))] if day.commands else []
-    return document(report.title, tag("header", tag("h1", "Inventory"), tag("p", report.title)), tag("main", *parts))
+        title = (f"Day {day.number}: {day.title}", Span(f" ({day.note})" if day.note else "", "dim"))
+        blocks.append(Section(title, code(day.commands, indent=4)))
+    return Document(report.title, blocks)
 
 
 def inventory_data(report: InventoryReport) -> dict[str, Any]:
@@ -179,3 +129,7 @@ def _backup_data(status: BackupStatus | None) -> dict[str, Any]:
             "ageSeconds": status.age // SECOND,
         }
     return data | ({"reason": status.reason} if status.reason else {})
+
+
+def inventory_formats(report: InventoryReport) -> Formats:
+    return Formats(partial(inventory_data, report), partial(inventory_document, report))

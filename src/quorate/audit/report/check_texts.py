@@ -1,10 +1,11 @@
 """What the audit says about its checks: their list, and the explanation of one."""
 
 from collections.abc import Sequence
-from textwrap import fill
 from typing import Any
 
 from quorate.checks.check import Check
+from quorate.report.document import Document, Gap, Item, Paragraph, status, table
+from quorate.report.formats import Formats
 
 
 def check_data(check: Check) -> dict[str, Any]:
@@ -22,18 +23,11 @@ def check_data(check: Check) -> dict[str, Any]:
     }
 
 
-def check_list(checks: Sequence[Check], width: int | None) -> str:
-    """`width` None: no line is broken."""
-    rows = [("CHECK", "AT WORST", "FINDS"), *((c.id + " *" * c.live, c.severity, c.title) for c in checks)]
-    column = max(len(id) for id, _, _ in rows)
-    heads = [f"{id:{column}}  {severity:8}  " for id, severity, _ in rows]
-    lines = [
-        fill(title, max(width, len(head) + 20), initial_indent=head, subsequent_indent=" " * len(head))
-        if width
-        else head + title
-        for head, (_, _, title) in zip(heads, rows, strict=True)
-    ]
-    return "\n".join((*lines, "", "* needs a cluster or a dump. More about a check: quorate audit --explain CHECK"))
+def list_formats(checks: Sequence[Check]) -> Formats:
+    rows = ((check.id + " *" * check.live, status(check.severity), check.title) for check in checks)
+    note = Paragraph("* needs a cluster or a dump. More about a check: quorate audit --explain CHECK")
+    document = Document("", [table(("Check", "At worst", "Finds"), rows, prose=20), Gap(), note])
+    return Formats(lambda: list(map(check_data, checks)), lambda _: document)
 
 
 def description(check: Check) -> str:
@@ -47,8 +41,8 @@ def facts(check: Check) -> list[tuple[str, str]]:
     return [(heading, text) for heading, text in pairs if text.strip(" -")]
 
 
-def explanation(check: Check, width: int) -> str:
+def check_formats(check: Check) -> Formats:
     worst = check.severity + ("; needs a cluster or a dump" if check.live else "")
-    rows = (("At worst", worst), *facts(check))
-    lines = (fill(t, width, initial_indent=f"{h}:".ljust(10), subsequent_indent=" " * 10) for h, t in rows)
-    return "\n".join((f"{check.id}: {check.title}", "", fill(description(check), width), "", *lines))
+    items = (Item(text, mark=f"{heading}:".ljust(10)) for heading, text in (("At worst", worst), *facts(check)))
+    document = Document(f"{check.id}: {check.title}", [Gap(), Paragraph(description(check)), Gap(), *items])
+    return Formats(lambda: check_data(check), lambda _: document)

@@ -18,7 +18,7 @@ VARYING = lazy_regex(r" \(with [^)]*\)|\d[\d.hms]*(?: volumes?\b)?")
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class FindingRow:
     """`alike`: the further findings for which it stands."""
 
     number: int
@@ -38,14 +38,14 @@ class Row:
         return f"likewise {len(self.alike)} more: {listed}{rest}" if self.alike else ""
 
 
-def rows_of(report: Report) -> list[Row]:
+def rows_of(report: Report) -> list[FindingRow]:
     findings = report.result.findings
     groups: dict[object, list[Finding]] = {}
     likenesses = [_likeness(f, report) for f in findings]
     counts = Counter(likenesses)
     for position, (finding, likeness) in enumerate(zip(findings, likenesses, strict=True)):
         groups.setdefault(likeness if likeness and counts[likeness] >= MIN_ALIKE else position, []).append(finding)
-    return [Row(number, first, tuple(alike)) for number, (first, *alike) in enumerate(groups.values(), 1)]
+    return [FindingRow(number, first, tuple(alike)) for number, (first, *alike) in enumerate(groups.values(), 1)]
 
 
 def _likeness(finding: Finding, report: Report) -> tuple[str, ...]:
@@ -59,7 +59,7 @@ def _shows_all(report: Report) -> bool:
     return report.verbose or len(report.result.findings) <= MAX_FIXES
 
 
-def fixes_to_show(report: Report, rows: Sequence[Row]) -> list[tuple[int, Finding, int]]:
+def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[int, Finding, int]]:
     """Return (the number of its row, finding, how many further findings of its check it stands for)."""
     if _shows_all(report):
         return [(row.number, row.finding, 0) for row in rows]

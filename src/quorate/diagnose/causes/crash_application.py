@@ -15,6 +15,7 @@ from quorate.diagnose.template_changes import latest_changes, update_that_began_
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import logs
 from quorate.model.fix import Fix
+from quorate.model.redaction import redact
 
 ID = "crash-application"
 TITLE = "The application exits with an error"
@@ -61,7 +62,7 @@ def detect(case: Case) -> Finding | None:
         )
     last = f": {crash.log_lines[-1]}" if crash.log_lines else ""
     if crash.exit is not None and crash.exit.code == 0 and (command := words(pod.container_spec())):
-        last = f": its command `{command[:120]}` comes to an end"
+        last = f": its command `{redact(command)[:120]}` comes to an end"
     elif last and not ERROR_LINE.search(last) and not CONTRAST.search(last) and not _is_known(case, crash):
         last = f", and the last line of its log names no error{last}"
     setting = setting_in(settings_of(case.evidence, case.obj), last)

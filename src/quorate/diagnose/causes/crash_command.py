@@ -7,6 +7,7 @@ from quorate.diagnose.hidden_files import is_hidden, mount_at, source_of
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.redaction import redact
 from quorate.model.unseen import is_from_text
 
 ID = "crash-command"
@@ -60,7 +61,7 @@ def detect(case: Case) -> Finding | None:
     assessment = assess(case, crash, 0.93)
     if pod.message and pod.reason != "CrashLoopBackOff":
         assessment.supports(0.4, pod.message, f"{pod.status_path}.state.waiting")
-    command_text = f" ({' '.join(map(str, command))[:80]})" if command else ""
+    command_text = f" ({redact(' '.join(map(str, command)))[:80]})" if command else ""
     stated = f"{pod.message}\n{crash.exit.message if crash.exit is not None else ''}"
     program = _PROGRAM.search(stated)
     problem = next((text for word, text in _PROBLEMS if word in stated), "") if program else ""

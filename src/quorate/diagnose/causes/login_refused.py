@@ -94,7 +94,7 @@ def detect(case: Case) -> Finding | None:
         return (explained(case, problem, ID, TITLE) if is_alone else None) or _key_refused(case, problem)
     if (broken := password_with_line_break(case, _credentials([problem.spec]))) is not None:
         secret, key_ = broken
-        sentence = f"{state_of_pods(problem)}: {key_} of Secret {secret} ends with a line break, which became a part of the password: {problem.message.text}"
+        sentence = f"{state_of_pods(problem)}: {key_} of Secret {secret} ends with a line break, which became a part of the password, and the log says: {problem.message.text}"
         assessment = assess(case, problem).supports(
             0.6, f"the value of {key_} ends with a line break", f"Secret/{secret}"
         )

@@ -5,6 +5,7 @@ from quorate.diagnose.crashes import log_command
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.probing import concerns
 from quorate.diagnose.rollback import advice_with_rollback
+from quorate.model.redaction import redact
 
 ID = "post-start-failed"
 TITLE = "The postStart hook of a container fails"
@@ -37,7 +38,7 @@ def detect(case: Case) -> Finding | None:
         pods = [p for p in case.in_stage("crashing") if p.container == pod.container]
         sentence = (
             f"{names(pods)} {verb(pods, 'is')} killed at each start: the postStart hook of container {pod.container} "
-            f"{f'(`{command[:120]}`) ' if command else ''}fails"
+            f"{f'(`{redact(command)[:120]}`) ' if command else ''}fails"
         )
         summary = "Correct the hook. It runs as soon as the container does, so it has to wait by itself for what it needs of the application"
         advice = advice_with_rollback(case, summary, log_command(case, pod))

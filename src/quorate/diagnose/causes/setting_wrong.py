@@ -27,8 +27,8 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import is_respelt, nearest
 from quorate.model.fix import Fix, Step, patch_container, set_env
-from quorate.model.logs.lines import SECRET
 from quorate.model.logs.messages import log_of
+from quorate.model.redaction import may_be_secret
 
 ID = "setting-wrong"
 TITLE = "A setting is missing or not valid"
@@ -144,7 +144,7 @@ def _name_again(case: Case, holder: str, present: str, wanted: str) -> Fix:
     summary = (
         f"Give {holder} the key {wanted}{f' with the value of {present}' if present else ''}: the next start reads it"
     )
-    if kind != "ConfigMap" or not value or "@" in value or any(w in wanted.lower() for w in SECRET):
+    if kind != "ConfigMap" or not value or "@" in value or may_be_secret(wanted, value):
         return Fix(summary)
     risk = f"{present} may stay: others may have begun to use it"
     return Fix(summary, (patch_config_map(case.namespace, name, wanted, value),), risk)
@@ -216,7 +216,7 @@ def _give(case: Case, problem: LoggedProblem, variable: str, similar: str) -> Fi
 
 def _value_elsewhere(case: Case, problem: LoggedProblem, variable: str, similar: str) -> tuple[str, str]:
     """Return the value of the variable that was misspelt, or of this one in another workload, and where it is; "" for secrets."""
-    if any(word in variable.lower() for word in SECRET):
+    if may_be_secret(variable):
         return "", ""
     own = next((str(v.get("value") or "") for v in problem.spec.get("env") or () if v["name"] == similar), "")
     if own and "@" not in own:

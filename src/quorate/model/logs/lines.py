@@ -14,6 +14,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.model.events import instant
 from quorate.model.logs.times import named_time
+from quorate.model.redaction import redact
 from quorate.software.literals import alternatives_of, may_match
 
 Level = Literal["fatal", "error", "warning", "info", ""]
@@ -52,14 +53,6 @@ FRAME = lazy_regex(
     |\#\d+\ |\s+thrown\ in\ |Stack\ trace:|stack\ backtrace:|note:\ run\ with\ `RUST_BACKTRACE|\s+\d+:\s+(?:0x[0-9a-f]+|[\w<>:]+)""",
     re.X,
 )
-PASSWORD = lazy_regex(
-    r"""(?<=://)([^\s:/@]*):[^\s@]+(?=@)
-    |\b((?:[\w.-]*(?:passw(?:or)?d|pwd|secret|token|api[_-]?key))["']?\s*[=:]\s*["']?)(?!(?:YES|NO|signature|expired|malformed|has|was|\d{3}|required|missing|not|is|must|invalid|field|Get|Post|Put|Patch|Delete)\b
-    |(?:secrets?|serviceaccounts?)\ (?:"[\w.-]+"\ )?(?:already\ exists|not\ found|is\ forbidden))[^\s"',;&)]+""",
-    re.X | re.I,
-)
-SECRET = ("://", "passw", "pwd", "secret", "token", "key")
-"""Each password is found after one of these."""
 COLLECTED = lazy_regex(
     r'\s*"?(?:textPayload"?: *"(?P<text>.*?)"?,?|(?:severity|insertId|logName|receiveTimestamp)"?: *"[^"]*",?)\s*'
 )
@@ -79,6 +72,9 @@ CONTINUED = lazy_regex(r"\s+\| ?|\s+error=\s*$")
 
 LONGEST = 2000
 """Characters of a message that are read: some programs print whole files in a line, which takes long to search."""
+
+LONGEST_RECORD = 100_000
+"""Characters of a line, which may be a record of JSON with a stack trace."""
 
 KNOWN_LINES = 1 << 12
 """So many different lines are not read again: the pods of a workload write the same, and many programs repeat themselves."""
@@ -181,6 +177,7 @@ def _messages(text: str) -> Iterator[LogLine]:
         text = text[found.end() :]
     if not text.strip() or GONE.match(text):
         return
+    text = redact(text[:LONGEST_RECORD])  # now, while values still have their keys and nothing is cut off
     fields = _passed_on(_fields(text if text.startswith("{") else text[:LONGEST]))
     if isinstance(fields.get("textPayload"), str):
         yield from _messages(fields["textPayload"])
@@ -286,10 +283,7 @@ def _level(text: str) -> Level:
 
 def _clean(text: str) -> str:
     """Return the text without passwords and escaped quotes."""
-    text = text.strip()[:LONGEST].replace('\\"', '"')
-    if not may_match(((SECRET,),), text.lower()):
-        return text  # the search for passwords takes longer than all else
-    return PASSWORD.sub(lambda m: f"{m[1]}:***" if m[1] is not None else f"{m[2]}***", text)
+    return redact(text.strip()[: 2 * LONGEST].replace('\\"', '"'))[:LONGEST]
 
 
 LASTING, LAST_LINES = 3, 12

@@ -7,20 +7,21 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.fixes import ManifestChange
-from quorate.rehearse.report.alerts import alerts_data
 
 WORST_FIRST = ("fail", "degraded", "pass", "skipped")
-"""The verdict of the report is the worst one of its drills."""
+
+
+def worst_verdict(report: Report) -> str:
+    return min((o.verdict for o in report.outcomes), key=WORST_FIRST.index, default="skipped")
 
 
 def report_data(report: Report) -> dict[str, Any]:
-    verdicts = {o.verdict for o in report.outcomes}
     evaluation = report.fix_evaluation
     return {
         "apiVersion": "quorate.dev/v1",
         "kind": "RehearsalReport",
         "seed": report.seed,
-        "verdict": next((v for v in WORST_FIRST if v in verdicts), "skipped"),
+        "verdict": worst_verdict(report),
         "workloads": [
             {
                 "namespace": w.namespace,
@@ -38,8 +39,32 @@ def report_data(report: Report) -> dict[str, Any]:
         "warnings": list(report.warnings),
         "drills": [_drill(o) for o in report.outcomes],
         "fixes": None if evaluation is None else [_fix(f, report) for f in evaluation.fixes],
-        "alerts": alerts_data(report),
+        "alerts": _alerts(report),
         "left": None if evaluation is None else [_remaining(o) for o in evaluation.remaining],
+    }
+
+
+def _alerts(report: Report) -> dict[str, Any] | None:
+    """Return the field `alerts` of `-o json`; None if no rules were given."""
+    alerts = report.alerts
+    if alerts is None:
+        return None
+    return {
+        "drills": [
+            {
+                "workload": o.workload,
+                "drill": o.drill,
+                "unnoticed": alerts.is_unnoticed(o),
+                "firing": [
+                    {"alert": a.name, "severity": a.severity, "afterSeconds": a.after // SECOND}
+                    for a in alerts.firing[o.workload, o.drill]
+                ],
+            }
+            for o in report.outcomes
+            if (o.workload, o.drill) in alerts.firing
+        ],
+        "always": list(alerts.always),
+        "notJudged": [{"alert": alert, "why": why} for alert, why in alerts.unjudged.items()],
     }
 
 

@@ -1,24 +1,23 @@
 """A replay in the terminal: a lane for each member, the state of its pod, and the log beside or below them."""
 
 from collections.abc import Sequence
-
-from rich.cells import cell_len
-from rich.text import Text
+from itertools import zip_longest
 
 from quorate.drills.timeline import MemberSituation
 from quorate.rehearse.recording import RecordedDrill
 from quorate.rehearse.replay import HELP, Replay
-from quorate.rehearse.report.page.picture import short_time
-from quorate.rehearse.report.terminal import COLOURS
-from quorate.rehearse.story import TimelineEntry, is_waiting, member_text
+from quorate.rehearse.report.picture import short_time
+from quorate.rehearse.story import is_waiting, member_text
 from quorate.rehearse.time_axis import TimeAxis, time_axis
+from quorate.report.document import Span, Style, spans, status
+from quorate.report.terminal import Line, fitted
 
-LOOKS = {
-    "leader": ("█", "blue"),
-    "serving": ("▬", "cyan"),
-    "running": ("▒", "yellow"),
-    "down": ("·", "dim"),
-    "outage": ("×", "bold red"),
+LOOKS: dict[str, Span] = {
+    "leader": Span("█", "good"),
+    "serving": Span("▬", "info"),
+    "running": Span("▒", "warning"),
+    "down": Span("·", "dim"),
+    "outage": Span("×", "bad"),
 }
 """Character and style of each situation, so that they differ without colours too."""
 LEGEND = (
@@ -30,35 +29,24 @@ LEGEND = (
 )
 MIN_LOG_WIDTH = 60
 """Columns of the log beside the lanes. In a narrower terminal it is below them."""
-KIND_STYLES = {"step": "bold", "outage": "bold red", "member": "", "event": "dim", "alert": "yellow"}
+KIND_STYLES: dict[str, Style] = {"step": "strong", "outage": "bad", "member": "", "event": "dim", "alert": "warning"}
 
 
-def screen(replay: Replay, width: int, height: int) -> Text:
-    """Return what fills a terminal of this size."""
-    drill = replay.drill
-    head = [
-        Text.assemble(
-            (f"{drill.workload} {drill.drill}", "bold"),
-            " ",
-            (drill.verdict, COLOURS[drill.verdict]),
-            f"  drill {replay.index + 1} of {len(replay.drills)}  ",
-            (_clock(replay), "bold"),
-        ),
-        Text(drill.why, style="dim"),
-        Text(),
-    ]
-    foot = [Text(), Text(HELP, style="dim")]
-    beside = width >= 2 * MIN_LOG_WIDTH
-    lanes = _lanes(replay, width // 2 - 2 if beside else width)
-    room = height - len(head) - len(foot) - (0 if beside else len(lanes) + 1)
-    log = _log(replay, max(0, room), width - width // 2 if beside else width)
-    body = _beside(lanes, log, width // 2) if beside else [*lanes, Text(), *log]
-    body = body[: max(0, height - len(head) - len(foot))]
-    filler = [Text()] * (height - len(head) - len(foot) - len(body))
-    lines = [*head, *body, *filler, *foot][:height]
-    for line in lines:
-        line.truncate(width, overflow="ellipsis")
-    return Text("\n").join(lines)
+def screen(replay: Replay, width: int, height: int) -> list[Line]:
+    """Return the lines that fill a terminal of this size."""
+    drill, position = replay.drill, f"  drill {replay.index + 1} of {len(replay.drills)}  "
+    title = (Span(f"{drill.workload} {drill.drill} ", "strong"), status(drill.verdict), position)
+    head = [spans((*title, Span(_clock(replay), "strong"))), spans(drill.why, "dim"), []]
+    foot = [[], [Span(HELP, "dim")]]
+    room = max(0, height - len(head) - len(foot))
+    if width >= 2 * MIN_LOG_WIDTH:
+        pairs = zip_longest(_lanes(replay, width // 2 - 2), _log(replay, room), fillvalue=list[Span]())
+        body = [fitted(lane, width // 2 - 1, pad=True) + spans([" "]) + entry for lane, entry in pairs]
+    else:
+        lanes = _lanes(replay, width)
+        body = [*lanes, [], *_log(replay, max(0, room - len(lanes) - 1))]
+    body += [[]] * room
+    return [fitted(line, width) for line in (*head, *body[:room], *foot)][:height]
 
 
 def _clock(replay: Replay) -> str:
@@ -66,37 +54,25 @@ def _clock(replay: Replay) -> str:
     return f"{short_time(replay.at)} of {short_time(replay.drill.timeline.length)}  {state}"
 
 
-def _beside(left: Sequence[Text], right: Sequence[Text], width: int) -> list[Text]:
-    lines = []
-    for number in range(max(len(left), len(right))):
-        line = left[number].copy() if number < len(left) else Text()
-        line.append(" " * (width - cell_len(line.plain)))
-        lines.append(line + right[number] if number < len(right) else line)
-    return lines
-
-
 # -- the lanes
 
 
-def _lanes(replay: Replay, width: int) -> list[Text]:
+def _lanes(replay: Replay, width: int) -> list[Line]:
     drill = replay.drill
     axis = time_axis(drill.timeline)
     indent = max(map(len, (*drill.timeline.members, "writes"))) + 1
     columns = max(10, width - indent)
     cursor = min(columns - 1, int(axis.place(replay.at) * columns))
-    lines = [Text(" " * indent + _steps(drill, axis, columns), style="bold")]
+    lines = [[Span(" " * indent + _steps(drill, axis, columns), "strong")]]
     for name in drill.timeline.members:
         now = drill.situation(name, replay.at)
         kinds = [_kind(drill.situation(name, at)) for at in _times(axis, columns)]
-        lines.append(Text(f"{name:<{indent}}") + _lane(kinds, cursor))
+        lines.append(_lane(name.ljust(indent), kinds, cursor))
         details = " · ".join(filter(None, (member_text(now), now.node, drill.pod(name, replay.at))))
-        lines.append(Text(" " * indent + details, style="dim" if now.status == "serving" else ""))
+        lines.append(spans([" " * indent + details], "dim" if now.status == "serving" else ""))
     outages = ["outage" if _has_outage(drill, axis, column, columns) else "" for column in range(columns)]
-    lines.append(Text(f"{'writes':<{indent}}") + _lane(outages, cursor))
-    legend = Text(" " * indent)
-    for kind, text in LEGEND:
-        legend.append(LOOKS[kind][0], LOOKS[kind][1]).append(f" {text}  ", "dim")
-    return [*lines, Text(), legend]
+    legend = [part for kind, text in LEGEND for part in (LOOKS[kind], Span(f" {text}  ", "dim"))]
+    return [*lines, _lane("writes".ljust(indent), outages, cursor), [], [Span(" " * indent), *legend]]
 
 
 def _times(axis: TimeAxis, columns: int) -> list[int]:
@@ -114,12 +90,10 @@ def _kind(situation: MemberSituation) -> str:
     return "leader" if situation.status == "serving" and situation.leader else situation.status
 
 
-def _lane(kinds: Sequence[str], cursor: int) -> Text:
-    lane = Text()
-    for column, kind in enumerate(kinds):
-        character, style = LOOKS.get(kind, ("─", "dim"))
-        lane.append(*(("│", "bold reverse") if column == cursor else (character, style)))
-    return lane
+def _lane(name: str, kinds: Sequence[str], cursor: int) -> Line:
+    lane = [LOOKS.get(kind, Span("─", "dim")) for kind in kinds]
+    lane[cursor] = Span("│", "strong")
+    return spans([name]) + lane
 
 
 def _steps(drill: RecordedDrill, axis: TimeAxis, columns: int) -> str:
@@ -133,20 +107,17 @@ def _steps(drill: RecordedDrill, axis: TimeAxis, columns: int) -> str:
 # -- the log
 
 
-def _log(replay: Replay, height: int, width: int) -> list[Text]:
+def _log(replay: Replay, height: int) -> list[Line]:
     """Return the newest entries up to now; those of this moment are marked."""
     entries = [entry for entry in replay.drill.events if entry.at <= replay.at]
-    return [_entry(e, e.at == replay.at, width) for e in entries[-height:]] if height else []
-
-
-def _entry(entry: TimelineEntry, is_new: bool, width: int) -> Text:
-    line = Text.assemble(
-        ("▸" if is_new else " ", "bold"),
-        f"{short_time(entry.at):>7}  ",
-        (" ".join(entry.text.split()), KIND_STYLES[entry.kind]),
-    )
-    line.truncate(width, overflow="ellipsis")
-    return line
+    return [
+        [
+            Span("▸" if e.at == replay.at else " ", "strong"),
+            Span(f"{short_time(e.at):>7}  "),
+            *spans(e.text, KIND_STYLES[e.kind]),
+        ]
+        for e in (entries[-height:] if height else ())
+    ]
 
 
 def story_lines(drill: RecordedDrill) -> list[str]:

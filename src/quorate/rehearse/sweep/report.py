@@ -1,19 +1,25 @@
-"""The summary of a sweep as plain data, as lines for a terminal, as Markdown and as CSV. docs/sweep.md describes it."""
+"""The summary of a sweep as plain data, as rows for CSV and as a document. docs/sweep.md describes it."""
 
-import csv
-import io
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Any
 
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import SECOND, Duration
-from quorate.model.wording import short_duration
-from quorate.rehearse.report.markdown import escaped
+from quorate.rehearse.report.document import duration_cell
 from quorate.rehearse.sweep.grid import Combination
 from quorate.rehearse.sweep.replay_command import ReplayCommand
 from quorate.rehearse.sweep.summary import WORST_FIRST, CaseErrors, Distribution, Row, SweepReport
+from quorate.report.document import Block, Document, Figure, Gap, Item, Paragraph, Section, code, status, table
+from quorate.report.formats import Formats
 
-FIGURES = ("PASS", "DEGRADED", "FAIL", "MEDIAN", "95%", "WORST", "LOST WRITES")
+FIGURES = ("Pass", "Degraded", "Fail", "Median", "95%", "Worst", "Lost writes")
+
+
+def sweep_formats(report: SweepReport, replay: ReplayCommand) -> Formats:
+    return Formats(
+        partial(sweep_data, report, replay), lambda _: sweep_document(report, replay), rows=partial(seed_rows, report)
+    )
 
 
 def sweep_data(report: SweepReport, replay: ReplayCommand) -> dict[str, Any]:
@@ -21,7 +27,7 @@ def sweep_data(report: SweepReport, replay: ReplayCommand) -> dict[str, Any]:
     return {
         "apiVersion": "quorate.dev/v1",
         "kind": "SweepReport",
-        "verdict": next((v for v in WORST_FIRST if v in report.verdicts), "skipped"),
+        "verdict": _verdict(report),
         "seeds": {"first": report.seeds[0], "last": report.seeds[-1]},
         "played": report.played,
         "total": report.total,
@@ -37,6 +43,10 @@ def sweep_data(report: SweepReport, replay: ReplayCommand) -> dict[str, Any]:
             for e in report.errors
         ],
     }
+
+
+def _verdict(report: SweepReport) -> str:
+    return next((v for v in WORST_FIRST if v in report.verdicts), "skipped")
 
 
 def _row_data(row: Row, replay: ReplayCommand) -> dict[str, Any]:
@@ -87,9 +97,9 @@ def _seconds(duration: Duration) -> float:
     return round(duration / SECOND, 3)
 
 
-def csv_text(report: SweepReport) -> str:
-    """Return a line for each seed and drill: the figures of which the summary is made."""
-    lines = [
+def seed_rows(report: SweepReport) -> list[dict[str, Any]]:
+    """Return a row for each seed and drill: the figures of which the summary is made."""
+    return [
         {
             **_parameters(row.combination),
             "workload": row.workload,
@@ -100,11 +110,6 @@ def csv_text(report: SweepReport) -> str:
         for row in report.rows
         for seed, outcome in row.outcomes
     ]
-    out = io.StringIO()
-    writer = csv.DictWriter(out, list(lines[0]) if lines else [], lineterminator="\n")
-    writer.writeheader()
-    writer.writerows(lines)
-    return out.getvalue()
 
 
 # -- tables
@@ -119,22 +124,12 @@ def groups(report: SweepReport) -> list[tuple[str, list[Row]]]:
     return [(f"{workload}: {drill}, {seeds}", rows) for (workload, drill), rows in found.items()]
 
 
-def table(rows: Sequence[Row]) -> list[tuple[str, ...]]:
-    """Return the headings, and the cells of each row."""
-    parameters = [choice.label.upper() for choice in rows[0].combination]
-    return [(*parameters, *FIGURES), *((*(c.value for c in row.combination), *_figures(row)) for row in rows)]
-
-
 def _figures(row: Row) -> Iterator[str]:
     verdicts, outages = row.verdicts, row.longest_outages
     yield from (str(verdicts.get(verdict, "-")) for verdict in ("pass", "degraded", "fail"))
-    yield from (duration_text(d) for d in (outages.median, outages.p95, outages.worst))
+    yield from (duration_cell(d) for d in (outages.median, outages.p95, outages.worst))
     losing, most = row.losses
     yield f"{losing} (up to {most})" if losing else "-"
-
-
-def duration_text(duration: Duration) -> str:
-    return short_duration(duration) if duration else "-"
 
 
 def combination_text(combination: Combination) -> str:
@@ -148,48 +143,28 @@ def error_text(errors: CaseErrors) -> str:
     return f"{', '.join(filter(None, (combination_text(errors.combination), count)))}: {errors.message}"
 
 
-def progress_text(report: SweepReport) -> str:
-    """Return how much is missing of a sweep that was interrupted; else ""."""
-    return (
-        f"interrupted: {report.played} of {report.total} rehearsals were played" if report.played < report.total else ""
-    )
-
-
-def terminal_lines(report: SweepReport, replay: ReplayCommand) -> Iterator[str]:
-    for number, (title, rows) in enumerate(groups(report)):
-        yield from [""] if number else []
-        yield from (title, *_aligned(table(rows)), "")
-        for row in rows:
-            yield "; ".join(filter(None, (combination_text(row.combination), f"judged as: {row.judged_as}")))
-            for seed, outcome in row.worst:
-                yield f"  {outcome.verdict}: {outcome.why}"
-                yield f"    {replay(row.combination, seed, row.drill)}"
-    for errors in report.errors:
-        yield f"error: {error_text(errors)}"
-        yield f"    {replay(errors.combination, errors.seeds[0])}"
-    yield from filter(None, (replay.note, progress_text(report)))
-
-
-def _aligned(cells: Sequence[Sequence[str]]) -> Iterator[str]:
-    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-    for row in cells:
-        yield "  ".join(cell.rjust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
-
-
-def markdown_lines(report: SweepReport, replay: ReplayCommand) -> Iterator[str]:
+def sweep_document(report: SweepReport, replay: ReplayCommand, figures: Sequence[Figure] = ()) -> Document:
+    """Return a table for each application and drill, with the commands that replay its worst seeds."""
+    blocks: list[Block] = [*figures]
     for title, rows in groups(report):
-        headings, *cells = table(rows)
-        yield from (f"### {escaped(title)}", "", _markdown_row(headings), _markdown_row(["---:"] * len(headings)))
-        yield from map(_markdown_row, cells)
-        yield from ("", "<details><summary>The worst seeds, and how to replay them</summary>", "")
-        for row in rows:
-            for seed, outcome in row.worst:
-                text = ": ".join(filter(None, (combination_text(row.combination), outcome.verdict, outcome.why)))
-                yield from (f"- {escaped(text)}", "", f"      {replay(row.combination, seed, row.drill)}", "")
-        yield from ("</details>", "")
-    yield from (f"- error: {escaped(error_text(errors))}" for errors in report.errors)
-    yield from filter(None, (replay.note, progress_text(report)))
+        headings = (*(choice.label for choice in rows[0].combination), *FIGURES)
+        cells = [(*(choice.value for choice in row.combination), *_figures(row)) for row in rows]
+        worst = [block for row in rows for block in _worst(row, replay)]
+        blocks.append(Section(title, [table(headings, cells, right=range(len(headings))), Gap(), *worst]))
+    for errors in report.errors:
+        blocks += (
+            Paragraph(f"error: {error_text(errors)}"),
+            *code([replay(errors.combination, errors.seeds[0])], indent=4),
+        )
+    blocks.append(Paragraph(replay.note))
+    if report.played < report.total:
+        blocks.append(Paragraph(f"interrupted: {report.played} of {report.total} rehearsals were played"))
+    return Document("Sweep" if figures else "", blocks, _verdict(report))
 
 
-def _markdown_row(cells: Sequence[str]) -> str:
-    return f"| {' | '.join(map(escaped, cells))} |"
+def _worst(row: Row, replay: ReplayCommand) -> Iterator[Block]:
+    yield Paragraph("; ".join(filter(None, (combination_text(row.combination), f"judged as: {row.judged_as}"))))
+    for seed, outcome in row.worst:
+        yield Item(
+            (status(outcome.verdict), f": {outcome.why}"), code([replay(row.combination, seed, row.drill)]), "  "
+        )

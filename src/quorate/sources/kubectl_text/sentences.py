@@ -9,7 +9,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
-from quorate.model.logs.lines import SECRET
+from quorate.model.redaction import may_be_secret
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.commands import parse_command
@@ -247,11 +247,7 @@ def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> I
         found["Service", "kube-dns"] = event(dns, "Warning", lookups[0], "0s", lookups[1], "nslookup", now)
     yield from found.values()
     changes = [m for b in blocks if b.form in ("text", "manifest") for m in _CHANGE.finditer(b.text)]
-    if (
-        len(found) == len(changes) == 1
-        and found.keys() <= known.keys()
-        and not any(word in changes[0][0].lower() for word in SECRET)
-    ):
+    if len(found) == len(changes) == 1 and found.keys() <= known.keys() and not may_be_secret(changes[0][0]):
         about, (change,) = known[next(iter(found))], changes
         text = f"{change['key']} from {change['old']} to {change['new']}"
         yield event(about, "Normal", CHANGED, "0s", text, "diff", now)

@@ -1,15 +1,16 @@
-"""Measurements as text and as data."""
+"""Measurements as a document and as data."""
 
 import math
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from textwrap import wrap
 from typing import Any
 
-from quorate.audit.report.terminal import printable, text_columns
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.model.wording import some
 from quorate.monitoring.indicators import Unit
+from quorate.report.document import Document, Gap, Paragraph, Row, Table
+from quorate.report.formats import Formats
 from quorate.watch.indicators.measurement import Measurement, Result
 
 NAMED = 3
@@ -21,7 +22,6 @@ WORDS: dict[Result, str] = {
     "nothing-to-measure": "nothing to measure",
     "not-measurable": "not measurable here",
 }
-MARGIN = " " * 5
 
 
 def number_text(number: float, unit: Unit) -> str:
@@ -34,25 +34,13 @@ def number_text(number: float, unit: Unit) -> str:
     return f"{round(number, 1):g}" + {"per-second": "/s", "factor": "x"}.get(unit, "")
 
 
-def measurements_text(measurements: Sequence[Measurement], source: str, width: int | None) -> str:
-    """Return a row for each indicator, and below it what was measured of whom. `width` None: lines are not wrapped."""
-    rows = [("ID", "INDICATOR", "TARGET", "WORST", "RESULT"), *map(_row, measurements)]
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    lines = []
-    for row, details in zip(rows, [(), *map(_details, measurements)], strict=True):
-        lines.append("  ".join(cell.ljust(n) for cell, n in zip(row, widths, strict=True)).rstrip())
-        for detail in details:
-            lines += wrap(
-                printable(detail),
-                text_columns(width),
-                initial_indent=MARGIN,
-                subsequent_indent=MARGIN,
-                break_on_hyphens=False,
-                break_long_words=False,
-            )
+def measurements_document(measurements: Sequence[Measurement], source: str) -> Document:
+    """Return a row for each indicator, and below it what was measured of whom."""
+    rows = [Row(_row(measurement), list(_details(measurement))) for measurement in measurements]
     counts = Counter(measurement.result for measurement in measurements)
     summary = ", ".join(f"{counts[result]} {words}" for result, words in WORDS.items() if counts[result])
-    return "\n".join([*lines, "", f"{source}: {summary}.", ""])
+    headings = ("ID", "Indicator", "Target", "Worst", "Result")
+    return Document("", [Table(headings, rows), Gap(), Paragraph(f"{source}: {summary}.")])
 
 
 def _row(measurement: Measurement) -> tuple[str, ...]:
@@ -69,16 +57,12 @@ def _details(measurement: Measurement) -> Iterator[str]:
     indicator = measurement.indicator
     if measurement.values:
         worst = measurement.missed or measurement.values[: 1 if indicator.good else NAMED]
-        named = _some([f"{value.subject} {number_text(value.number, indicator.unit)}" for value in worst], ", ")
+        named = some([f"{value.subject} {number_text(value.number, indicator.unit)}" for value in worst], NAMED)
         is_sample = not measurement.missed and len(worst) < len(measurement.values)
         yield f"{indicator.measures}: {named}" + f" (the worst of {len(measurement.values)})" * is_sample
     if measurement.gaps:
         advice = f"; needs {measurement.advice}" if measurement.advice else ""
-        yield ("not measured: " if measurement.values else "") + _some(measurement.gaps, "; ") + advice
-
-
-def _some(items: Sequence[str], separator: str) -> str:
-    return separator.join(items[:NAMED]) + (f" and {len(items) - NAMED} more" if len(items) > NAMED else "")
+        yield ("not measured: " if measurement.values else "") + some(measurement.gaps, NAMED, "; ") + advice
 
 
 def measurements_data(measurements: Sequence[Measurement], source: str) -> dict[str, Any]:
@@ -104,3 +88,7 @@ def _data(measurement: Measurement) -> dict[str, Any]:
         "needs": measurement.advice,
         "expr": indicator.expr,
     }
+
+
+def measurements_formats(found: Sequence[Measurement], source: str) -> Formats:
+    return Formats(lambda: measurements_data(found, source), lambda _: measurements_document(found, source))

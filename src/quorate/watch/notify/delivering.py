@@ -1,7 +1,6 @@
 """Deliver the notifications of one destination, in a thread of its own, so that a dead one holds up no other."""
 
 import contextlib
-import sys
 import threading
 from collections.abc import Callable, Sequence
 
@@ -9,6 +8,8 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant, wall_microseconds
+from quorate.model.redaction import sanitize_data
+from quorate.report.output import echo
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.formats import key_of, mail_headers, slack_message, text_of
 from quorate.watch.notify.incident import has_lasted
@@ -27,13 +28,13 @@ POLL = 0.1
 
 def deliver(destination: Destination, notifications: Sequence[Obj]) -> None:
     """Send one message. Only Slack and mail take several notifications. Raises DeliveryError, PartlyDeliveredError."""
+    notifications = sanitize_data(notifications)
     if destination.server is not None:
         domain = destination.server.sender.rpartition("@")[2]
         send_mail(destination, mail_headers(notifications, domain), text_of(notifications))
     elif destination.kind == "stdout":
         try:
-            sys.stdout.write(text_of(notifications) + "\n")
-            sys.stdout.flush()
+            echo(text_of(notifications))
         except (OSError, ValueError) as error:
             raise DeliveryError(str(error), is_refused=True) from None
     else:

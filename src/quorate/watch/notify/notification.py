@@ -6,6 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import time_text
+from quorate.report.document import Code, plain
 from quorate.watch.notify.incident import Message, Thread
 from quorate.watch.notify.situation import FiringAlert, Situation
 from quorate.watch.notify.subjects import FOREIGN
@@ -45,9 +46,9 @@ def notification_of(message: Message, situation: Situation, now: Instant, cluste
 
 
 def one_line(text: str) -> str:
-    """Return a text from logs or labels without line breaks and control characters."""
-    line = "".join(c if c.isprintable() else " " for c in text[: MAX_LINE + 1]).strip()
-    return line if len(text) <= MAX_LINE else line[: MAX_LINE - 1] + "…"
+    """Return a text from logs or labels without secrets, line breaks and control characters."""
+    line = plain([text]).strip()
+    return line if len(line) <= MAX_LINE else line[: MAX_LINE - 1] + "…"
 
 
 def _end(thread: Thread, situation: Situation, now: Instant) -> Instant:
@@ -92,7 +93,7 @@ def _finding(problem: Problem) -> Obj:
         name: one_line(getattr(problem, name)) for name in ("cause", "title", "headline", "remedy", "risk", "diagnose")
     }
     # A command is never cut: half of one may do something else.
-    commands = ["".join(c if c.isprintable() or c == "\n" else " " for c in command) for command in problem.commands]
+    commands = ["\n".join(Code(command).lines) for command in problem.commands]
     lists = {"evidence": [*map(one_line, problem.evidence)], "others": [*map(one_line, problem.others)]}
     return {**texts, **lists, "commands": commands, "since": time_text(problem.since)}
 

@@ -9,6 +9,7 @@ import orjson
 
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import instant
+from quorate.model.redaction import redact
 from quorate.watch.workload import AlertSeverity
 
 EXPIRY = {"critical": 13 * HOUR, "warning": 25 * HOUR, "info": 25 * HOUR}
@@ -105,7 +106,7 @@ def _alert(item: Any, group: str, wall_time: Instant) -> ReceivedAlert:
     # Labels that an exporter has copied from the object come last, so that they are the ones to be cut.
     kept = sorted(labels.items(), key=lambda label: label[0].startswith(("label_", "annotation_")))[:MAX_LABELS]
     notes = item.get("annotations") if isinstance(item.get("annotations"), dict) else {}
-    summary = str(notes.get("description") or notes.get("summary") or notes.get("message") or "")[:MAX_TEXT]
+    summary = redact(str(notes.get("description") or notes.get("summary") or notes.get("message") or ""))[:MAX_TEXT]
     starts_at = max(instant(item.get("startsAt")) or 0, 0) or wall_time
     named = {name[:MAX_TEXT]: value[:MAX_TEXT] for name, value in kept}
     named["alertname"] = labels.get("alertname", "")[:MAX_TEXT] or "UnnamedAlert"

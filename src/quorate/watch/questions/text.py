@@ -1,40 +1,37 @@
-"""An answer as text for a terminal, and as data."""
+"""An answer as a document and as data."""
 
 from dataclasses import asdict
-from textwrap import fill
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.wording import short_duration
+from quorate.report.document import Block, Code, Document, Gap, Item, Paragraph, Span, status
+from quorate.report.formats import Formats
 from quorate.watch.what_if import Answer, Effect
 
 SHOWN = 20
 """Workloads that only lose members are counted, not listed, from this line on."""
-INDENT = " " * 10
 
 
-def answer_text(answer: Answer, width: int, stories: bool = False) -> str:
+def answer_document(answer: Answer, stories: bool = False) -> Document:
     """`stories`: list every workload, each with what happens when."""
-    lines = [_filled(answer.summary, width, "", "")]
+    blocks: list[Block] = [Paragraph(answer.summary)]
     shown = [e for i, e in enumerate(answer.effects) if stories or i < SHOWN or e.verdict != "degraded"]
     for effect in shown:
-        lines += ["", f"{effect.verdict:<10}{effect.workload}", _filled(effect.summary, width, INDENT, INDENT)]
-        if stories:
-            lines += [_filled(text, width, f"{INDENT}{_time(at):>7}  ", INDENT + " " * 9) for at, text in effect.story]
+        details: list[Block] = [Paragraph(effect.summary)]
+        details += (Item(text, mark=f"{_time(at):>7}  ") for at, text in effect.story if stories)
         # A command gets a line of its own, so that it can be pasted.
         for i, part in enumerate(effect.remedy.split("`")):
-            if i % 2:
-                lines.append(f"{INDENT}  {part}")
-            elif text := part.lstrip(". "):
-                lines.append(_filled(text if i else f"To do: {text}", width, INDENT, INDENT))
-    lines.append("")
+            text = part.lstrip(". ")
+            details.append(Code(part) if i % 2 else Paragraph(f"To do: {text}" if text and not i else text))
+        blocks += (Gap(), Item(effect.workload, details, Span(f"{effect.verdict:<10}", status(effect.verdict).style)))
+    blocks.append(Gap())
     if hidden := len(answer.effects) - len(shown):
-        lines.append(f"{hidden} more lose members; --story lists all.")
-    lines.append(
+        blocks.append(Paragraph(f"{hidden} more lose members; --story lists all."))
+    assuming = (
         f"Unaffected workloads: {answer.unaffected}. Played for {short_duration(answer.played)} in a copy, assuming:"
     )
-    lines += [_filled(text, width, "- ", "  ") for text in answer.assumed]
-    return "\n".join(lines) + "\n"
+    return Document("", [*blocks, Paragraph(assuming), *map(Item, answer.assumed)])
 
 
 def answer_data(answer: Answer) -> Obj:
@@ -73,7 +70,5 @@ def _time(at: Duration) -> str:
     return short_duration(at) if at >= SECOND // 20 else "0s"
 
 
-def _filled(text: str, width: int, first: str, further: str) -> str:
-    return fill(
-        text, width, initial_indent=first, subsequent_indent=further, break_long_words=False, break_on_hyphens=False
-    )
+def answer_formats(answer: Answer, stories: bool = False) -> Formats:
+    return Formats(lambda: answer_data(answer), lambda _: answer_document(answer, stories))

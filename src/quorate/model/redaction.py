@@ -1,6 +1,6 @@
-"""The boundary for untrusted text. Logs, events, annotations and names come from whoever can run a pod.
+"""Remove secrets and control characters. Logs, events, annotations and names come from whoever can run a pod.
 
-Every renderer passes its text through `sanitize`. Code that shortens untrusted text or takes it apart calls `redact` before it
+All output passes `sanitize` in quorate.report. Code that shortens untrusted text or takes it apart calls `redact` before it
 does, because half of a URL or a value without its key is no longer recognised. Both may be applied repeatedly.
 
 Secrets are recognised by their context (`password=`, `://user:...@`) or by their shape (a JWT). A password that stands alone
@@ -47,18 +47,19 @@ _CREDENTIAL = lazy_regex(
 )
 """Names that are also ordinary words: "invalid token: signature has expired"."""
 _SECRET_NAME = lazy_regex(
-    r"(?i)(?:existing|pull|tls|ssl|cert|password|credentials?|auth)[_.-]?secret$|^-*(?:no|ask|skip)-"
+    r"(?i)(?:existing|pull|tls|ssl|cert|config|password|credentials?|auth)[_.-]?secret$|^-*(?:no|ask|skip)-"
 )
 """Settings that hold the name of a Secret, and flags without a value."""
+_SUSPECT = lazy_regex(r"(?i)passw|pwd|secret|token(?![a-z])|credential|private|key(?![a-z])")
 _VALUE = lazy_regex(
     r"""b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?:''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
     |(?P<bare>(?:[^\s"'`,;&\\]|["'`](?=\w)|\\(?![\\"'n])|[,;&](?![\s"']|$|[\w. -]{1,40}[=:]))++)""",
     re.X,
 )
 _NO_SECRET = lazy_regex(
-    r"""\$[({]|\$[A-Z_][A-Z\d_]*\b|<[\w -]+>|\{\{|[*.…|>\[{(=-]*$|\[?(?:\*\*\*|REDACTED|FILTERED)[\]*]*$
+    r"""-?\$[({]|-?\$[A-Z_][A-Z\d_]*\b|\$[a-z_]+$|\.spec\.|<[\w -]+>|\{\{|[*.…|>\[{(=-]*$|\[?(?:\*\*\*|REDACTED|FILTERED)[\]*]*$
     |/(?:etc|var|run|home|mnt|opt)/
-    |(?:[A-Z]+_)*(?:PASSWORD|TOKEN|SECRET|KEY|VALUE|NEW)$|(?i:true|false|yes|no|none|null|nil|required|missing|invalid)$""",
+    |(?:[A-Z]+_)*(?:PASSWORD|TOKEN|SECRET|KEY|VALUE|NEW)$|(?i:true|false|yes|no|on|off|none|null|nil|required|missing|invalid)$""",
     re.X,
 )
 """References, placeholders and switches."""
@@ -66,7 +67,8 @@ _PROSE = lazy_regex(
     r"""(?:[45]\d\d|a|an|the|it|its|is|was|has|not|must|cannot|can|could|field|failed|error|expired|malformed
     |signature|secrets?
     |unexpected|unable|permission|password|authentication|access|connection|context|open|read|dial|get|post|put|patch|delete
-    |please|empty|unauthorized|forbidden|denied|incorrect|wrong|fatal|pq|rpc|eof|set)(?![\w@#$%!+/=-])|[{\[-]""",
+    |please|empty|unauthorized|forbidden|denied|incorrect|wrong|fatal|pq|rpc|eof|set|exec|eacces)(?![\w@#$%!+/=-])
+    |[a-z]+\ (?:the|an?|it|its|them)\ |[{\[-]""",
     re.X | re.I,
 )
 """How a message goes on after "...password: "."""
@@ -82,7 +84,7 @@ _FORMS = (
     ("://", r"://(?P<bare>[\w-]{20,256})@"),
     (
         "@",
-        r"""(?<![\w.:/-])[\w.-]++:(?!//|\d+,)(?P<bare>[^\s"]{1,128}?)@(?:tcp6?\(|unix\(|\(|/|(?!sha\d)[\w.-]+(?::\d|/\w))""",
+        r"""(?<![\w.:/-])[\w.-]++:(?!//|\d+,|oracle:)(?P<bare>[^\s"]{1,128}?)@(?:tcp6?\(|unix\(|\(|/|(?!sha\d)[\w.-]+(?::\d|/\w))""",
     ),
     ("oracle:", r"oracle:\w+:\w+/(?P<bare>[^\s@]{1,128})@"),
     (
@@ -106,12 +108,15 @@ _FORMS = (
         "password",
         r"""(?i)(?:(?:with|using|wrong|invalid|bad) password|password (?:is|was)) (?=[a-z]*[\d_!@#-]\w)(?P<bare>[^\s"',;]+)""",
     ),
-    ("identified ", rf"(?i)identified (?:with \S{{1,64}} )?(?:by|as) (?:password )?(?=\\?[\"']){_ARGUMENT}"),
+    (
+        "identified ",
+        rf"(?i)(?<!revision )identified (?:with \S{{1,64}} )?(?:by|as) (?:password )?(?=\\?[\"']){_ARGUMENT}",
+    ),
     (
         "pass",
-        rf"(?i)\b(?:requirepass|sentinel-pass|auth-pass [\w.-]+)[\"']?,? +(?!(?:is|in|and|or|of|to)\b){_ARGUMENT}",
+        rf"(?i)\b(?:requirepass|sentinel-pass|auth-pass [\w.-]+)(?:[\"'],?)? +(?!(?:is|in|and|or|of|to)\b){_ARGUMENT}",
     ),
-    ("auth", rf"\b(?:masterauth|AUTH(?= \S+$|[\"'] ))[\"']?,? +(?!(?:is|in|and|or|of|to|failed)\b){_ARGUMENT}"),
+    ("auth", rf"\b(?:masterauth|AUTH(?= \S+$|[\"'] ))(?:[\"'],?)? +(?!(?:is|in|and|or|of|to|failed)\b){_ARGUMENT}"),
     ("setuser", r"""(?i)\bsetuser [^\n>]{1,200} >(?P<bare>[^\s"']+)"""),
     ("</", r"(?i)<[\w.:-]{0,40}(?:password|secret|token|api_?key)>(?P<quoted>[^<\n]+)</"),
     # Variables of a container, as JSON, YAML and Go write them
@@ -184,6 +189,11 @@ def is_secret(name: str, value: str) -> bool:
     return _is_secret_name(name) and not _NO_SECRET.match(value)
 
 
+def may_be_secret(name: str, *values: str) -> bool:
+    """Whether a setting must not be quoted apart from its name ("changed from a to b"), where `redact` would not know it."""
+    return bool(_SUSPECT.search(name)) or _is_secret_name(name) or any(redact(value) != value for value in values)
+
+
 @lru_cache(maxsize=4096)
 def _is_secret_name(name: str) -> bool:
     end = name[-40:]
@@ -193,7 +203,7 @@ def _is_secret_name(name: str) -> bool:
 
 
 def _redact(text: str) -> str:
-    parts, position = [], 0
+    parts, position = list[str](), 0
     for start, end in sorted(_secrets(text)):
         if end > position:
             start = max(start, position)

@@ -1,17 +1,16 @@
 """The output of quorate claims: a table for people, and the same facts as JSON, YAML and CSV."""
 
-import csv
-import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from quorate.change.claims import Claim, Inventory, released_volumes
-from quorate.cli.output_format import print_data
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.times import parse_time, time_text
+from quorate.report.document import Block, Document, Gap, Paragraph, table
+from quorate.report.formats import Formats
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, status_of
 
 Row = dict[str, Any]
@@ -20,21 +19,15 @@ GB = 2**30
 LOST, KEPT = "data is lost", "volume stays"
 
 
-def print_claims(
-    seen: Inventory, claims: Sequence[Claim], namespace: str, price: float, output: str, *, everything: bool
-) -> None:
-    """Print the claims that nobody uses, or with `everything` all of these, and the volumes that deleted claims have left."""
+def claims_formats(
+    seen: Inventory, claims: Sequence[Claim], namespace: str, price: float, *, everything: bool
+) -> Formats:
+    """Return the claims that nobody uses, or with `everything` all of these, and the volumes that deleted claims have left."""
     rows = [claim_row(c, price) for c in claims if everything or not c.users]
     released = [_volume_row(v, price) for v in released_volumes(seen, namespace)]
-    document = {"claims": rows, "releasedVolumes": released, "notes": _notes(seen, rows)}
-    if output in ("json", "yaml"):
-        print_data(document, output)
-    elif output == "csv":
-        writer = csv.DictWriter(sys.stdout, list((rows + released or [{}])[0]), lineterminator="\n")
-        writer.writeheader()
-        writer.writerows({k: " ".join(v) if isinstance(v, list) else v for k, v in r.items()} for r in rows + released)
-    else:
-        _print_tables(document, len(claims), seen.now, namespace)
+    data = {"claims": rows, "releasedVolumes": released, "notes": _notes(seen, rows)}
+    document = Document("", list(_blocks(data, len(claims), seen.now, namespace)))
+    return Formats(lambda: data, lambda _: document, rows=lambda: rows + released)
 
 
 def claim_row(claim: Claim, price: float) -> Row:
@@ -103,24 +96,27 @@ def _notes(seen: Inventory, rows: list[Row]) -> list[str]:
     return notes
 
 
-def _print_tables(document: dict[str, Any], number: int, now: Instant, namespace: str) -> None:
+def _blocks(document: dict[str, Any], number: int, now: Instant, namespace: str) -> Iterator[Block]:
     where = f" in namespace {namespace}" if namespace else ""
     rows, released = document["claims"], document["releasedVolumes"]
     unused = [r for r in rows if r["state"] == "unused"]
     if rows:
-        _print_table([_claim_cells(r if not namespace else {**r, "namespace": ""}, now) for r in rows])
+        yield _table([_claim_cells(r if not namespace else {**r, "namespace": ""}, now) for r in rows])
     if unused:
-        print(f"{len(unused)} of {number} claims{where} {'is' if len(unused) == 1 else 'are'} unused{_sum(unused)}.")
+        yield Paragraph(
+            f"{len(unused)} of {number} claims{where} {'is' if len(unused) == 1 else 'are'} unused{_sum(unused)}."
+        )
     elif not number:
-        print(f"There are no claims{where}{': choose another with -n, or all with -A' if namespace else ''}.")
+        yield Paragraph(f"There are no claims{where}{': choose another with -n, or all with -A' if namespace else ''}.")
     else:
-        print(f"None of the {number} claims{where} is unused.")
+        yield Paragraph(f"None of the {number} claims{where} is unused.")
     if released:
-        print("\nVolumes whose claims are gone. They still cost, and quorate never deletes them:")
-        _print_table([_volume_cells(r, now) for r in released])
-        print(f"Together{_sum(released)}.")
+        yield Gap()
+        yield Paragraph("Volumes whose claims are gone. They still cost, and quorate never deletes them:")
+        yield _table([_volume_cells(r, now) for r in released])
+        yield Paragraph(f"Together{_sum(released)}.")
     for note in document["notes"]:
-        print(f"Note: {note}")
+        yield Paragraph(f"Note: {note}")
 
 
 def _sum(rows: list[Row]) -> str:
@@ -173,9 +169,7 @@ def _since(text: str, now: Instant) -> str:
     return human_duration(max(now - parse_time(text), 0))
 
 
-def _print_table(rows: list[Row]) -> None:
-    """Print the columns that are not empty."""
+def _table(rows: list[Row]) -> Block:
+    """Leave out the columns that are empty."""
     heads = [head for head in rows[0] if any(row[head] for row in rows)]
-    widths = [max(len(head), *(len(row[head]) for row in rows)) for head in heads]
-    for cells in (heads, *([row[head] for head in heads] for row in rows)):
-        print("   ".join(cell.ljust(width) for cell, width in zip(cells, widths, strict=True)).rstrip())
+    return table(heads, ([row[head] for head in heads] for row in rows))

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.report.redaction import printable, redact, sanitize, sanitize_data
+from quorate.model.redaction import printable, redact, sanitize, sanitize_data
 
 SECRETS = r"""
 postgres://shop:MARK@db:5432/shop
@@ -113,7 +113,10 @@ pass: another member took over
 kubectl create secret generic db --from-literal=password=<value>
 quorate drill restore sts/db --secret db-password
 sh -c 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli -a "$REDIS_PASSWORD" ping'
-mysql -u root -p"${MYSQL_ROOT_PASSWORD}"
+mysql -u root -p"${MYSQL_ROOT_PASSWORD:-$MARIADB_ROOT_PASSWORD}"
+export REDISCLI_AUTH="$password"
+the server keeps it as its password: give the user the new one
+Can't locate revision identified by '1975ea83b712'
 amqp://shop:$(RELAY_PASSWORD)@bus
 smtp://USER:PASSWORD@HOST:587?from=quorate@example.com
 docker login --password-stdin registry

@@ -1,0 +1,316 @@
+"""Diagnoses as a document. The first screen shows the problem, its start, cause and confidence, and the commands to type."""
+
+import shlex
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.finding import EvidenceItem, Finding
+from quorate.diagnose.playbook_run import PlaybookRun
+from quorate.diagnose.shared_causes import SharedCause, by_importance
+from quorate.diagnose.workload import KINDS, OTHERS
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.times import time_text
+from quorate.model.evidence import UnreadResource
+from quorate.model.kubectl import shell_lines
+from quorate.model.wording import plural, some
+from quorate.report.document import (
+    Block,
+    Document,
+    Gap,
+    Item,
+    Paragraph,
+    Row,
+    Section,
+    Span,
+    Style,
+    Table,
+    Text,
+    code,
+    labelled,
+    optional,
+    status,
+    table,
+)
+
+MORE = "The text can tell no more. If something does not work, send the output of:"
+COUNTED = {"healthy": "healthy", "progressing": "in progress", "problem": "with a problem", "unknown": "unclear"}
+DETAILED = 3
+"""Up to this many objects with problems are shown in full; of more only the first, below a table of all."""
+MAX_NAMES = 5
+INDENT = "  "
+"""The mark of the lines below a title."""
+
+
+@dataclass(frozen=True, slots=True)
+class View:
+    """What to show.
+
+    one       the user named the object, so it is shown even if it is healthy
+    verbose   all objects, all evidence, the playbook and the timeline
+    full      the whole playbook
+    live      `--fix` can reach the cluster, so it is offered
+    """
+
+    one: bool = False
+    verbose: bool = False
+    full: bool = False
+    live: bool = False
+
+
+def incident_report(diagnoses: Sequence[Diagnosis], source: str = "") -> Document:
+    """Return everything that is known about each object, for Markdown and HTML."""
+    sections = []
+    for diagnosis in diagnoses:
+        section = _diagnosis(diagnosis, View(verbose=True))
+        headline = [Paragraph(diagnosis.headline)] if diagnosis.verdict == "problem" else []
+        as_of = Paragraph(f"As of {time_text(diagnosis.at)}.", "dim")
+        remarks = map(Item, (*(f"not read: {unread}" for unread in diagnosis.unread), *diagnosis.remarks))
+        sections.append(replace(section, blocks=[*headline, as_of, *section.blocks, *remarks]))
+    return Document(f"Diagnosis of {source}" if source else "Diagnosis", sections)
+
+
+def overview(
+    diagnoses: Sequence[Diagnosis], view: View, shared: Sequence[SharedCause] = (), about: str = ""
+) -> Iterator[Block]:
+    """Yield what a terminal shows: the worst in full, the rest in a table.
+
+    `shared`: causes that are shown once for all their workloads. `about`: a sentence about the node that the user named; all
+    its workloads are listed after it.
+    """
+    one, verbose = view.one and not about, view.verbose
+    shown = [d for d in diagnoses if one or verbose or about or d.verdict != "healthy" or d.findings]
+    problems = by_importance([d for d in shown if d.verdict in ("problem", "unknown")])
+    rest = [d for d in shown if d not in problems]
+    has_table = not verbose and (len(shown) > 1 or (bool(rest) and not one))
+    yield Paragraph(about, "strong")
+    yield from [_counts([*problems, *rest])] if has_table else ()
+    yield from map(_shared_cause, shared)
+
+    dependents = [d.diagnosis for cause in shared for d in cause.dependents]
+    grouped = {(d.label, d.namespace) for d in dependents}
+    problems = [d for d in problems if verbose or (d.label, d.namespace) not in grouped]
+    affected = {} if one or verbose else _affected(problems)
+    explained = grouped | affected.keys()
+    causes = [d for d in problems if d.caused_by is None or (d.caused_by.label, d.caused_by.namespace) not in explained]
+    listed = [*problems, *rest]
+    if has_table and listed:
+        yield from [Gap()] if shared else ()
+        yield _table(listed)
+    if verbose or one:
+        detailed = [d for d in listed if d.findings or d.verdict == "unknown" or not has_table]
+    else:
+        detailed = causes if len(causes) <= DETAILED else [] if shared else causes[:1]
+    yield from (_diagnosis(d, view, affected.get((d.label, d.namespace), ())) for d in detailed)
+    if not verbose and any(d.findings for d in detailed):
+        yield _line("-v shows all evidence, every step of the playbook, and the timeline", "dim")
+    yield from _healthy([d for d in diagnoses if d not in shown], "other " if shown else "")
+    if not verbose and (others := [d for d in causes if d not in detailed] or dependents):
+        target = _target(others[0])
+        live, offline = f"quorate diagnose {target}   # the next one", f"The next one: {target}"
+        yield from code([f"{live if view.live else offline}; -v shows all"], indent=0)
+
+
+def nothing_found(is_blind: bool) -> list[Block]:
+    """Return what is shown if there is no object. `is_blind`: what was read cannot show any."""
+    if not is_blind:
+        return [Paragraph("There are no workloads, pods or claims here: -n chooses another namespace, -A all")]
+    text = "Could not tell: what was read has no workloads, pods or claims. Send more, such as the output of:"
+    return [Paragraph(text), *code(["kubectl get all,pvc,events -n <namespace>"])]
+
+
+def notes(remarks: Sequence[str], unread: Sequence[UnreadResource]) -> list[Block]:
+    """Return remarks and unread resources, a line for each reason: a user with few permissions gets the same one many times."""
+    by_message: dict[str, list[str]] = {}
+    for resource in unread:
+        by_message.setdefault(resource.message, []).append(resource.resource + _in(resource.namespace))
+    reasons = (f"not read ({message}): {', '.join(names)}" for message, names in by_message.items())
+    return [Paragraph(note, "dim") for note in (*remarks, *reasons)]
+
+
+def _in(namespace: str) -> str:
+    return f" in {namespace}" if namespace else ""
+
+
+def _line(text: str, style: Style = "", blocks: Sequence[Block] = ()) -> Item:
+    return Item(Span(text, style) if style else text, blocks, INDENT)
+
+
+def _ago(now: Instant, then: Instant) -> str:
+    return f"{human_duration(max(0, (now - then) // SECOND * SECOND))} ago"
+
+
+def _since(now: Instant, then: Instant | None) -> Span:
+    return Span("" if then is None else f"  since {time_text(then)} ({_ago(now, then)})", "dim")
+
+
+def _target(diagnosis: Diagnosis) -> str:
+    """Return what names the object on the command line."""
+    namespace = ("-n", diagnosis.namespace) if diagnosis.namespace else ()
+    return shlex.join((f"{diagnosis.kind.lower()}/{diagnosis.name}", *namespace))
+
+
+# -- many objects
+
+
+def _affected(problems: Sequence[Diagnosis]) -> dict[tuple[str, str], list[Diagnosis]]:
+    """Return the diagnoses whose cause another one shows, by the label and namespace of that."""
+    causes = {(d.label, d.namespace) for d in problems if d.caused_by is None}
+    found: dict[tuple[str, str], list[Diagnosis]] = {}
+    for diagnosis in problems:
+        if (by := diagnosis.caused_by) is not None and (by.label, by.namespace) in causes:
+            found.setdefault((by.label, by.namespace), []).append(diagnosis)
+    return found
+
+
+def _counted(diagnoses: Sequence[Diagnosis], adjective: str = "") -> str:
+    noun = "object" if any(d.kind in OTHERS or d.kind not in KINDS for d in diagnoses) else "workload"
+    return plural(len(diagnoses), adjective + noun)
+
+
+def _counts(diagnoses: Sequence[Diagnosis]) -> Paragraph:
+    summary = ", ".join(f"{n} {COUNTED[verdict]}" for verdict, n in Counter(d.verdict for d in diagnoses).items())
+    return Paragraph(f"{_counted(diagnoses)}: {summary}", status(diagnoses[0].verdict).style)
+
+
+def _healthy(hidden: Sequence[Diagnosis], adjective: str) -> Iterator[Block]:
+    if hidden:
+        yield Paragraph(f"{_counted(hidden, adjective)} healthy", "good")
+    if steps := next((d.next_steps for d in hidden if d.next_steps), ()):
+        yield from (Paragraph(MORE), *code(shell_lines(steps)))
+
+
+def _table(diagnoses: Sequence[Diagnosis]) -> Block:
+    has_namespaces = len({d.namespace for d in diagnoses}) > 1
+    known = {(d.label, d.namespace) for d in diagnoses}
+    rows: list[Sequence[Text]] = []
+    for d in diagnoses:
+        blast, verdict = d.blast_radius, status(d.verdict)
+        ready = f"{blast.ready}/{blast.desired} ready" if blast.desired and blast.pods_counted else ""
+        age = _ago(d.at, d.onset) if d.onset is not None and d.verdict != "healthy" else ""
+        first = _first(d)
+        title = first.title if first and d.verdict != "unknown" else d.headline
+        if (by := d.caused_by) is not None:
+            title = f"caused by {by.label}" + ("" if (by.label, by.namespace) in known else f": {title}")
+        text: Text = title if d.verdict == "problem" else (verdict, f": {title}")
+        if first is None and d.verdict == "healthy":
+            text = verdict
+        namespace = Span(d.namespace if has_namespaces else "", "dim")
+        rows.append((namespace, Span(d.label, verdict.style), ready, Span(age, "dim"), text))
+    return table((), rows, prose=20)
+
+
+def _shared_cause(cause: SharedCause) -> Section:
+    """Return the cause once, with a line for each workload: how far it serves, and what it has on a node at fault."""
+    finding, now = cause.finding, cause.dependents[0].diagnosis.at
+    has_namespaces = len({d.diagnosis.namespace for d in cause.dependents}) > 1
+    is_node = finding.sentence == finding.title
+    rows = []
+    for dependent in cause.dependents:
+        found = dependent.diagnosis
+        held = (("there", dependent.pods), ("claims", dependent.claims)) if is_node else ()
+        effects = (found.blast_radius.text(), *(f"{label}: {some(names, MAX_NAMES)}" for label, names in held if names))
+        cells = (found.namespace if has_namespaces else "", Span(found.label, "strong"), "; ".join(effects))
+        rows.append(Row(cells, [Span(f"also: {p.sentence}", "warning") for p in dependent.other_problems]))
+    sentence = Paragraph("" if is_node else finding.sentence, hang=2)
+    blocks = [Table((), rows, prose=20), sentence, *_evidence(finding, now, verbose=False), *_advice(finding)]
+    return Section((Span(cause.heading, "bad"), _since(now, finding.since)), blocks, indent=2)
+
+
+# -- one object
+
+
+def _first(diagnosis: Diagnosis) -> Finding | None:
+    return diagnosis.first or next(iter(diagnosis.findings), None)
+
+
+def _diagnosis(diagnosis: Diagnosis, view: View, affected: Sequence[Diagnosis] = ()) -> Section:
+    head = Span(f"{diagnosis.label}{_in(diagnosis.namespace)}: {diagnosis.summary}", status(diagnosis.verdict).style)
+    blocks = list(_state(diagnosis))
+    if affected:
+        blocks.append(_line(f"It is the cause of problems of {some([d.label for d in affected], MAX_NAMES)}"))
+    for number, finding in enumerate(diagnosis.findings, 1):
+        blocks += _finding(number, finding, diagnosis, view)
+    if diagnosis.playbook is not None:
+        blocks += _playbook(diagnosis.playbook, view.verbose or view.full)
+    if view.verbose and diagnosis.timeline:
+        rows = [
+            ("!" * m.warning, time_text(m.at), f"{m.regarding}: {m.message}" + f" x{m.count}" * (m.count > 1))
+            for m in diagnosis.timeline
+        ]
+        blocks.append(Section("Timeline", [table((), rows, prose=20)], fold="closed", indent=2))
+    blocks += (_line(f"not examined: {unexamined}", "warning") for unexamined in diagnosis.unexamined)
+    return Section((head, _since(diagnosis.at, diagnosis.onset)), blocks)
+
+
+def _state(diagnosis: Diagnosis) -> Iterator[Block]:
+    is_unknown = diagnosis.verdict == "unknown"
+    symptoms = dict.fromkeys(filter(None, (*(s.message for s in diagnosis.symptoms), diagnosis.blast_radius.text())))
+    if diagnosis.verdict in ("healthy", "progressing"):
+        yield _line(diagnosis.headline)
+    elif shown := [s for s in symptoms if not is_unknown or s != diagnosis.headline]:
+        yield _line("; ".join(shown))
+    if is_unknown:
+        yield _line(diagnosis.headline, "strong")
+    if diagnosis.next_steps:
+        yield _line("Look here next:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))
+
+
+def _finding(number: int, finding: Finding, diagnosis: Diagnosis, view: View) -> list[Block]:
+    certainty = Span(f", {finding.confidence:.0%}, {finding.likelihood}{finding.place})", "dim")
+    title = (Span(finding.title, "strong"), Span(" (", "dim"), Span(finding.cause, "code"), certainty)
+    blocks: list[Block] = [Paragraph(finding.sentence)] if finding.sentence != finding.title else []
+    is_first = finding is _first(diagnosis)
+    if not (view.verbose or is_first):
+        blocks += () if finding.explained_by else labelled("Do", finding.advice.title)
+        return [*([Gap()] if number == 2 else []), Item(title, blocks, f"{number}. ")]
+    offer = []
+    to_set = next((r.to_set for r in finding.advice.remedies if r.to_set is not None), None)
+    if view.live and is_first and to_set is not None and diagnosis.kind != "PersistentVolumeClaim":
+        offer.append(f"quorate diagnose {_target(diagnosis)} --fix{''.join(f' --set {s}' for s in to_set)}")
+    blocks += (*_evidence(finding, diagnosis.at, view.verbose), *_advice(finding, offer))
+    return [Section(title, blocks, mark=f"{number}. ")]
+
+
+def _evidence(finding: Finding, now: Instant, verbose: bool) -> Iterator[Item]:
+    def text(item: EvidenceItem) -> Text:
+        where = f"  [{item.where}]" if item.where and verbose else ""
+        return item.message, Span(where + ("" if item.at is None else f" ({_ago(now, item.at)})"), "dim")
+
+    most, few = (None, None) if verbose else (3, 2)
+    yield from (Item(text(item), mark=Span("+ ", "good")) for item in finding.evidence_for[:most])
+    yield from (Item(text(item), mark=Span("- ", "bad")) for item in finding.evidence_against[:few])
+    yield from (Item(missing, mark=Span("? ", "warning")) for missing in finding.missing[:few])
+
+
+def _advice(finding: Finding, offer: Sequence[str] = ()) -> list[Block]:
+    advice = finding.advice
+    if not advice.title:
+        return []
+    return [
+        *labelled("Do", advice.title),
+        *code((*shell_lines(advice.steps), *offer)),
+        *labelled("Risk", advice.risk, "warning"),
+    ]
+
+
+def _playbook(run: PlaybookRun, whole: bool) -> list[Block]:
+    """Return every step and rule, or only the rules that correlate."""
+    title = (f"Playbook: {run.title} ", Span(f"({'; '.join(filter(None, (run.name, run.source)))})", "dim"))
+    blocks: list[Block] = []
+    for number, step in enumerate(run.steps if whole else (), 1):
+        lines = [Paragraph(f"read {'; '.join(step.read)}", "dim"), *(Paragraph(line, hang=2) for line in step.lines)]
+        blocks.append(Item(step.instruction, lines, f"{number}. "))
+    for rule in run.rules:
+        window = f" (within {human_duration(rule.within)}{', widened' if rule.widened else ''})" if whole else ""
+        if whole or rule.result == "correlated":
+            blocks.append(Paragraph((status(rule.result), f"{window} {rule.summary}: {rule.message}"), hang=2))
+    if whole:
+        blocks.append(Paragraph(run.widened, hang=2))
+        for dismissed in run.dismissed:
+            message = dismissed.message[:1].upper() + dismissed.message[1:]
+            blocks += labelled("Often assumed", f'"{dismissed.summary}". {message}', "warning")
+        blocks += map(Item, run.mitigation)
+    return optional(title, blocks, fold="closed", indent=2)

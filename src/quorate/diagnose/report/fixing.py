@@ -1,0 +1,85 @@
+"""What `quorate diagnose --fix` prints: the plan as a diff, the question, the steps as they happen, and the result."""
+
+from collections.abc import Iterator, Mapping
+
+from quorate.diagnose.fixing.executor import StepResult
+from quorate.diagnose.fixing.result import FixResult
+from quorate.kube import go_yaml
+from quorate.model.fix import Create
+from quorate.model.redaction import redact
+from quorate.report import output
+from quorate.report.document import Block, Code, Item, Paragraph, Span, Style, labelled
+from quorate.report.terminal import UNLIMITED
+
+DIFF_STYLES: Mapping[str, Style] = {"+": "good", "-": "bad"}
+
+
+class FixPrinter:
+    """`where`: the cluster, for the question. `err`: print on stderr, so that stdout is one document."""
+
+    def __init__(self, where: str, *, asks_user: bool, err: bool) -> None:
+        self._where, self._asks_user, self._err = where, asks_user, err
+        self._plan_printed = False
+
+    def agree(self, result: FixResult) -> bool:
+        self._show(*_plan(result))
+        self._plan_printed = True
+        if not self._asks_user or (result.fix is not None and result.fix.needs_yes):
+            return True
+        return output.confirm(f"Apply these changes to {self._where}?", err=self._err)
+
+    def done(self, done: StepResult) -> None:
+        mark = Span("done ", "good") if done.state == "done" else Span("failed ", "bad")
+        self._show(Item((mark, done.step.summary, f": {done.message}" if done.message else ""), mark="  "))
+
+    def end(self, result: FixResult) -> None:
+        self._show(*(() if self._plan_printed else _plan(result)), *_result(result))
+        self._plan_printed = False  # there may be another cause
+
+    def _show(self, *blocks: Block) -> None:
+        output.show(*blocks, err=self._err, width=UNLIMITED)
+
+
+def _plan(result: FixResult) -> Iterator[Block]:
+    if (fix := result.fix) is None:
+        return
+    cause = Span(f" ({result.cause})" if result.cause else "", "dim")
+    yield Paragraph((Span(f"{result.label} in {result.namespace}: ", "strong"), result.headline, cause))
+    steps: list[Block] = []
+    for number, done in enumerate(result.steps, 1):
+        lines = redact(done.changes).splitlines()  # as a whole: the name of a variable and its value have a line each
+        diff: list[Block] = [Item(Span(line, DIFF_STYLES.get(line[:1], "dim")), mark="  ") for line in lines]
+        diff += [Item((Span("refused ", "bad"), done.message), mark="  ")] if done.message else []
+        steps.append(Item(done.step.summary, diff, f"{number}. "))
+    steps += (block for fact in fix.facts for block in labelled("Note", fact, "info"))
+    steps += (block for risk in fix.risks for block in labelled("Risk", risk, "warning"))
+    yield Paragraph((Span(f"Plan: {fix.summary} ", "strong"), Span(f"({fix.remedy})", "dim")))
+    yield Item("", steps, "  ")
+
+
+def _result(result: FixResult) -> Iterator[Block]:
+    headline = result.headline
+    match result.state:
+        case "needless":
+            yield Paragraph(f"{headline}: there is nothing to fix", "good")
+        case "refused":
+            yield Paragraph(f"{result.label} was left as it is{f': {headline}' if headline else ''}", "warning")
+            yield from (Item([line], mark="  ") for line in result.message.splitlines())
+        case "planned":
+            yield Paragraph("--dry-run: nothing was changed", "dim")
+        case "declined":
+            yield Paragraph("Nothing was changed.", "warning")
+        case "fixed":
+            yield Paragraph(headline, "good")
+        case "done":
+            yield from labelled(f"All steps were done, but {result.message}", headline, "bad")
+        case "failed":
+            yield from labelled("Nothing was changed", result.message, "bad")
+        case "partly":
+            done = sum(step.state == "done" for step in result.steps)
+            yield from labelled(f"{done} of {len(result.steps)} steps were done", result.message, "bad")
+            for left in result.left:
+                yield Item((Span("left ", "warning"), left.step.summary), mark="  ")
+                if isinstance(action := left.step.action, Create):
+                    yield Item(Span("If it is deleted, create it again by applying this:", "strong"), mark="  ")
+                    yield Code(go_yaml.dump(action.obj), "yaml", indent=0)

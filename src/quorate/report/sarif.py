@@ -1,0 +1,129 @@
+"""SARIF 2.1.0, which code scanning shows beside the lines of the manifests."""
+
+import hashlib
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from os.path import normpath
+from pathlib import PurePath
+from typing import Any
+from urllib.parse import quote
+
+from quorate import __version__
+from quorate.model.finding import Finding, Severity
+from quorate.model.redaction import redact
+from quorate.report.markdown import escape
+
+Obj = dict[str, Any]
+SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
+MAX_DESCRIPTION = 1024
+"""Characters of a rule's description that GitHub takes."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """A check or a drill. `facts`: what else there is to know about it, by heading."""
+
+    id: str
+    title: str
+    description: str
+    facts: Mapping[str, str]
+    level: Severity = "error"
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """A finding with its whole message.
+
+    place         "k8s/db.yaml:12" or a file; "" for an object of a cluster or a pipe
+    key           what identifies it from run to run, also if lines above the manifest change
+    accepted      why it does not count; "" if it does
+    is_annotated  whether that is written in the manifest
+    """
+
+    finding: Finding
+    text: str
+    place: str
+    key: str
+    accepted: str = ""
+    is_annotated: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Run:
+    """One run of "quorate COMMAND". Places are relative to `folder`; their addresses become relative to the repository's `root`."""
+
+    command: str
+    rules: Sequence[Rule]
+    results: Sequence[Result]
+    folder: PurePath
+    root: PurePath
+    notifications: Sequence[tuple[Severity, str]] = ()
+    is_successful: bool = True
+
+
+def log(run: Run) -> Obj:
+    """Return the log as plain data, for `data.json_text`."""
+    notifications = [{"level": level, "message": _message(text)} for level, text in run.notifications]
+    described = {
+        "tool": {"driver": {"name": "quorate", "semanticVersion": __version__, "rules": list(map(_rule, run.rules))}},
+        "automationDetails": {"id": f"quorate/{run.command}/"},
+        "invocations": [{"executionSuccessful": run.is_successful, "toolExecutionNotifications": notifications}],
+        "results": [_result(result, run) for result in run.results],
+        "columnKind": "unicodeCodePoints",
+    }
+    return {"$schema": SCHEMA, "version": "2.1.0", "runs": [described]}
+
+
+def _rule(rule: Rule) -> Obj:
+    facts = rule.facts.items()
+    return {
+        "id": rule.id,
+        "name": rule.id.title().replace("-", ""),
+        "shortDescription": {"text": rule.title},
+        "fullDescription": {"text": rule.description[:MAX_DESCRIPTION]},
+        "help": {
+            "text": "\n".join((rule.description, *(f"{heading}: {fact}" for heading, fact in facts))),
+            "markdown": "\n".join((escape(rule.description), "", *(f"- **{h}:** {escape(fact)}" for h, fact in facts))),
+        },
+        "defaultConfiguration": {"level": rule.level},
+        "properties": {"tags": ["kubernetes", "reliability"]},
+    }
+
+
+def _result(result: Result, run: Run) -> Obj:
+    finding, subject = result.finding, result.finding.subject
+    # GitHub refuses a result without a file. An object of a cluster or a pipe has its name in that place.
+    name = "/".join(filter(None, (subject.namespace, subject.kind, subject.name)))
+    location = {
+        "physicalLocation": _location(normpath(run.folder / result.place) if result.place else name, run.root),
+        "logicalLocations": [{"name": subject.name, "fullyQualifiedName": name, "kind": "resource"}],
+    }
+    kind = "inSource" if result.is_annotated else "external"
+    digest = hashlib.sha256(result.key.encode(errors="replace")).hexdigest()[:16]
+    return {
+        "ruleId": finding.check,
+        "ruleIndex": [rule.id for rule in run.rules].index(finding.check),
+        "level": finding.severity,
+        "message": _message(result.text),
+        "locations": [location],
+        # GitHub reads only primaryLocationLineHash.
+        "partialFingerprints": {"quorateFindingKey/v1": result.key, "primaryLocationLineHash": f"{digest}:1"},
+        "suppressions": [{"kind": kind, "status": "accepted", "justification": result.accepted}]
+        * bool(result.accepted),
+    }
+
+
+def _location(place: str, root: PurePath) -> Obj:
+    match = re.fullmatch(r"(.+):(\d+)", place)
+    file, line = match.groups() if match else (place, "1")
+    path = PurePath(redact(file))  # after the encoding it would not be recognised
+    if path.is_absolute() and path.is_relative_to(root):
+        path = path.relative_to(root)
+    address = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
+    return {"artifactLocation": {"uri": address}, "region": {"startLine": max(1, int(line))}}
+
+
+def _message(text: str) -> Obj:
+    """In a message, SARIF reads [text](target) as a link."""
+    return {"text": text.strip().replace("](", "] (")}
