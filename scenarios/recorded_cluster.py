@@ -14,7 +14,8 @@ from quorate.diagnose.target import parse_target
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.times import parse_time
 from quorate.model.evidence import NOT_SERVED, Evidence
-from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS, StatusError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS
 from quorate.sources.dump.reader import Dump
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
@@ -45,12 +46,12 @@ class RecordedCluster:
         if by_resource(resource) is None:
             kind = self.custom_resource(resource)
             if kind is None:
-                raise StatusError(NOT_SERVED)
+                raise RequestError(NOT_SERVED)
             resource = kind.group_resource
         self._count(f"{resource} in {namespace or 'all'}")
         found = self._evidence.list(resource, namespace or None)
         if not found and not self._evidence.was_read(resource):
-            raise StatusError("forbidden")
+            raise RequestError("forbidden")
         return copy.deepcopy([*found])
 
     def log(self, namespace: str, pod: str, container: str, previous: bool) -> Any:
@@ -71,7 +72,7 @@ class RecordedCluster:
 
     def _count(self, request: str) -> None:
         if not self.requests_left:
-            raise StatusError("skipped")
+            raise RequestError("skipped")
         self.requested.append(request)
 
 

@@ -7,7 +7,8 @@ import pytest
 from tests.checks.storage import Example
 
 from quorate.model.measurements import VolumeStats
-from quorate.sources.cluster.client import ClusterClient, StatusError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import with_volume_stats
 from quorate.sources.prometheus import Prometheus, stats_queries, with_monitoring
 
@@ -25,7 +26,7 @@ class Kubelets:
         self.requests_left -= 1
         self.nodes.append(node)
         if self.refusal:
-            raise StatusError(self.refusal)
+            raise RequestError(self.refusal)
         numbers = {"usedBytes": 6, "availableBytes": 2, "capacityBytes": 8, "inodes": 10, "inodesUsed": 1}
         return {"pods": [{"volume": [{"pvcRef": {"namespace": "prod", "name": "data-db-0"}, **numbers}]}]}
 

@@ -2,16 +2,17 @@
 
 from typing import Any
 
-from quorate.change.changing import CopyWriter, begin_and_run
+from quorate.change.changing import COPIED, CopyWriter, begin_and_run
 from quorate.change.decision import Done
 from quorate.change.machine import Begin, Machine
 from quorate.change.run import Event
 from quorate.change.view import SetView, read_view
 from quorate.kube.clock import MINUTE
+from quorate.model.evidence import is_namespaced
 from quorate.model.fix import Create, Delete, Evict, Patch
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
-from quorate.sources.cluster.api_writer import ApiWriter
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 NAMESPACE, NAME = "shop", "db"
@@ -102,7 +103,7 @@ def view(world: World) -> SetView:
     return read_view(Writer(world), NAMESPACE, NAME)
 
 
-def start(world: World, begin: Begin, machine: Machine, writer: ApiWriter | None = None) -> Any:
+def start(world: World, begin: Begin, machine: Machine, writer: ClusterWriter | None = None) -> Any:
     """Begin a change and run it to its end."""
     writer = writer or Writer(world)
     first = begin(view(world))
@@ -110,7 +111,7 @@ def start(world: World, begin: Begin, machine: Machine, writer: ApiWriter | None
     return go_on(world, machine, writer)
 
 
-def go_on(world: World, machine: Machine, writer: ApiWriter | None = None) -> Any:
+def go_on(world: World, machine: Machine, writer: ClusterWriter | None = None) -> Any:
     events: list[Event] = []
     return begin_and_run(writer or Writer(world), view(world), None, machine, events.append)
 
@@ -118,3 +119,9 @@ def go_on(world: World, machine: Machine, writer: ApiWriter | None = None) -> An
 def identities(world: World, resource: str) -> dict[str, str]:
     """Return the uids of a namespace's objects by name."""
     return {o["metadata"]["name"]: o["metadata"]["uid"] for o in world.reader.list(resource, NAMESPACE)}
+
+
+def copied_lists(world: World) -> dict[str, list[Obj]]:
+    """Return what a change reads of a live cluster for its copy."""
+    resources = [need.resource for need in COPIED]
+    return {r: list(world.reader.list(r, NAMESPACE if is_namespaced(r) else None)) for r in resources}

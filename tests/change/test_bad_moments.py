@@ -23,7 +23,7 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Create, Patch
 from quorate.model.leaders import Leaders
 from quorate.simulator.world import World
-from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.sources.cluster.api_connection import RequestError
 
 Obj = dict[str, Any]
 RECORD = f"quorate-change-{NAME}"

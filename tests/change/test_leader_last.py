@@ -34,7 +34,7 @@ from quorate.kube.times import time_text
 from quorate.model.fix import Delete
 from quorate.model.leaders import LEASES, Leaders
 from quorate.simulator.world import World, world_from_bytes
-from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.sources.cluster.api_connection import RequestError
 
 Obj = dict[str, Any]
 QUICK = Plan(dwell=2)

@@ -35,7 +35,7 @@ from quorate.kube.claims import STORAGE_PROVISIONER
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Delete
 from quorate.simulator.world import World
-from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.sources.cluster.api_connection import RequestError
 
 STATEFULSETS, CLAIMS = "statefulsets.apps", "persistentvolumeclaims"
 LARGER = partial(resize.begin, sizes={"data": "2Gi"}, fields={})

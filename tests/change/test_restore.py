@@ -23,7 +23,7 @@ from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, SNAPSHOTS
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, world_from_bytes
-from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.sources.cluster.api_connection import RequestError
 
 Obj = dict[str, Any]
 DRILL = restore.drill_namespace(NAMESPACE, NAME)

@@ -9,6 +9,7 @@ from tests.change.cluster import (
     NAMESPACE,
     KilledError,
     Writer,
+    copied_lists,
     go_on,
     identities,
     killed_after_each_write,
@@ -25,8 +26,9 @@ from quorate.change.record import load
 from quorate.change.rollout_state import Plan
 from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Patch
-from quorate.simulator.cluster_copy import OF_CLUSTER, OF_NAMESPACE, copy_of_cluster
+from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.world import World, create_world, world_from_bytes
 
 Obj = dict[str, Any]
@@ -97,8 +99,7 @@ def test_a_canary_that_never_gets_ready_stops_the_rollout_and_an_abort_brings_it
 
 
 def copy_of(world: World) -> World:
-    objects = {r: list(world.reader.list(r, NAMESPACE)) for r in OF_NAMESPACE}
-    return copy_of_cluster(objects | {r: list(world.reader.list(r, None)) for r in OF_CLUSTER}, NAMESPACE, world.now)
+    return copy_cluster(Evidence.of_lists(copied_lists(world), world.now))
 
 
 def test_the_copy_of_a_simulated_cluster_gives_no_uid_again() -> None:

@@ -12,10 +12,9 @@ from quorate.cli.main import main
 from quorate.cli.parsing import candidates
 from quorate.cli.watch import EVENTS, what_if_targets
 from quorate.kube import Obj
-from quorate.sources.cluster.client import StatusError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.watch.questions import targets
 from quorate.watch.questions.reading import read_cluster
-from quorate.watch.what_if import QuestionError
 
 DUMP = [Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz"]
 
@@ -57,12 +56,12 @@ def test_a_user_of_one_namespace_reads_that_one() -> None:
 
     def list_allowed(resource: str, namespace: str = "") -> list[Obj]:
         if namespace != "default" and resource not in allowed:
-            raise StatusError("forbidden")
+            raise RequestError("forbidden")
         return objects[resource]
 
     client: Any = SimpleNamespace(list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod")
     read = read_cluster(client)
-    assert read.only == "default" and read.objects["pods"] and "persistentvolumes" not in read.objects
+    assert read.namespaces == ("default",) and read.list("pods") and not read.was_read("persistentvolumes")
     allowed.clear()
-    with pytest.raises(QuestionError, match=r"prod: cannot list nodes: forbidden \(kubectl auth can-i list nodes\)"):
+    with pytest.raises(ClusterError, match=r"prod: cannot list nodes: forbidden \(kubectl auth can-i list nodes\)"):
         read_cluster(client)

@@ -11,14 +11,15 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from quorate.diagnose.fixing.result import FixResult, report, report_all
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.fixing.steps import Plan
-from quorate.diagnose.fixing.targets import WorldTransport, world_target
+from quorate.diagnose.fixing.targets import world_target
 from quorate.diagnose.report.fixing import FixPrinter
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Delete
-from quorate.sources.cluster.api_writer import ApiWriter
-from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.simulated import WorldTransport
 
 Obj = dict[str, Any]
 STS, DEPLOY, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
@@ -532,11 +533,11 @@ def test_partly_done(play: ScenarioCluster) -> None:
     assert "without success" in result.message
 
 
-class DeletesThen(ApiWriter):
+class DeletesThen(ClusterWriter):
     """A writer whose first deletion is executed, but ends with an error."""
 
-    def __init__(self, writer: ApiWriter, error: BaseException) -> None:
-        super().__init__(writer.transport, writer.clock)
+    def __init__(self, writer: ClusterWriter, error: BaseException) -> None:
+        super().__init__(writer.transport)
         self.error = error
 
     def send(self, do: Any, uid: str, version: str, dry_run: bool) -> Obj:
@@ -554,7 +555,7 @@ def test_the_manifest_of_a_deleted_set_is_never_lost(
 ) -> None:
     name = play.statefulset()
     world = world_target(play.world)
-    assert isinstance(world.writer, ApiWriter)
+    assert isinstance(world.writer, ClusterWriter)
     target = FixTarget(world.diagnose, DeletesThen(world.writer, error))
     request = FixRequest(question(f"sts/{name}"), "recreate", {"spec.podManagementPolicy": "Parallel"}, yes=True)
     result = fix(target, request, lambda _: True)
@@ -669,7 +670,7 @@ def test_nothing_is_written_without_consent(play: ScenarioCluster, dry_run: bool
     target = bad_update(play)
     line = RecordingTransport(play)
     request = question(target)
-    place = FixTarget(world_target(play.world).diagnose, ApiWriter(line, line))
+    place = FixTarget(world_target(play.world).diagnose, ClusterWriter(line))
     before = play.world.store.revision
     result = fix(place, FixRequest(request, dry_run=dry_run), lambda shown: False)
     assert result.state == ("planned" if dry_run else "declined") and result.exit_code == 1

@@ -15,7 +15,7 @@ from typing import Any
 from tests.forks.server import exit_code, warm_up
 
 from quorate.kube.clock import SECOND
-from quorate.sources.cluster.api_writer import ClusterTransport, WallClock
+from quorate.sources.cluster.api_writer import ClusterTransport
 
 SPEED = 200
 """Of the cluster's clock."""
@@ -36,7 +36,7 @@ def die_after(writes: int) -> None:
 
 
 def serve() -> None:
-    WallClock.wait = lambda _, by: time.sleep(by / SECOND / SPEED)  # type: ignore[method-assign,assignment]
+    ClusterTransport.wait = lambda _, by: time.sleep(by / SECOND / SPEED)  # type: ignore[method-assign,assignment]
     warm_up()
     gc.disable()
     for line in sys.stdin:

@@ -3,12 +3,13 @@
 from functools import partial
 from typing import Any
 
-from tests.change.cluster import NAME, NAMESPACE, world_with_set
+from tests.change.cluster import NAME, NAMESPACE, copied_lists, world_with_set
 
 from quorate.change import resize
 from quorate.change.changing import rehearse_change
 from quorate.change.decision import Done
-from quorate.simulator.cluster_copy import OF_CLUSTER, OF_NAMESPACE, copy_of_cluster
+from quorate.model.evidence import Evidence
+from quorate.simulator.cluster_copy import copy_cluster
 
 
 def as_before_1_34(obj: dict[str, Any]) -> dict[str, Any]:
@@ -22,13 +23,10 @@ def as_before_1_34(obj: dict[str, Any]) -> dict[str, Any]:
 
 def test_templates_of_older_servers_are_those_of_their_pods() -> None:
     live = world_with_set()
-    objects = {
-        resource: list(live.reader.list(resource, NAMESPACE if resource in OF_NAMESPACE else None))
-        for resource in (*OF_NAMESPACE, *OF_CLUSTER)
-    }
+    objects = copied_lists(live)
     for resource in ("statefulsets.apps", "controllerrevisions.apps"):
         objects[resource] = [as_before_1_34(obj) for obj in objects[resource]]
-    world = copy_of_cluster(objects, NAMESPACE, live.now)
+    world = copy_cluster(Evidence.of_lists(objects, live.now))
     begin = partial(resize.begin, sizes={"data": "2Gi"}, fields={})
     rehearsal = rehearse_change(world, NAMESPACE, NAME, begin, resize.MACHINE)
     assert isinstance(rehearsal.result, Done), rehearsal.result

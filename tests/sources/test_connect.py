@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from quorate.simulator.server.kubeconfig import kubeconfig
-from quorate.sources.cluster.client import ClusterError
+from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.connect import connect, context_names
 
 

@@ -16,7 +16,8 @@ from tests.simulator.server.echo_server import EchoServer, Proxy, SocksProxy, ru
 
 from quorate.simulator.server.certificates import CertificateAuthority
 from quorate.sources.cluster import user_credentials
-from quorate.sources.cluster.client import ClusterClient, ClusterError
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.proxy import proxy_from_environment
 

@@ -18,9 +18,9 @@ from quorate.monitoring.metrics import CONTENT_TYPE
 from quorate.simulator.backoff import Backoff
 from quorate.simulator.server.serve import ListenError
 from quorate.sources.cluster import reflector
-from quorate.sources.cluster.client import ClusterError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.connect import connect
-from quorate.sources.cluster.listwatch import ListWatch, StatusError
+from quorate.sources.cluster.listwatch import ListWatch
 from quorate.testing.cluster import Cluster
 from quorate.watch.exporting import ClusterMetrics, ExportOptions
 
@@ -142,7 +142,7 @@ def test_an_expired_version_is_listed_again(cluster: Cluster, messages: Lines, m
     def expire_once(self: ListWatch, kind: Any, version: str) -> Any:
         if kind.group_resource in expired:
             expired.discard(kind.group_resource)
-            raise StatusError("too old resource version", 410)
+            raise RequestError("too old resource version", 410)
         return watch(self, kind, version)
 
     monkeypatch.setattr(ListWatch, "watch", expire_once)
@@ -156,7 +156,7 @@ def test_an_expired_version_is_listed_again(cluster: Cluster, messages: Lines, m
         made.close()
 
 
-@pytest.mark.parametrize("error", [ClusterError("connection refused"), StatusError("too large", 504), KeyError("odd")])
+@pytest.mark.parametrize("error", [ClusterError("connection refused"), RequestError("too large", 504), KeyError("odd")])
 def test_after_a_failure_it_lists_again(
     cluster: Cluster, messages: Lines, monkeypatch: pytest.MonkeyPatch, error: Exception
 ) -> None:

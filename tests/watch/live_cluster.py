@@ -4,9 +4,10 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
+from quorate.model.evidence import Evidence
 from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.watch.questions.answer import answer as ask
 from quorate.watch.questions.asking import RESOURCES
-from quorate.watch.questions.child import ask
 from quorate.watch.what_if import Answer, Event, Question
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -61,7 +62,7 @@ def objects_of(world: World) -> dict[str, list[Obj]]:
 
 
 def answer_to(world: World, event: Event, target: str) -> Answer:
-    return ask(Question(event, target), objects_of(world), world.now)
+    return ask(Question(event, target), Evidence.of_lists(objects_of(world), world.now))
 
 
 def node_of(world: World, pod: str) -> str:

@@ -5,7 +5,6 @@ import os
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, suppress
-from dataclasses import astuple
 from pathlib import Path
 from typing import Any
 
@@ -15,13 +14,14 @@ from tests.watch.live_cluster import stateful_set
 from quorate.cli.main import main
 from quorate.cli.watch import tested_of as summary_of_test
 from quorate.kube.clock import HOUR, MINUTE
+from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.report.output import LossyOutput
 from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
 from quorate.watch import diagnoser, watching
 from quorate.watch.history import History, HistoryError
-from quorate.watch.questions.child import ask
+from quorate.watch.questions.answer import answer as ask
 from quorate.watch.questions.reading import read_cluster
 from quorate.watch.watching import Watcher, WatchOptions
 from quorate.watch.what_if import Question
@@ -63,8 +63,8 @@ def test_the_config_map_tells_that_the_members_vote(tmp_path: Path, capsys: pyte
         served.advance("2m")
         with watcher(served, tmp_path) as found:
             assert until(found, bool).needed == 2
-            for read, now in (found.objects(), astuple(read_cluster(connect(served.kubeconfig)))[:2]):
-                assert ask(Question("pod-deleted", "default/vault-0"), read, now).effects[0].needed == 2
+            for read in (Evidence.of_lists(*found.objects()), read_cluster(connect(served.kubeconfig))):
+                assert ask(Question("pod-deleted", "default/vault-0"), read).effects[0].needed == 2
 
 
 def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path) -> None:

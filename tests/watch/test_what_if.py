@@ -22,10 +22,11 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
+from quorate.model.evidence import Evidence
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
 from quorate.simulator.nodes.simulated.annotations import is_down
 from quorate.simulator.world import World
-from quorate.watch.questions.child import ask
+from quorate.watch.questions.answer import answer as ask
 from quorate.watch.what_if import Answer, Effect, Event, Question, QuestionError
 
 STEP = 5 * SECOND
@@ -118,7 +119,7 @@ def test_a_dead_node_stays_dead_and_an_old_outage_is_not_blamed_on_the_event() -
     objects = deepcopy(objects_of(world))
     for node in objects["nodes"]:  # as a real cluster has them
         node["metadata"].pop("annotations", None)
-    assert only(ask(Question("node-dies", second), objects, world.now)).verdict == "down"
+    assert only(ask(Question("node-dies", second), Evidence.of_lists(objects, world.now))).verdict == "down"
     assert answer_to(world, "node-dies", first).summary == f"{first} is down already: nothing changes."
     assert "is not ready" in only(answer_to(world, "node-drained", first)).summary
     assert only(compared(world, "node-dies", second)).verdict == "down"
@@ -270,7 +271,7 @@ def test_pods_of_an_operator_come_back_without_what_they_refer_to() -> None:
     for volume in objects["persistentvolumes"]:
         volume["spec"]["csi"]["driver"] = "ebs.csi.aws.com"
     objects["poddisruptionbudgets.policy"][0]["spec"]["selector"]["matchLabels"]["role"] = "primary"
-    answer = ask(Question("node-drained", node_of(world, "db-0")), objects, world.now)
+    answer = ask(Question("node-drained", node_of(world, "db-0")), Evidence.of_lists(objects, world.now))
     effect = only(answer)
     assert (effect.workload, effect.verdict, effect.needed) == ("default/Cluster/db", "degraded", 1)
     assert effect.recovers == 21 * SECOND

@@ -35,8 +35,8 @@ from quorate.simulator.apiserver.access.rbac import (
     matching_subject,
 )
 from quorate.simulator.apiserver.access.user import user_named
-from quorate.sources.cluster.api_connection import ClusterError
-from quorate.sources.cluster.client import ClusterClient, StatusError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import ClusterReader, check_namespace, with_volume_stats
 
 ROLES_OF_EVERYONE = frozenset(
@@ -70,7 +70,7 @@ def read_cluster(
         )
     evidence = reader.read((*NEEDS, *more))
     if not version and _needs_version(evidence):
-        with suppress(StatusError):
+        with suppress(RequestError):
             version = cluster.version()
     if namespace is not None:
         check_namespace(cluster, evidence, namespace)

@@ -12,13 +12,14 @@ from quorate.drills.trial import NO_RECORDING, Recording, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.rehearse.alerts.judge_alerts import judge_alerts
 from quorate.rehearse.alerts.report import Alert
 from quorate.rehearse.alerts.rules import sort_rules
 from quorate.rehearse.rehearsing import PreparedManifests, prepare
-from quorate.simulator.cluster_copy import copy_of_cluster
+from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.world import World, WorldConfig, create_world
 
 
@@ -70,7 +71,7 @@ class WorldSimulator:
         return create_world(0, WorldConfig(nodes=nodes, zones=3, heartbeats=False, volume_snapshots=volume_snapshots))
 
     def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
-        return copy_of_cluster({resource: list(items) for resource, items in objects.items()}, namespace, now)
+        return copy_cluster(Evidence.of_lists(objects, now, namespaces=(namespace,)))
 
 
 def _index_of(deployed: DeployedWorld, workload: str) -> int:

@@ -19,7 +19,8 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     source_claim,
     status_of,
 )
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 

@@ -11,7 +11,6 @@ from quorate.change.machine import Begin, Machine
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
 from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.fixing.targets import WorldTransport
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
@@ -19,20 +18,30 @@ from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready, is_terminating
-from quorate.model.evidence_time import cluster_time
+from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.leaders import Leaders
 from quorate.simulator.apiserver.store.store import Change
-from quorate.simulator.cluster_copy import copy_of_cluster, read_objects, simulated
+from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
 from quorate.simulator.controllers.statefulset.names import PODS, parse_pod_name
 from quorate.simulator.runtime.plan import Key
 from quorate.simulator.world import World
-from quorate.sources.cluster.api_writer import ApiWriter
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.reader import read
+from quorate.sources.simulated import WorldTransport
 
 Obj = dict[str, Any]
+COPIED = (
+    *(ListRequest(r, required=True) for r in ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes")),
+    ListRequest("storageclasses.storage.k8s.io", required=True),
+    *map(ListRequest, ("controllerrevisions.apps", "services", "configmaps", "poddisruptionbudgets.policy")),
+    *map(ListRequest, ("resourcequotas", "limitranges", "horizontalpodautoscalers.autoscaling")),
+    *map(ListRequest, ("persistentvolumes", "priorityclasses.scheduling.k8s.io")),
+)
+"""What a change is tried with. Secrets are never read: those that pods refer to are assumed to exist."""
 DIAGNOSE = lazy_regex(r"(?:why: )?quorate diagnose (\w+)/(\S+) -n [\w-]+")
 """The command that a Stop recommends."""
 
@@ -100,12 +109,11 @@ class Members:
         self.away = max(self.away, self.count - len(self.ready))
 
 
-class CopyWriter(ApiWriter):
+class CopyWriter(ClusterWriter):
     """Writes to a world that is a copy of a cluster, and reads its objects as they are, which takes no time."""
 
     def __init__(self, world: World) -> None:
-        transport = WorldTransport(world)
-        super().__init__(transport, transport, MANAGER)
+        super().__init__(WorldTransport(world), MANAGER)
         self.world = world
 
     def read(self, ref: ObjectRef) -> Obj | None:
@@ -261,10 +269,5 @@ def hold(writer: ClusterWriter, view: SetView, machine: Machine) -> str:
 
 
 def copy_of(cluster: ClusterClient, namespace: str, new: Sequence[Obj] = ()) -> World:
-    """Return a world made of the live namespace, its nodes, volumes and classes; `new`: see copy_of_cluster.
-
-    Raises CopyError, ClusterError.
-    """
-    objects = read_objects(cluster, namespace)
-    now = cluster_time(cluster.now, (obj for items in objects.values() for obj in items))
-    return copy_of_cluster(objects, namespace, now, new)
+    """Return a copy of the live namespace with its nodes, volumes and classes; `new`: see copy_cluster. Raises ClusterError."""
+    return copy_cluster(read(cluster, COPIED, namespace), new)

@@ -28,7 +28,8 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     is_ready,
     status_of,
 )
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 SAVED_CLAIM = "quorate.dev/claim"

@@ -22,7 +22,8 @@ from quorate.simulator.controllers.statefulset.names import (
     pod_name,
 )
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 Key = tuple[str, str]

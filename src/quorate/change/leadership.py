@@ -9,7 +9,7 @@ from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.model.leaders import Leaders, leaders_among, leaders_of, lock_holders
 from quorate.model.workload import Workload
 from quorate.simulator.controllers.statefulset.names import pod_name
-from quorate.sources.cluster.cluster_writer import ClusterWriter, listed_if_allowed
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 NOBODY = "none"
@@ -56,7 +56,7 @@ def read_leaders(writer: ClusterWriter, view: SetView, stated: str) -> Leaders:
     """Return who leads now. The user's word counts first. Raises RequestError."""
     if stated:
         return leaders_among(view.members, lambda pod: pod == stated, "as you say")
-    holders = lock_holders(partial(listed_if_allowed, writer, namespace=view.namespace), view.now)
+    holders = lock_holders(partial(writer.list_if_allowed, namespace=view.namespace), view.now)
     return leaders_of(view.members, view.pods.values(), holders)
 
 

@@ -36,7 +36,7 @@ from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
-from quorate.sources.cluster.cluster_writer import ClusterWriter
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 

@@ -17,7 +17,8 @@ from quorate.model.fix import Delete, ObjectRef, Patch
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
 from quorate.simulator.nodes.csi.snapshotter.names import content_ref as content_ref_of
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 

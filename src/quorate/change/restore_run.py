@@ -19,7 +19,8 @@ from quorate.kube.times import time_text
 from quorate.model.fix import Create, ObjectRef, Patch
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
 from quorate.simulator.controllers.statefulset.names import CLAIMS
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 MAX_RESULTS = 50

@@ -12,8 +12,9 @@ from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, read_view
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.model.fix import Create, Delete, Patch
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError, listed_if_allowed
+from quorate.model.fix import Create, Delete
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 Decide = Callable[[Any], Decision]
@@ -191,7 +192,7 @@ def _answered(
             return decision.leaderless
         return decision.then(leaders.ordinals)
     if isinstance(decision, WhichNodes):
-        return decision.then(listed_if_allowed(writer, "nodes", ""))
+        return decision.then(writer.list_if_allowed("nodes", ""))
     if not isinstance(decision, Check):
         return decision
     objection = next((f"{pod}: {reason}" for pod in decision.pods if (reason := judge(pod))), "")
@@ -205,13 +206,6 @@ def event_of(do: Do, now: Instant, view: Any) -> Event:
 def send(do: Do, writer: ClusterWriter) -> None:
     """Write, if the object is still the one that was seen. Raises RequestError."""
     action = do.action
-    # The server compares uid and resourceVersion with the object's, and refuses the patch (409) if one differs.
-    if isinstance(action, Patch) and action.type == "merge":
-        meta = {**(action.body.get("metadata") or {}), "uid": do.uid, "resourceVersion": do.version}
-        action = Patch(action.ref, {**action.body, "metadata": meta})
-    elif isinstance(action, Patch):
-        version = {"op": "replace", "path": "/metadata/resourceVersion", "value": do.version}
-        action = Patch(action.ref, [version, *action.body], "json")
     if do.tried is not None:
         _try(do.tried, writer)
     try:

@@ -14,7 +14,7 @@ from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import instant
 from quorate.model.fix import ObjectRef
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, restores
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 BACKUPS, RESTORES = "backups.velero.io", "restores.velero.io"
@@ -27,12 +27,7 @@ CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc", "*")
 
 def newest_velero_backup(writer: ClusterWriter, namespace: str) -> Obj | None:
     """Return the newest complete Backup with the claims of a namespace. Raises RequestError."""
-    try:
-        backups = writer.list(BACKUPS, "")
-    except RequestError as error:
-        if error.code not in (403, 404):
-            raise
-        return None
+    backups = writer.list_if_allowed(BACKUPS, "")
     return max((b for b in backups if _contains_claims(b, namespace)), key=started_at, default=None)
 
 

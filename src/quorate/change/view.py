@@ -14,7 +14,7 @@ from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
 from quorate.model.fix import ObjectRef
 from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name, parse_pod_name, pod_name
-from quorate.sources.cluster.cluster_writer import ClusterWriter, listed_if_allowed
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 CONFIG_MAPS = "configmaps"
@@ -112,7 +112,7 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
         if set_name == name and ordinal >= 0 and _may_belong(pod, obj, name):
             pods[ordinal] = pod
     claims = {c["metadata"]["name"]: c for c in writer.list(CLAIMS, namespace)}
-    budgets = tuple(listed_if_allowed(writer, BUDGETS, namespace))
+    budgets = tuple(writer.list_if_allowed(BUDGETS, namespace))
     return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets)
 
 

@@ -22,7 +22,7 @@ from quorate.diagnose.external_owners import helm_release
 from quorate.kube import go_yaml
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
-from quorate.sources.cluster.cluster_writer import ClusterWriter
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Step = Callable[[Show], Done | Stop]
 

@@ -18,10 +18,9 @@ from quorate.change.view import SetView, ordinals, read_view
 from quorate.kube.ages import human_duration
 from quorate.model.leaders import Leaders
 from quorate.report.output import progress
-from quorate.simulator.cluster_copy import CopyError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.api_writer import live_writer
-from quorate.sources.cluster.client import ClusterClient, ClusterError
-from quorate.sources.cluster.cluster_writer import RequestError, listed_if_allowed
+from quorate.sources.cluster.client import ClusterClient
 from quorate.system.signals import interrupted_by_signals
 
 if TYPE_CHECKING:
@@ -103,11 +102,11 @@ class LiveChange:
         view, printer, planned = self.view, self.printer, None
         restarts: tuple[str, ...] | None = None
         if view.record is None:
-            notes = (*notes, *notes_on_nodes(view, listed_if_allowed(self.writer, "nodes", "")))
+            notes = (*notes, *notes_on_nodes(view, self.writer.list_if_allowed("nodes", "")))
         if not view.is_missing or view.record is None or dry_run or self.machine is not resize.MACHINE:
             try:
                 rehearsal = self._rehearse(begin, new, leaders)
-            except (CopyError, ClusterError) as error:
+            except ClusterError as error:
                 if view.record is None or dry_run:
                     raise
                 notes = (*notes, f"this could not be tried in a copy of the cluster: {error}")

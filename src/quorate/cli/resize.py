@@ -93,7 +93,6 @@ def resize(
     from quorate.change.drains import check_drains
     from quorate.change.replacement import with_changes
     from quorate.cli.live_change import LiveChange
-    from quorate.sources.cluster.cluster_writer import listed_if_allowed
 
     check_consent(yes=yes, dry_run=dry_run)
     has_values = storage or values or volumes
@@ -123,7 +122,7 @@ def resize(
         if not (added or machine.is_needed(view, sizes, fields, claims_only)):
             return change.end("unneeded", f"{view.ref.label} has this already: there is nothing to change")
         if not claims_only and not ignore_cordons:
-            check_drains(view, listed_if_allowed(change.writer, "nodes", ""))
+            check_drains(view, change.writer.list_if_allowed("nodes", ""))
     except RefusedError as error:
         return change.end("refused", str(error))
     notes = (

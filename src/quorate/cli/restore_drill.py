@@ -25,10 +25,9 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.report.output import echo, print_data, progress
-from quorate.sources.cluster.api_connection import ClusterError
-from quorate.sources.cluster.api_writer import live_writer
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter, live_writer
 from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 from quorate.system.signals import interrupted_by_signals
 
 Obj = dict[str, Any]

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from quorate.change.view import SetView
     from quorate.cli.live_change import LiveChange
     from quorate.model.leaders import Leaders
-    from quorate.sources.cluster.cluster_writer import ClusterWriter
+    from quorate.sources.cluster.api_writer import ClusterWriter
 
 EPILOG = """\
 Examples:
@@ -280,7 +280,7 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
     from quorate.change.decision import RefusedError
     from quorate.model.fix import Patch
-    from quorate.sources.cluster.cluster_writer import RequestError
+    from quorate.sources.cluster.api_connection import RequestError
 
     assert view.obj is not None
     template = _from_file(file, view.name) if file else view.obj["spec"]["template"]

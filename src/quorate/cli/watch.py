@@ -463,8 +463,7 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
 @gathered("source", Source)
 def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
-    from quorate.watch.questions.asking import of_one_namespace
-    from quorate.watch.questions.child import ask
+    from quorate.watch.questions.answer import answer as ask
     from quorate.watch.questions.reading import read_cluster, read_dump
     from quorate.watch.questions.targets import event_named
     from quorate.watch.questions.text import answer_formats
@@ -476,7 +475,6 @@ def what_if(event: str, target: str, source: Source, story: bool, output: str) -
         tell("reading")
         read = read_dump(source.dump) if source.dump else read_cluster(source.cluster, namespace)
         tell("playing")
-        answer = ask(question, read.objects, read.now, namespace)
-    answer = of_one_namespace(answer, read.only) if read.only else answer
+        answer = ask(question, read, namespace)
     answer_formats(answer, story).print(output, width=120)
     return int(any(effect.verdict != "degraded" for effect in answer.effects))

@@ -24,12 +24,6 @@ AT_ONCE = 2
 """After so many requests it is decided again which are the most useful."""
 
 
-def evidence_of_world(world: "World") -> Evidence:
-    from quorate.diagnose.world_logs import WorldLogs
-
-    return Evidence(world.store.objects, world.now, source="this world", logs=WorldLogs(world))
-
-
 def diagnose_dump(
     paths: Sequence[Path], request: DiagnosisRequest, now: Instant | None = None, tell: ShowProgress = lambda _: None
 ) -> DiagnosisResult:
@@ -46,6 +40,8 @@ def diagnose_dump(
 
 
 def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult:
+    from quorate.sources.simulated import evidence_of_world
+
     return diagnose_evidence(evidence_of_world(world), request)
 
 
@@ -77,7 +73,7 @@ def diagnose_cluster(
     while (wanted := most_useful()) and cluster.requests_left > 0:
         evidence = read(wanted[: min(at_once, cluster.requests_left)])
     if wanted:
-        evidence.remarks = (_limit_reached(wanted, cluster.max_requests),)
+        evidence.remarks += (_limit_reached(wanted, cluster.max_requests),)
     return diagnose_evidence(evidence, request, cluster.requests, tell)
 
 
@@ -97,14 +93,14 @@ def _limit_reached(wanted: "Sequence[Request]", limit: int) -> str:
 
 def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> DiagnosisRequest:
     """Return the request with the custom resources that its targets name. Raises TargetError for a kind that is not served."""
-    from quorate.sources.cluster.client import StatusError
+    from quorate.sources.cluster.api_connection import RequestError
 
     targets = []
     for target, book in request.targets:
         if target.kind and not target.resource:
             try:
                 found = cluster.custom_resource(target.kind)
-            except StatusError as error:
+            except RequestError as error:
                 raise UnreadTargetError(f"{cluster.source}: which kinds there are was not read: {error}") from None
             if found is None:
                 raise TargetError(unknown_kind(target.kind))

@@ -13,6 +13,7 @@ from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.schema import type_of
 from quorate.model.events import Event, about_of, parse_event
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
@@ -128,6 +129,15 @@ class Evidence:
     cache: dict[Any, Any] = field(default_factory=dict, init=False)
     """Results that depend on nothing but this evidence, by key."""
 
+    @classmethod
+    def of_lists(cls, lists: Mapping[str, Iterable[Obj]], now: Instant, **fields: Any) -> "Evidence":
+        """Return the evidence of well-formed objects by resource, as they are. Other resources count as not read."""
+        objects = Indexer()
+        for resource, listed in lists.items():
+            for obj in listed:
+                objects.apply(resource, None, obj, 0)
+        return cls(objects, now, read=frozenset(lists), **fields)
+
     @property
     def is_live(self) -> bool:
         """Whether the objects come from a cluster, with their status, pods and nodes."""
@@ -235,6 +245,14 @@ def collect(objects: Iterable[Obj], into: Indexer | None = None) -> Indexer:
         meta = obj["metadata"]
         out.apply(resource, out.get(resource, meta.get("namespace", ""), meta["name"]), obj, 0)
     return out
+
+
+def as_stored(obj: Obj) -> Obj:
+    """Return an object without the empty spec that `collect` gives to all, which the API server refuses in a ConfigMap."""
+    resource = api_resources.by_kind(str(obj.get("apiVersion")), str(obj.get("kind")))
+    if obj.get("spec") != {} or resource is None or (known := type_of(resource)) is None or "spec" in known.fields:
+        return obj
+    return {key: value for key, value in obj.items() if key != "spec"}
 
 
 def _identified(objects: Iterable[Obj]) -> list[tuple[str, Obj]]:

@@ -1,102 +1,58 @@
-"""A world made of a live cluster's objects, in which a change is tried before it is done. The cluster is only read."""
+"""Copy a cluster into the simulator, to try a change or a failure there."""
 
 import zlib
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 
 import orjson
 
-from quorate.errors import QuorateError
 from quorate.kube import Obj, api_resources
 from quorate.kube.claims import with_annotations
-from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.times import without_null_times
+from quorate.model.evidence import Evidence, as_stored
 from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store.store import Store
-from quorate.simulator.bootstrap import bootstrap_objects
-from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
+from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
+from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
-from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.client import StatusError as ReadError
 
-OF_NAMESPACE = (
-    "statefulsets.apps",
-    "pods",
-    "persistentvolumeclaims",
-    "controllerrevisions.apps",
-    "services",
-    "configmaps",
-    "poddisruptionbudgets.policy",
-    "resourcequotas",
-    "limitranges",
-    "horizontalpodautoscalers.autoscaling",
-)
-OF_CLUSTER = ("nodes", "persistentvolumes", "storageclasses.storage.k8s.io", "priorityclasses.scheduling.k8s.io")
-NEEDED = ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes", "storageclasses.storage.k8s.io")
-"""Without one of these a change cannot be tried. Secrets are never read: those that pods refer to are assumed to exist."""
+FOR_CHANGES = WorldConfig(managed_fields=True, heartbeats=False)
 
 
-class CopyError(QuorateError):
-    """The cluster cannot be copied. The message says what could not be read, and which right is missing."""
+def copy_cluster(evidence: Evidence, new: Sequence[Obj] = (), config: WorldConfig = FOR_CHANGES) -> World:
+    """Return a world with the objects of the evidence, at its time. They are stored as they are, without admission.
 
-
-def read_objects(cluster: ClusterClient, namespace: str) -> dict[str, list[Obj]]:
-    """Return the objects of the namespace, and the nodes, volumes and classes, by resource. Raises CopyError, ClusterError."""
-    out: dict[str, list[Obj]] = {}
-    cluster.begin()
-    for resource in (*OF_NAMESPACE, *OF_CLUSTER):
-        try:
-            out[resource] = cluster.list(resource, namespace if resource in OF_NAMESPACE else "")
-        except ReadError as error:
-            if resource in NEEDED:
-                where = f" -n {namespace}" if resource in OF_NAMESPACE else ""
-                raise CopyError(
-                    f"{cluster.source}: cannot list {resource}: {error.message} (kubectl auth can-i list {resource}{where})"
-                ) from None
-    return out
-
-
-def copy_of_cluster(objects: dict[str, list[Obj]], namespace: str, now: Instant, new: Sequence[Obj] = ()) -> World:
-    """Return a world with these objects (by resource), as they are, at this time. Every volume belongs to the simulated driver.
-
-    `new` are workloads that will be written: what they refer to, and was not read, is assumed to exist.
+    What was not read is assumed to exist: namespaces, and what the StatefulSets refer to, such as Secrets. `new` are
+    workloads that will be written, for which the same holds.
     """
-    config = WorldConfig(start=now, managed_fields=True, heartbeats=False)
-    present = {(resource, obj["metadata"]["name"]) for resource, items in objects.items() for obj in items}
-    basics = [
-        (resource, obj)
-        for resource, obj in bootstrap_objects(WorldConfig(nodes=0, runs_pods=False), now)
-        if (resource, obj["metadata"]["name"]) not in present and resource != "services"
+    entries = [(r, simulated(r, obj)) for r in evidence.objects.resources() for obj in evidence.list(r)]
+    basics = [e for e in bootstrap_objects(WorldConfig(nodes=0, runs_pods=False), evidence.now) if e[0] != "services"]
+    namespaces = {obj["metadata"].get("namespace") for _, obj in entries} | set(evidence.namespaces or ())
+    basics += [
+        ("namespaces", {"metadata": {"name": name}}) for name in sorted(filter(None, namespaces - set(NAMESPACES)))
     ]
-    names = {obj["metadata"]["name"] for resource, obj in basics if resource == "namespaces"}
-    if namespace not in names:
-        basics.append(("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}))
-    entries = [*basics, *((r, simulated(r, obj)) for r, items in objects.items() for obj in items)]
-    world = world_of(entries, config)
-    for obj in (*objects.get("statefulsets.apps", ()), *new):
-        _create_unread(world, objects, obj)
-    return world
-
-
-def world_of(entries: Sequence[tuple[str, Obj]], config: WorldConfig) -> World:
-    """Return a world that has only these (resource, object). They are stored as they are, without admission."""
+    entries[:0] = [(r, obj) for r, obj in basics if evidence.get(r, "", obj["metadata"]["name"]) is None]
     store = Store(config.watch_cache_size)
     store.restore(_versions(entries), len(entries), len(entries))
     # A copy of a simulated cluster must not have its seed: it would give new objects the uids of present ones.
     seed = zlib.crc32("".join(obj["metadata"].get("uid") or "" for _, obj in entries).encode())
-    return create_world(seed, config, store, bootstrapped=True)
+    world = create_world(seed, replace(config, start=evidence.now), store, bootstrapped=True)
+    for workload in (*evidence.list("statefulsets.apps"), *new):
+        _create_unread(world, evidence, workload)
+    return world
 
 
-def _create_unread(world: World, objects: dict[str, list[Obj]], workload: Obj) -> None:
+def _create_unread(world: World, evidence: Evidence, workload: Obj) -> None:
     """Create what the workload refers to, if objects of that kind were not read."""
     client = world.client(manager="kubectl")
     for referred, _ in referenced_objects(workload):
         resource = world.resource_of(referred)
-        if resource is None or resource in objects:
+        if resource is None or evidence.was_read(resource):
             continue
         with suppress(StatusError):  # it exists
             client.create(resource, referred)
@@ -118,12 +74,13 @@ def _versions(entries: Iterable[tuple[str, Obj]]) -> Iterable[tuple[int, str, bo
 
 def simulated(resource: str, obj: Obj) -> Obj:
     """Return a live object as the simulated nodes and the simulated driver can serve it."""
+    obj = as_stored(obj)
     if resource in ("statefulsets.apps", "controllerrevisions.apps"):
         # Otherwise a template that is written again would differ from its revision.
         return without_null_times(obj)
     if resource == "storageclasses.storage.k8s.io":
         return {**obj, "provisioner": DRIVER}
-    if resource == "persistentvolumes" and "csi" in obj["spec"]:
+    if resource == "persistentvolumes" and (obj["spec"].get("csi") or {}).get("driver") not in (None, DISK_DRIVER):
         return {**obj, "spec": {**obj["spec"], "csi": {**obj["spec"]["csi"], "driver": DRIVER}}}
     if resource == "nodes" and REGISTRY_DOWN in (obj["metadata"].get("annotations") or {}):
         # The copy does not know which images the nodes have, so every image can be pulled there.

@@ -6,7 +6,8 @@ from collections.abc import Callable
 from quorate.diagnose.controllers import LEASES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.sources.cluster.client import ClusterClient, Lines, StatusError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.client import ClusterClient, Lines
 from quorate.sources.cluster.reflector import Reflector
 
 FRESH, REFUSED = 5.0, 300.0
@@ -22,7 +23,7 @@ class CachedClient(ClusterClient):
         self.narrow: Callable[[str, list[Obj]], list[Obj]] | None = None
         """Filters the reflector's lists of single namespaces."""
         self._reflector, self._now = reflector, 0
-        self._lists: dict[tuple[str, str], tuple[float, list[Obj] | StatusError]] = {}
+        self._lists: dict[tuple[str, str], tuple[float, list[Obj] | RequestError]] = {}
 
     @property
     def now(self) -> Instant:
@@ -35,7 +36,7 @@ class CachedClient(ClusterClient):
         self._lists = {
             key: (at, result)
             for key, (at, result) in self._lists.items()
-            if now - at < (REFUSED if isinstance(result, StatusError) else 0 if key[0] == LEASES else self.fresh)
+            if now - at < (REFUSED if isinstance(result, RequestError) else 0 if key[0] == LEASES else self.fresh)
         }
 
     def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:
@@ -47,11 +48,11 @@ class CachedClient(ClusterClient):
         if (resource, namespace) not in self._lists:
             try:
                 self._lists[resource, namespace] = time.monotonic(), super().list(resource, namespace)
-            except StatusError as error:
+            except RequestError as error:
                 if error.message not in ("forbidden", "not served"):
                     raise
-                self._lists[resource, namespace] = time.monotonic(), StatusError(error.message)
+                self._lists[resource, namespace] = time.monotonic(), RequestError(error.message)
         result = self._lists[resource, namespace][1]
-        if isinstance(result, StatusError):
-            raise StatusError(result.message)
+        if isinstance(result, RequestError):
+            raise RequestError(result.message)
         return result

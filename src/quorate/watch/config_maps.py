@@ -7,7 +7,8 @@ from contextlib import suppress
 
 from quorate.kube import Obj
 from quorate.model.replication import depends_on_config_maps
-from quorate.sources.cluster.client import ClusterClient, ClusterError, StatusError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.client import ClusterClient
 from quorate.watch.needs import config_maps_of
 from quorate.watch.workload import workload_id
 
@@ -39,7 +40,7 @@ class ConfigMapReader:
         end = time.monotonic() + patience
         for namespace in [*self._waiting]:
             if time.monotonic() < end:
-                with suppress(ClusterError, StatusError):
+                with suppress(ClusterError, RequestError):
                     listed = self._list(namespace)
                     for name, obj in self._waiting.pop(namespace).items():
                         self.results.append((workload_id("StatefulSet", namespace, name), config_maps_of(obj, listed)))
@@ -48,7 +49,7 @@ class ConfigMapReader:
         self._cluster.begin()
         try:
             return self._cluster.list("configmaps", namespace)
-        except StatusError as error:
+        except RequestError as error:
             if error.message != "forbidden":
                 raise
             return []

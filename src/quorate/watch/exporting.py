@@ -11,7 +11,7 @@ from quorate.monitoring.exporter import Exporter
 from quorate.monitoring.metrics import CONTENT_TYPE, Exposition
 from quorate.monitoring.metrics import all_metrics as shown_kinds
 from quorate.simulator.server.serve import ListenError
-from quorate.sources.cluster.client import ClusterError
+from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.reflector import Reflector, kind_of
 

@@ -17,7 +17,8 @@ from quorate.kube.indexer import key_of
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
 from quorate.monitoring.slo.windows import LONGEST
 from quorate.simulator.server.running import state_folder
-from quorate.sources.cluster.client import ClusterClient, ClusterError, StatusError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reflector import Reflector
 from quorate.watch import monitor
 from quorate.watch.config_maps import ConfigMapReader
@@ -289,7 +290,7 @@ def _some(names: Sequence[str]) -> str:
 def _identity(cluster: ClusterClient, namespace: str) -> str:
     """Return a name for the folder of a cluster. Addresses and contexts get used again; the namespace kube-system does not."""
     key = cluster.source
-    with suppress(StatusError, StopIteration):
+    with suppress(RequestError, StopIteration):
         meta = next(n["metadata"] for n in cluster.list("namespaces") if n["metadata"]["name"] == "kube-system")
         key = f"{meta.get('uid')} {meta.get('creationTimestamp')}"
     return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{namespace}" if namespace else "")

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.diagnose.fixing.forbidden import forbidden_reason
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
-from quorate.sources.cluster.api_writer import ApiWriter
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 POD, SET = ObjectRef("Pod", "prod", "db-0"), ObjectRef("StatefulSet", "prod", "db")
 CLAIM, VOLUME = (ObjectRef("PersistentVolumeClaim", "prod", "data-db-0"), ObjectRef("PersistentVolume", "", "pv"))
@@ -69,7 +69,7 @@ class Recorded:
 
 def test_deletions_have_no_grace_period() -> None:
     line = Recorded()
-    hand = ApiWriter(line, line)
+    hand = ClusterWriter(line)
     sent: list[Any] = [Delete(POD), Delete(SET, orphan=True), Evict(POD)]
     for do in sent:
         hand.send(do, "uid", "1", False)

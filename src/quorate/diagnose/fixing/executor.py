@@ -5,7 +5,7 @@ execute   the steps in order, up to the first that fails
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any, Literal
 
 from quorate.diagnose.fixing.diff import diff
@@ -20,7 +20,8 @@ from quorate.kube.pod import is_ready
 from quorate.model.discovery import can_lose
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError, listed_if_allowed
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]
@@ -172,7 +173,7 @@ def _check_disruption(step: PlanStep, writer: ClusterWriter, pod: Obj) -> None:
     namespace = step.action.ref.namespace
     objects = [obj for resource in ("pods", BUDGETS, "statefulsets.apps") for obj in writer.list(resource, namespace)]
     for resource in ("deployments.apps", "configmaps", "services", "persistentvolumeclaims"):
-        objects += listed_if_allowed(writer, resource, namespace)
+        objects += writer.list_if_allowed(resource, namespace)
     decision = can_lose(Evidence(collect(objects), writer.server_time), [pod], evict=isinstance(step.action, Evict))
     if not decision:
         raise StepError(decision.reason)
@@ -210,22 +211,12 @@ def _send_with_retry(step: PlanStep, writer: ClusterWriter, uid: str, version: s
 
 def _send(step: PlanStep, writer: ClusterWriter, uid: str, version: str, dry_run: bool) -> Obj:
     assert not isinstance(step.action, Wait)
-    action = step.action
-    if isinstance(action, Patch) and version:
-        action = replace(action, body=_with_precondition(action, version))
     try:
-        return writer.send(action, uid, version, dry_run)
+        return writer.send(step.action, uid, version, dry_run)
     except RequestError as error:
         if error.code:
             raise
         raise UnansweredError(str(error)) from None
-
-
-def _with_precondition(action: Patch, version: str) -> Any:
-    """Return the patch with a resourceVersion precondition: the server refuses it (409) if the object has changed."""
-    if action.type == "json":
-        return [{"op": "replace", "path": "/metadata/resourceVersion", "value": version}, *action.body]
-    return {**action.body, "metadata": {**(action.body.get("metadata") or {}), "resourceVersion": version}}
 
 
 def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:

@@ -8,9 +8,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlencode
 
+import orjson
+
 from quorate import __version__
 from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant, wall_microseconds
+from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.credentials import Credentials
 from quorate.sources.cluster.proxy import proxy_from_environment
 
@@ -26,6 +29,12 @@ KEPT_CONNECTIONS = 32
 USER_AGENT = f"quorate/{__version__}"
 
 
+UNAUTHORIZED = (
+    "the server does not accept your credentials (401): they are missing, wrong or expired; log in again, or choose another "
+    "--context or --kubeconfig"
+)
+
+
 class ClusterError(QuorateError):
     """The cluster cannot be reached or used. The message says which, why, and what to do, in one line."""
 
@@ -36,6 +45,28 @@ class NoResponseError(ClusterError):
     def __init__(self, message: str, reason: str) -> None:
         super().__init__(message)
         self.reason = reason
+
+
+class RequestError(QuorateError):
+    """One request has failed. `code` is the HTTP status, or that of a watch's ERROR event; 0 without a response."""
+
+    def __init__(self, message: str, code: int = 0) -> None:
+        super().__init__(message)
+        self.message, self.code = message, code
+
+
+def status_message(body: bytes) -> str:
+    """Return the message of a response that is a metav1.Status; "" for another one."""
+    try:
+        return str(orjson.loads(body).get("message") or "")
+    except (ValueError, AttributeError):
+        return ""
+
+
+def read_error(code: int, body: bytes) -> RequestError:
+    """Return the error for a refused GET request, in the few words that reports give beside the resource."""
+    known = {401: UNAUTHORIZED, 403: FORBIDDEN, 404: NOT_SERVED}
+    return RequestError(known.get(code) or f"{code} {status_message(body)[:200]}".strip(), code)
 
 
 class ApiConnection:
@@ -76,10 +107,11 @@ class ApiConnection:
         *,
         timeouts: tuple[float, float] = (CONNECT_TIMEOUT, READ_TIMEOUT),
         streamed: bool = False,
+        max_bytes: int | None = None,
     ) -> "urllib3.BaseHTTPResponse":
         """Return the response, whatever its status. Raises ClusterError if there is none.
 
-        It is a NoResponseError if other requests may have one.
+        It is a NoResponseError if other requests may have one. What the body has beyond `max_bytes` is not read.
         """
         import urllib3
 
@@ -98,8 +130,11 @@ class ApiConnection:
                 body=body,
                 timeout=urllib3.Timeout(connect=timeouts[0], read=timeouts[1]),
                 retries=False,
-                preload_content=not streamed,
+                preload_content=not streamed and max_bytes is None,
             )
+            if max_bytes is not None:
+                with response as whole:
+                    response = urllib3.HTTPResponse(whole.read(max_bytes), whole.headers, whole.status)
         except (urllib3.exceptions.ReadTimeoutError, urllib3.exceptions.ProtocolError) as error:
             late = isinstance(error, urllib3.exceptions.ReadTimeoutError)
             reason = f"no response within {timeouts[1]:g} s" if late else "the server closed the connection"

@@ -1,4 +1,4 @@
-"""Writes for remedies: Kubernetes API requests, sent to a live cluster or directly to a simulated world."""
+"""The one way to change a cluster, live or simulated: the actions of a fix or a change as requests, with their preconditions."""
 
 import time
 from typing import Any, Protocol
@@ -11,8 +11,8 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.times import without_null_times
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
-from quorate.sources.cluster.client import ClusterClient, ClusterError, path_of
-from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError, status_message
+from quorate.sources.cluster.client import ClusterClient, path_of
 
 Obj = dict[str, Any]
 Query = dict[str, str]
@@ -22,31 +22,17 @@ Response = tuple[int, bytes]
 MANAGER = "quorate-fix"
 """The field manager of fixes."""
 EXTERNAL = {
-    r.group_resource: r
-    for r in (
-        APIResource("snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "volumesnapshots", "volumesnapshot", True, ""),
-        APIResource(
-            "snapshot.storage.k8s.io",
-            "v1",
-            "VolumeSnapshotContent",
-            "volumesnapshotcontents",
-            "volumesnapshotcontent",
-            False,
-            "",
-        ),
-        APIResource(
-            "snapshot.storage.k8s.io",
-            "v1",
-            "VolumeSnapshotClass",
-            "volumesnapshotclasses",
-            "volumesnapshotclass",
-            False,
-            "",
-        ),
-        APIResource("velero.io", "v1", "Backup", "backups", "backup", True, ""),
-        APIResource("velero.io", "v1", "Restore", "restores", "restore", True, ""),
-        APIResource("velero.io", "v1", "PodVolumeBackup", "podvolumebackups", "podvolumebackup", True, ""),
-        APIResource("velero.io", "v2alpha1", "DataUpload", "datauploads", "dataupload", True, ""),
+    f"{kind.lower()}{plural}.{group}": APIResource(
+        group, version, kind, kind.lower() + plural, kind.lower(), namespaced, ""
+    )
+    for group, version, kind, plural, namespaced in (
+        ("snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "s", True),
+        ("snapshot.storage.k8s.io", "v1", "VolumeSnapshotContent", "s", False),
+        ("snapshot.storage.k8s.io", "v1", "VolumeSnapshotClass", "es", False),
+        ("velero.io", "v1", "Backup", "s", True),
+        ("velero.io", "v1", "Restore", "s", True),
+        ("velero.io", "v1", "PodVolumeBackup", "s", True),
+        ("velero.io", "v2alpha1", "DataUpload", "s", True),
     )
 }
 """Custom resources that changes use. Not every cluster serves them: a request is then answered with 404."""
@@ -54,40 +40,51 @@ PATCHES = {"merge": "application/merge-patch+json", "json": "application/json-pa
 
 
 class Transport(Protocol):
-    """Sends requests. `request` raises RequestError if there is no response."""
+    """The way to an API server, and the clock by which to wait for it."""
 
-    def request(self, method: str, path: str, query: Query, content_type: str, body: bytes) -> Response: ...
+    def request(self, method: str, path: str, query: Query, content_type: str, body: bytes) -> Response:
+        """Raises RequestError if there is no response."""
 
     @property
     def server_time(self) -> Instant: ...
 
-
-class Clock(Protocol):
     def now(self) -> Instant: ...
 
     def wait(self, by: Duration) -> None: ...
 
 
-class ApiWriter:
-    """A `diagnosis.fixing.cluster_writer.ClusterWriter`. It never sends a grace period, so it cannot force a deletion."""
+class ClusterWriter:
+    """Reads and writes objects. Methods raise RequestError. It never sends a grace period, so it cannot force a deletion."""
 
-    def __init__(self, transport: Transport, clock: Clock, manager: str = MANAGER) -> None:
-        self.transport, self.clock, self.manager = transport, clock, manager
+    def __init__(self, transport: Transport, manager: str = MANAGER) -> None:
+        self.transport, self.manager = transport, manager
 
     @property
     def now(self) -> Instant:
-        return self.clock.now()
+        """The present time of a clock that never goes back."""
+        return self.transport.now()
 
     @property
     def server_time(self) -> Instant:
+        """The time of the API server at its last response, which objects' times can be compared with."""
         return self.transport.server_time
 
     def wait(self, by: Duration) -> None:
-        self.clock.wait(by)
+        self.transport.wait(by)
 
     def read(self, ref: ObjectRef) -> Obj | None:
+        """Return the object; None if it does not exist."""
         code, body = self.transport.request("GET", _path(ref), {}, "", b"")
         return None if code == 404 else without_null_times(_decode(code, body))
+
+    def list_if_allowed(self, resource: str, namespace: str) -> list[Obj]:
+        """Return none if the user may not list them, or the cluster does not serve them."""
+        try:
+            return self.list(resource, namespace)
+        except RequestError as error:
+            if error.code not in (403, 404):
+                raise
+            return []
 
     def list(self, resource: str, namespace: str) -> list[Obj]:
         kind = _kind(resource)
@@ -96,11 +93,12 @@ class ApiWriter:
         return [{"kind": kind.kind, "apiVersion": kind.api_version, **item} for item in found.get("items") or ()]
 
     def send(self, do: Patch | Delete | Evict | Create, uid: str, version: str, dry_run: bool) -> Obj:
+        """Send the action and return the resulting object. `uid` and `version` are preconditions unless ""."""
         query = {"fieldManager": self.manager, **({"dryRun": "All"} if dry_run else {})}
         path = _path(do.ref)
         match do:
             case Patch():
-                return self._write("PATCH", path, query, PATCHES[do.type], do.body)
+                return self._write("PATCH", path, query, PATCHES[do.type], _guarded(do, uid, version))
             case Create():
                 return self._write("POST", path.rpartition("/")[0], query, JSON, do.obj)
             case Delete():
@@ -123,6 +121,16 @@ class ApiWriter:
 JSON = "application/json"
 
 
+def _guarded(patch: Patch, uid: str, version: str) -> Any:
+    """Return the body with the preconditions: the server refuses it (409) if the object is another one, or has changed."""
+    if not version:
+        return patch.body
+    if patch.type == "json":
+        return [{"op": "replace", "path": "/metadata/resourceVersion", "value": version}, *patch.body]
+    guards = {"resourceVersion": version, **({"uid": uid} if uid else {})}
+    return {**patch.body, "metadata": {**(patch.body.get("metadata") or {}), **guards}}
+
+
 def _options(uid: str, version: str, dry_run: bool) -> Obj:
     conditions = {k: v for k, v in (("uid", uid), ("resourceVersion", version)) if v}
     out: Obj = {"apiVersion": "v1", "kind": "DeleteOptions"}
@@ -142,14 +150,14 @@ def _path(ref: ObjectRef) -> str:
 
 
 def _decode(code: int, body: bytes) -> Obj:
-    """Raises Failed."""
+    if not 200 <= code < 300:
+        raise RequestError(
+            f"the server refuses ({code}): {status_message(body) or body[:200].decode('utf-8', 'replace')}", code
+        )
     try:
         content = orjson.loads(body) if body else {}
     except ValueError:
         content = {}
-    if not 200 <= code < 300:
-        message = content.get("message") if isinstance(content, dict) else None
-        raise RequestError(f"the server refuses ({code}): {message or body[:200].decode('utf-8', 'replace')}", code)
     if not isinstance(content, dict):
         raise RequestError("the server's answer is no object")
     return content
@@ -173,8 +181,6 @@ class ClusterTransport:
     def server_time(self) -> Instant:
         return self.cluster.now
 
-
-class WallClock:
     def now(self) -> Instant:
         return time.monotonic_ns() // 1000
 
@@ -182,5 +188,5 @@ class WallClock:
         time.sleep(by / SECOND)
 
 
-def live_writer(cluster: ClusterClient, manager: str = MANAGER) -> ApiWriter:
-    return ApiWriter(ClusterTransport(cluster), WallClock(), manager)
+def live_writer(cluster: ClusterClient, manager: str = MANAGER) -> ClusterWriter:
+    return ClusterWriter(ClusterTransport(cluster), manager)

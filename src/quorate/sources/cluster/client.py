@@ -15,13 +15,17 @@ import orjson
 from quorate.kube import api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
-from quorate.model.evidence import FORBIDDEN, NOT_SERVED
+from quorate.model.evidence import NOT_SERVED
 from quorate.sources.cluster.api_connection import (
     CONNECT_TIMEOUT,
     READ_TIMEOUT,
+    UNAUTHORIZED,
     ApiConnection,
     ClusterError,
     NoResponseError,
+    RequestError,
+    read_error,
+    status_message,
 )
 
 Obj = dict[str, Any]
@@ -29,7 +33,7 @@ Lines = list[str]
 Objs = list[Obj]
 
 MAX_REQUESTS = 25
-LOG_LINES = 60
+LOG_LINES, LOG_BYTES = 60, 32 << 10
 MAX_FAILED = 3
 """After so many requests without a result, no further ones are made."""
 RETRIES, MAX_WAIT = 2, 5.0
@@ -40,22 +44,10 @@ AGGREGATED_DISCOVERY = ",".join(
 """All groups in one response, since Kubernetes 1.26."""
 
 
-UNAUTHORIZED = (
-    "the server does not accept your credentials (401): they are missing, wrong or expired; log in again, or choose another "
-    "--context or --kubeconfig"
-)
 ANONYMOUS = (
     "your request had no credentials that the server knows: log in again, or choose another --context or --kubeconfig"
 )
 NOT_KUBERNETES = "the response is not from a Kubernetes API server: is it the login page of a proxy, or the wrong port?"
-
-
-class StatusError(Exception):
-    """A request failed. `code` is the HTTP status or that of a watch's ERROR event; 0 if the request was not sent."""
-
-    def __init__(self, message: str, code: int = 0) -> None:
-        super().__init__(message)
-        self.message, self.code = message, code
 
 
 class ClusterClient:
@@ -71,13 +63,13 @@ class ClusterClient:
         self.context_fields: Obj = {}
         self.requests, self.max_requests = 0, MAX_REQUESTS
         self._failed = 0
-        self._custom: list[APIResource] | StatusError | None = None
+        self._custom: list[APIResource] | RequestError | None = None
         self.timeouts = (CONNECT_TIMEOUT, READ_TIMEOUT)
 
     def begin(self) -> None:
         """Begin a diagnosis: the limits apply to each."""
         self.requests = self._failed = 0
-        if isinstance(self._custom, StatusError):
+        if isinstance(self._custom, RequestError):
             self._custom = None
 
     @property
@@ -90,10 +82,10 @@ class ClusterClient:
         return self.max_requests - self.requests
 
     def list(self, resource: str, namespace: str = "") -> list[Obj]:
-        """Return all objects of a resource, in one namespace or in all. Raises StatusError; ClusterError without a response."""
+        """Return all objects of a resource, in one namespace or in all. Raises RequestError; ClusterError without a response."""
         kind = api_resources.by_resource(resource) or self.custom_resource(resource)
         if kind is None:
-            raise StatusError(NOT_SERVED)
+            raise RequestError(NOT_SERVED)
         items = self._items(self._request(path_of(kind, namespace)))
         for item in items:
             # Items of a list have neither kind nor apiVersion.
@@ -105,31 +97,31 @@ class ClusterClient:
         return items
 
     def version(self) -> str:
-        """Return the server's version of Kubernetes, e.g. "1.35.2". Raises StatusError."""
+        """Return the server's version of Kubernetes, e.g. "1.35.2". Raises RequestError."""
         found = re.search(rb'"gitVersion":\s*"v(\d+\.\d+\.\d+)', self._request("/version"))
         if found is None:
-            raise StatusError("the server does not name its version")
+            raise RequestError("the server does not name its version")
         return found[1].decode()
 
     def kubelet_summary(self, node: str) -> Any:
-        """Return the statistics of a node's pods and their volumes. It takes the right to get nodes/proxy. Raises StatusError."""
+        """Return the statistics of a node's pods and their volumes. It takes the right to get nodes/proxy. Raises RequestError."""
         try:
             return orjson.loads(self._request(f"/api/v1/nodes/{node}/proxy/stats/summary"))
         except orjson.JSONDecodeError:
-            raise StatusError("the response is not JSON") from None
+            raise RequestError("the response is not JSON") from None
 
     def custom_resource(self, name: str) -> APIResource | None:
-        """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises StatusError."""
+        """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises RequestError."""
         if self._custom is None:  # asked for once, even if the server refuses
             try:
                 self._custom = list(
                     _custom_resources(orjson.loads(self._request("/apis", {"Accept": AGGREGATED_DISCOVERY})))
                 )
-            except StatusError as error:
+            except RequestError as error:
                 self._custom = (
-                    error if error.message == NOT_SERVED else StatusError(f"discovery failed: {error.message}")
+                    error if error.message == NOT_SERVED else RequestError(f"discovery failed: {error.message}")
                 )
-        if isinstance(self._custom, StatusError):
+        if isinstance(self._custom, RequestError):
             raise self._custom
         lower = name.lower()
         return next(
@@ -151,49 +143,39 @@ class ClusterClient:
         return content.get("items") or []
 
     def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:
-        """Return the last lines of a container's log. Raises Refusal."""
-        query = f"container={container}&timestamps=true&tailLines={LOG_LINES}&limitBytes=32768" + (
-            "&previous=true" if previous else ""
-        )
-        return (
-            self._request(f"/api/v1/namespaces/{namespace}/pods/{pod}/log?{query}")
-            .decode("utf-8", "replace")
-            .splitlines()
-        )
+        """Return the last LOG_LINES of a container's log, cut after LOG_BYTES whatever the kubelet sends. Raises RequestError."""
+        query = f"container={container}&timestamps=true&tailLines={LOG_LINES}&limitBytes={LOG_BYTES}"
+        path = f"/api/v1/namespaces/{namespace}/pods/{pod}/log?{query}{'&previous=true' if previous else ''}"
+        return self._request(path, max_bytes=LOG_BYTES).decode("utf-8", "replace").splitlines()
 
-    def _request(self, path: str, headers: dict[str, str] | None = None) -> bytes:
+    def _request(self, path: str, headers: dict[str, str] | None = None, max_bytes: int | None = None) -> bytes:
         if self.requests_left <= 0:
-            raise StatusError(f"skipped: at most {self.max_requests} requests are made")
+            raise RequestError(f"skipped: at most {self.max_requests} requests are made")
         if self._failed >= MAX_FAILED:
-            raise StatusError("skipped: the server did not respond to others")
+            raise RequestError("skipped: the server did not respond to others")
         self.requests += 1
-        response = self._response(path, headers)
+        response = self._response(path, headers, max_bytes)
         if response.status == 200:
             body: bytes = response.data
             return body
-        message = _message(response.data)
-        match response.status:
-            case 401:
-                raise ClusterError(f"{self.source}: {UNAUTHORIZED}")
-            case 403 if '"system:anonymous"' in message:
-                raise ClusterError(f"{self.source}: {ANONYMOUS}")
-            case 403:
-                raise StatusError(FORBIDDEN)
-            case 404:
-                raise StatusError(NOT_SERVED)
-            case _:
-                raise StatusError(f"{response.status} {message}".strip())
+        if response.status == 401:
+            raise ClusterError(f"{self.source}: {UNAUTHORIZED}")
+        if response.status == 403 and '"system:anonymous"' in status_message(response.data):
+            raise ClusterError(f"{self.source}: {ANONYMOUS}")
+        raise read_error(response.status, response.data)
 
-    def _response(self, path: str, headers: dict[str, str] | None) -> Any:
-        """Raises StatusError if the server does not respond, and ClusterError if it never did."""
+    def _response(self, path: str, headers: dict[str, str] | None, max_bytes: int | None) -> Any:
+        """Raises RequestError if the server does not respond, and ClusterError if it never did."""
         for left in range(RETRIES, -1, -1):
             try:
-                response = self.connection.request("GET", path, headers=headers, timeouts=self.timeouts)
+                response = self.connection.request(
+                    "GET", path, headers=headers, timeouts=self.timeouts, max_bytes=max_bytes
+                )
             except NoResponseError as error:
                 self._failed += 1
                 if self._failed == MAX_FAILED == self.requests:
                     raise
-                raise StatusError(error.reason) from None
+                raise RequestError(error.reason) from None
             wait = _wait(response)
             if not wait:
                 break
@@ -233,10 +215,3 @@ def _custom_resources(discovery: Obj) -> Iterator[APIResource]:
 def path_of(kind: APIResource, namespace: str) -> str:
     root = f"/apis/{kind.group}/{kind.version}" if kind.group else f"/api/{kind.version}"
     return f"{root}/namespaces/{namespace}/{kind.plural}" if namespace and kind.namespaced else f"{root}/{kind.plural}"
-
-
-def _message(body: bytes) -> str:
-    try:
-        return str(orjson.loads(body).get("message") or "")[:200]
-    except (ValueError, AttributeError):
-        return ""

@@ -11,8 +11,8 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Instant, wall_microseconds
 from quorate.kube.times import parse_time
-from quorate.sources.cluster.api_connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError
-from quorate.sources.cluster.client import ClusterClient, StatusError, path_of
+from quorate.sources.cluster.api_connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError, RequestError, read_error
+from quorate.sources.cluster.client import ClusterClient, path_of
 
 PAGE = 500
 """Objects per list request."""
@@ -30,13 +30,13 @@ class WatchStream:
         self._response = response
 
     def __iter__(self) -> Iterator[tuple[str, Obj]]:
-        """Raises StatusError at an ERROR event."""
+        """Raises RequestError at an ERROR event."""
         try:
             for line in _lines(self._response):
                 event = orjson.loads(line)
                 kind, obj = event["type"], event["object"]
                 if kind == "ERROR":
-                    raise StatusError(str(obj.get("message") or "the watch failed"), int(obj.get("code") or 500))
+                    raise RequestError(str(obj.get("message") or "the watch failed"), int(obj.get("code") or 500))
                 yield kind, obj
         except (urllib3.exceptions.HTTPError, OSError, orjson.JSONDecodeError):
             return  # the connection ended, perhaps within a line; complete events have been yielded
@@ -50,7 +50,7 @@ class WatchStream:
 
 
 class ListWatch:
-    """Requests of a reflector. `namespace` "" means all. Methods raise StatusError, and ClusterError without a response."""
+    """Requests of a reflector. `namespace` "" means all. Methods raise RequestError, and ClusterError without a response."""
 
     def __init__(self, cluster: ClusterClient, namespace: str) -> None:
         self.cluster, self.namespace = cluster, namespace
@@ -61,7 +61,7 @@ class ListWatch:
         """Check that the server responds and accepts the credentials. Find out which clock it has."""
         try:
             response = self._request("/version", {}, JSON)
-        except StatusError as error:
+        except RequestError as error:
             if error.code == 401:
                 raise ClusterError(f"{self.cluster.source}: {error}") from None
         else:
@@ -72,7 +72,7 @@ class ListWatch:
         """Check that the server can read objects. One that has lost etcd still tells its version, and keeps its watches open."""
         try:
             self._request(path_of(kind, self.namespace), {"limit": "1"}, _accept(kind, "List"))
-        except StatusError as error:
+        except RequestError as error:
             if error.code >= 500:
                 raise ClusterError(f"{self.cluster.source}: {error}") from None
 
@@ -108,7 +108,7 @@ class ListWatch:
             try:
                 clock = orjson.loads(self._request("/quorate/clock", {}, JSON).data)
                 self._clock_offset = parse_time(clock["now"]) - wall_microseconds()
-            except (StatusError, ValueError, KeyError):
+            except (RequestError, ValueError, KeyError):
                 self._has_clock = False
             except ClusterError:
                 pass  # keep the last offset
@@ -124,7 +124,7 @@ class ListWatch:
         )
         if response.status == 200:
             return response
-        raise StatusError(_message(response.status, response.data), response.status)
+        raise read_error(response.status, response.data)
 
 
 def _accept(kind: APIResource, suffix: str) -> str:
@@ -139,17 +139,3 @@ def _lines(response: Any) -> Iterator[bytes]:
     for chunk in response.stream(1 << 16, decode_content=True):
         *complete, rest = (rest + chunk).split(b"\n")
         yield from (line for line in complete if line.strip())
-
-
-def _message(code: int, body: bytes) -> str:
-    match code:
-        case 401:
-            return "the server does not accept the credentials (401): they are missing, wrong or expired"
-        case 403:
-            return "forbidden"
-        case 404:
-            return "not served"
-    try:
-        return f"{code} {orjson.loads(body).get('message') or ''}".strip()[:200]
-    except (ValueError, AttributeError):
-        return str(code)

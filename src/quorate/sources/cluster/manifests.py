@@ -4,46 +4,37 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from quorate.kube.claims import is_default, storage_class_name
+from quorate.model.evidence import ListRequest, as_stored
 from quorate.model.manifests import Manifest
-from quorate.sources.cluster.client import ClusterClient, StatusError
-from quorate.sources.manifests.reader import ManifestError
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.reader import read
 
-NEEDED = ("statefulsets.apps", "pods")
-"""Without one of these there may be nothing to rehearse."""
-ALSO_READ = (
-    "deployments.apps",
-    "poddisruptionbudgets.policy",
-    "services",
-    "configmaps",
-    "persistentvolumeclaims",
-    "storageclasses.storage.k8s.io",
+NEEDS = (
+    *(ListRequest(resource, required=True) for resource in ("statefulsets.apps", "pods")),
+    *map(ListRequest, ("deployments.apps", "poddisruptionbudgets.policy", "services", "configmaps")),
+    *map(ListRequest, ("persistentvolumeclaims", "storageclasses.storage.k8s.io")),
 )
 
 
 def read_cluster(cluster: ClusterClient, namespace: str | None = None) -> list[Manifest]:
-    """Return the objects of a namespace, by default the context's. The first one has the warnings about what cannot be read.
+    """Return the objects of a namespace, by default the context's. The first one has the warnings about what was not read.
 
-    Raises ManifestError if the StatefulSets or pods cannot be read; ClusterError if the cluster does not respond.
+    Raises ClusterError if the StatefulSets or pods cannot be read, or there are none.
     """
     namespace = namespace or cluster.namespace
-    out: list[Manifest] = []
-    warnings = []
-    for resource in (*NEEDED, *ALSO_READ):
-        try:
-            objects = cluster.list(resource, namespace)
-        except StatusError as error:
-            message = f"{cluster.source}: cannot list {resource} in namespace {namespace}: {error.message}"
-            if resource in NEEDED:
-                hint = f" (kubectl auth can-i list {resource} -n {namespace})" if error.code in (0, 403) else ""
-                raise ManifestError(message + hint) from None
-            warnings.append(f"{message}; the rehearsal goes on without")
-            continue
-        out += [Manifest(f"{namespace}/{obj['metadata']['name']}", obj) for obj in objects]
-    if not any(m.obj["kind"] in ("StatefulSet", "Deployment", "Pod") for m in out):
-        raise ManifestError(
+    evidence = read(cluster, NEEDS, namespace)
+    objects = [as_stored(obj) for need in NEEDS for obj in evidence.list(need.resource)]
+    if not any(obj["kind"] in ("StatefulSet", "Deployment", "Pod") for obj in objects):
+        raise ClusterError(
             f"{cluster.source}: nothing runs in namespace {namespace}: choose another one (kubectl get sts,pod -A)"
         )
-    return _without_unused_classes([replace(out[0], warnings=tuple(warnings)), *out[1:]])
+    warnings = tuple(
+        f"{cluster.source}: cannot list {u.resource} in namespace {namespace}: {u.message}; the rehearsal goes on without"
+        for u in evidence.unread
+    )
+    first, *others = (Manifest(f"{namespace}/{obj['metadata']['name']}", obj) for obj in objects)
+    return _without_unused_classes([replace(first, warnings=warnings), *others])
 
 
 def _without_unused_classes(manifests: Sequence[Manifest]) -> list[Manifest]:

@@ -10,6 +10,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, is_ready, phase
+from quorate.model.command import kubectl
 from quorate.model.evidence import (
     FORBIDDEN,
     NOT_SERVED,
@@ -23,8 +24,8 @@ from quorate.model.evidence import (
 from quorate.model.evidence_time import latest_time, time_of_cluster
 from quorate.model.logs.lines import parse_lines
 from quorate.model.measurements import stats_of_summary
-from quorate.sources.cluster.api_connection import ClusterError
-from quorate.sources.cluster.client import ClusterClient, StatusError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
 
 Request = ListRequest | LogKey
 
@@ -34,11 +35,11 @@ class UnreadError(ClusterError):
 
     def __init__(self, source: str, unread: UnreadResource) -> None:
         resource, namespace = unread.resource, unread.namespace
-        where, option = (f" in namespace {namespace}", f" -n {namespace}") if namespace else ("", "")
-        super().__init__(
-            f"{source}: cannot list {resource}{where}: {unread.message} (kubectl auth can-i list {resource}{option})"
+        where, check = (
+            f" in namespace {namespace}" if namespace else "",
+            kubectl("auth", "can-i", "list", resource, n=namespace),
         )
-        self.unread = unread
+        super().__init__(f"{source}: cannot list {resource}{where}: {unread.message} ({check})")
 
 
 def read(
@@ -69,6 +70,7 @@ class ClusterReader:
         """The namespaces in which each resource was asked for; "" for all."""
         self._asked_logs: set[tuple[str, str, str]] = set()
         self._unread: list[UnreadResource] = []
+        self._remarks: list[str] = []
         self._partly: set[str] = set()
         self._logs: dict[LogKey, list[str]] = {}
         self.evidence = self._evidence()
@@ -102,7 +104,7 @@ class ClusterReader:
                 if self._on_progress is not None:
                     self._on_progress(f"reading {resource.partition('.')[0]}")
                 items = self.cluster.list(resource, namespace)
-        except StatusError as error:
+        except RequestError as error:
             if not (request.optional and error.message == NOT_SERVED):
                 self._fail(request, UnreadResource(resource, namespace, error.message))
                 return
@@ -127,9 +129,11 @@ class ClusterReader:
                 break
             try:
                 lines = self._logs[namespace, pod, container, run] = self.cluster.log(namespace, pod, container, run)
-            except StatusError as error:
+            except RequestError as error:
                 message = error.message
                 continue
+            if len("\n".join(lines).encode()) >= LOG_BYTES - 1:
+                self._remarks.append(f"the last lines of the log of {pod} are cut after {LOG_BYTES >> 10} KB")
             message = "" if parse_lines(lines) else "it is gone"
             if not message:
                 break
@@ -149,6 +153,7 @@ class ClusterReader:
             within={resource: frozenset(self._asked[resource]) for resource in self._listed},
             partly=frozenset(self._partly),
             unread=tuple(self._unread),
+            remarks=tuple(self._remarks),
         )
 
 
@@ -156,7 +161,7 @@ def check_namespace(cluster: ClusterClient, evidence: Evidence, namespace: str) 
     """Raise ClusterError if the namespace does not exist: the API server lists nothing for a misspelt one, without an error."""
     if any(evidence.list(resource, namespace) for resource in evidence.objects.resources()):
         return
-    with suppress(StatusError):
+    with suppress(RequestError):
         if namespace not in {n["metadata"]["name"] for n in cluster.list("namespaces")}:
             raise ClusterError(f"{cluster.source}: there is no namespace {namespace} (kubectl get namespaces)")
 
@@ -170,7 +175,7 @@ def with_volume_stats(evidence: Evidence, cluster: ClusterClient) -> Evidence:
             continue
         try:
             stats.update(stats_of_summary(cluster.kubelet_summary(node)))
-        except StatusError as error:
+        except RequestError as error:
             unread[node] = f"nodes/proxy: {error.message}"
             refusal = unread[node] if error.message == FORBIDDEN else ""
     return replace(evidence, volume_stats=stats, unread_stats=unread)

@@ -14,8 +14,9 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.simulator.backoff import Backoff
-from quorate.sources.cluster.client import ClusterClient, ClusterError
-from quorate.sources.cluster.listwatch import METADATA_ONLY, ListWatch, StatusError, WatchStream
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.listwatch import METADATA_ONLY, ListWatch, WatchStream
 
 T = TypeVar("T")
 OnChange = Callable[[str, Obj | None, Obj | None], None]
@@ -126,7 +127,7 @@ class Reflector:
                     version = self._list(kind)
                 for change, obj in self._watch(kind, version):
                     version, backoff = self._apply_event(kind, change, obj), BACKOFF.first
-            except StatusError as error:
+            except RequestError as error:
                 if error.code == 410 and version:
                     version = ""  # the server has compacted the changes since then: list again
                 elif error.code == 404 and kind.group_resource in ADD_ONS:
@@ -152,7 +153,7 @@ class Reflector:
         with self._list_slots:
             try:
                 objects, version = self._source.list(kind)
-            except (StatusError, ClusterError):
+            except (RequestError, ClusterError):
                 self.attempts.lists[kind.group_resource, "error"] += 1
                 raise
         self.attempts.lists[kind.group_resource, "success"] += 1
@@ -163,7 +164,7 @@ class Reflector:
     def _watch(self, kind: api_resources.APIResource, version: str) -> WatchStream:
         try:
             watched = self._source.watch(kind, version)
-        except (StatusError, ClusterError):
+        except (RequestError, ClusterError):
             self.attempts.watches[kind.group_resource, "error"] += 1
             raise
         self.attempts.watches[kind.group_resource, "success"] += 1

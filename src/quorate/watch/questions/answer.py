@@ -1,22 +1,20 @@
 """The answer to a question: copy, play, and say what it means."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator
 
-from quorate.drills.ports import World
-from quorate.kube.clock import Instant
+from quorate.model.evidence import Evidence
 from quorate.model.wording import join_words, short_duration
-from quorate.watch.questions.copies import ASSUMED_START, Entry, moves_roles, objects_of_copy
+from quorate.simulator.cluster_copy import copy_cluster
+from quorate.watch.questions.copies import ASSUMED_START, COPY, moves_roles, reduced
 from quorate.watch.questions.effects import effect_of
-from quorate.watch.questions.owners import BUDGETS, LiveCluster, Objects, key_of, name_of
+from quorate.watch.questions.owners import BUDGETS, LiveCluster, key_of, name_of
 from quorate.watch.questions.play import PLAYED, Play, Record
 from quorate.watch.questions.release import with_remedies
 from quorate.watch.questions.selection import Selection, priority_of, select
 from quorate.watch.questions.targets import Target, target_of
 from quorate.watch.questions.volumes import Volumes
 from quorate.watch.what_if import Answer, Effect, Question
-
-CreateWorld = Callable[[Sequence[Entry], Instant], World]
 
 VERDICTS = {
     "down": ("goes down", "go down"),
@@ -27,18 +25,16 @@ VERDICTS = {
 PHRASES = {"node-dies": "dies", "node-drained": "is drained", "zone-dies": "loses power", "pod-deleted": "is deleted"}
 
 
-def answer(
-    question: Question, objects: Objects, now: Instant, create_world: CreateWorld, namespace: str = ""
-) -> Answer:
-    """Play the question in a copy of these objects. Raises QuestionError.
+def answer(question: Question, evidence: Evidence, namespace: str = "") -> Answer:
+    """Play the question in a copy of the cluster. Raises QuestionError.
 
     With `namespace` the answer is about its workloads, and about others only if they block a drain.
     """
-    cluster = LiveCluster(objects, now)
+    cluster = LiveCluster(evidence)
     target, volumes = target_of(question, cluster, namespace), Volumes(cluster)
 
     def played(selection: Selection) -> Play:
-        play = Play(create_world(objects_of_copy(cluster, selection, volumes), now), cluster, selection, target)
+        play = Play(copy_cluster(reduced(cluster, selection, volumes), config=COPY), cluster, selection, target)
         play.run()
         return play
 
@@ -94,7 +90,7 @@ def _assumptions(
         yield "The control plane survives, and notices a dead node after about 45s."
     if target.question.event == "node-drained":
         yield "The drain is kubectl drain --ignore-daemonsets --delete-emptydir-data --force, and the node stays cordoned."
-        if BUDGETS not in cluster.objects:
+        if not (cluster.evidence.list(BUDGETS) or cluster.evidence.was_read(BUDGETS)):
             yield "PodDisruptionBudgets were not read: none holds up the drain in the copy."
     hit = [cluster.pods[key] for key in sorted(target.pods) if cluster.owner_of[key].is_stateful]
     if broken := dict.fromkeys(
@@ -116,3 +112,5 @@ def _assumptions(
         yield f"The operator moves the primary away in time, so that its budgets allow one eviction: {join_words(roles)}."
     if unread := [owner.id for owner in owners if not all(volumes.are_known(pod) for pod in owner.pods)]:
         yield f"The volumes of {join_words(unread)} were not read: each is taken for a disk in the zone of its pod."
+    for only in cluster.evidence.namespaces or ():
+        yield f"Only namespace {only} was read: pods of others take no room in the copy, and block no drain."

@@ -2,7 +2,6 @@
 
 import pickle
 from collections.abc import Callable
-from dataclasses import replace
 
 import orjson
 
@@ -11,14 +10,10 @@ from quorate.kube.clock import Instant
 from quorate.system.child_process import ChildError, ChildProcess
 from quorate.watch.what_if import Answer, Question, QuestionError
 
-OF_NAMESPACES = (
-    "pods",
-    "statefulsets.apps",
-    "deployments.apps",
-    "persistentvolumeclaims",
-    "poddisruptionbudgets.policy",
+RESOURCES = (
+    *("pods", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims", "poddisruptionbudgets.policy"),
+    *("nodes", "persistentvolumes", "csidrivers.storage.k8s.io"),
 )
-RESOURCES = (*OF_NAMESPACES, "nodes", "persistentvolumes", "csidrivers.storage.k8s.io")
 """What a copy is made of. Only pods and nodes are necessary. Leave out the key of a resource that could not be read."""
 TIME_LIMIT = 60.0
 """In seconds."""
@@ -43,20 +38,14 @@ class WhatIf:
         # Other threads get their turn between two objects.
         encoded = {r: [orjson.dumps(obj) for obj in objects[r]] for r in (*RESOURCES, "configmaps") if r in objects}
         try:
-            output = self._child.run(pickle.dumps((question, encoded, now)), self._seconds)
+            output = self._child.run(pickle.dumps((question, encoded, now, self._namespace)), self._seconds)
         except ChildError as error:
             raise QuestionError(f"the question could not be played: {error}. Try quorate watch what-if") from None
         result: Answer | QuestionError = pickle.loads(output)
         if isinstance(result, QuestionError):
             raise result
-        return of_one_namespace(result, self._namespace) if self._namespace else result
+        return result
 
     def close(self) -> None:
         """End the question that is being played."""
         self._child.close()
-
-
-def of_one_namespace(answer: Answer, namespace: str) -> Answer:
-    """Return the answer with the caution that other namespaces were not read."""
-    caution = f"Only namespace {namespace} was read: pods of others take no room in the copy, and block no drain."
-    return replace(answer, assumed=(*answer.assumed, caution))

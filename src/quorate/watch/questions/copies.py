@@ -11,11 +11,13 @@ from quorate.kube.owners import controller_reference
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.pod_resources import amounts, pod_requests
 from quorate.kube.times import time_text
+from quorate.model.evidence import Evidence
 from quorate.model.pod_owner import POD_NAME, REPLICATED
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.classes import csi_driver
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions
+from quorate.simulator.world_config import WorldConfig
 from quorate.watch.questions.owners import (
     BUDGETS,
     REVISION,
@@ -34,18 +36,17 @@ from quorate.watch.questions.volumes import CLAIMS, SIZE, VOLUMES, Volumes
 Entry = tuple[str, Obj]
 """(resource, object)."""
 
-DISABLED_ADMISSION = ("ServiceAccount", "Priority")
+COPY = WorldConfig(heartbeats=False, observed=False, disabled_admission_plugins=("ServiceAccount", "Priority"))
 ASSUMED_START: Duration = 30 * SECOND
 PRESSURES = ("MemoryPressure", "DiskPressure", "PIDPressure")
 ROOMY = {"cpu": "1000", "memory": "10Ti", "pods": "1000"}
 """The room of a node that reports none."""
 
 
-def objects_of_copy(cluster: LiveCluster, selection: Selection, volumes: Volumes) -> list[Entry]:
+def reduced(cluster: LiveCluster, selection: Selection, volumes: Volumes) -> Evidence:
+    """Return what is copied into the simulator: the selected pods with their owners and volumes, and all nodes."""
     pods = [*(pod for owner in selection.owners for pod in owner.pods), *selection.neighbours]
-    namespaces = sorted({"default", "kube-node-lease", *(key_of(pod)[0] for pod in pods)})
-    out = [("namespaces", _namespace(name)) for name in namespaces]
-    out += [(CSI_DRIVERS, csi_driver()), *_nodes(cluster, pods), *_budgets(cluster, selection)]
+    out = [(CSI_DRIVERS, csi_driver()), *_nodes(cluster, pods), *_budgets(cluster, selection)]
     for owner in selection.owners:
         out += _owner_with_pods(cluster, owner)
     out += [("pods", copy_of_pod(pod, cluster.serves(pod), cluster.now)) for pod in selection.neighbours]
@@ -54,9 +55,11 @@ def objects_of_copy(cluster: LiveCluster, selection: Selection, volumes: Volumes
         # Only a pod with a new name can start while the old one still has the volume.
         is_replicated = cluster.owner_of[key_of(pod)].kind in REPLICATED
         out += zip((CLAIMS, VOLUMES), volumes.copies(pod, claim, is_replicated), strict=True)
-    for _, obj in out:
+    lists: dict[str, list[Obj]] = defaultdict(list)
+    for resource, obj in out:
         obj["metadata"].setdefault("creationTimestamp", time_text(cluster.now))
-    return out
+        lists[resource].append(obj)
+    return Evidence(Evidence.of_lists(lists, cluster.now).objects, cluster.now)  # complete: nothing is to be assumed
 
 
 def label_of(owner: Owner) -> str:
@@ -72,10 +75,6 @@ def start_of(cluster: LiveCluster, owner: Owner) -> Duration:
 def moves_roles(owner: Owner, selected: list[Obj]) -> bool:
     """Whether a budget is for some of an operator's pods, such as the primary. The operator moves that role before a drain."""
     return owner.is_operator and {key_of(pod) for pod in selected} < {key_of(pod) for pod in owner.pods}
-
-
-def _namespace(name: str) -> Obj:
-    return {"metadata": {"name": name, "labels": {"kubernetes.io/metadata.name": name}}, "status": {"phase": "Active"}}
 
 
 def _nodes(cluster: LiveCluster, copied: list[Obj]) -> Iterator[Entry]:

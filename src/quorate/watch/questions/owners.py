@@ -1,6 +1,6 @@
 """The pods of a live cluster by their owner, and which of them work."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from statistics import median_low
@@ -10,13 +10,13 @@ from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
+from quorate.model.evidence import Evidence
 from quorate.model.pod_owner import REPLICATED, owner_of
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
 from quorate.watch.needs import application_alone, stand_in
 from quorate.watch.workload import workload_id
 
-Objects = Mapping[str, Sequence[Obj]]
 PodKey = tuple[str, str]
 """(namespace, name)."""
 
@@ -86,19 +86,19 @@ class Owner:
 class LiveCluster:
     """The objects of a cluster at `now`. Finished pods are left out."""
 
-    def __init__(self, objects: Objects, now: Instant) -> None:
-        self.objects, self.now = objects, now
-        self.nodes = {name_of(node): node for node in objects.get("nodes", ())}
+    def __init__(self, evidence: Evidence) -> None:
+        self.evidence, self.now = evidence, evidence.now
+        self.nodes = {name_of(node): node for node in evidence.list("nodes")}
         self.dead = frozenset(name for name, node in self.nodes.items() if _is_dead(node))
         self.owners: dict[str, Owner] = {}
         self.owner_of: dict[PodKey, Owner] = {}
         self.pods: dict[PodKey, Obj] = {}
         for resource, kind in ((SETS, "StatefulSet"), (DEPLOYMENTS, "Deployment")):
-            for obj in objects.get(resource, ()):
+            for obj in evidence.list(resource):
                 if (obj.get("spec") or {}).get("template"):
-                    owner = Owner(kind, *key_of(obj), obj, config_maps=objects.get("configmaps", ()))
+                    owner = Owner(kind, *key_of(obj), obj, config_maps=evidence.list("configmaps"))
                     self.owners[owner.id] = owner
-        for pod in objects.get("pods", ()):
+        for pod in evidence.list("pods"):
             if pod.get("spec") and not is_finished(pod):
                 new = _owner(pod)
                 owner = self.owner_of[key_of(pod)] = self.owners.setdefault(new.id, new)

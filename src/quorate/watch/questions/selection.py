@@ -87,7 +87,7 @@ def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: i
     everywhere = _PodsByLabel(cluster.pods.values())
     budgets = []
     if target.question.event == "node-drained" or preempting is not None:
-        for budget in cluster.objects.get(BUDGETS, ()):
+        for budget in cluster.evidence.list(BUDGETS):
             pods = everywhere.select((budget.get("spec") or {}).get("selector"), key_of(budget)[0])
             if any(key_of(pod) in played for pod in pods):
                 budgets.append((budget, pods))

@@ -27,9 +27,9 @@ class Volumes:
     def __init__(self, cluster: LiveCluster) -> None:
         self._nodes = cluster.nodes
         self._fitting: dict[str, list[str]] = {}
-        self._claims = {key_of(claim): claim for claim in cluster.objects.get(CLAIMS, ())}
-        self._volumes = {name_of(volume): volume for volume in cluster.objects.get(VOLUMES, ()) if volume.get("spec")}
-        self._drivers = {name_of(driver): driver for driver in cluster.objects.get(CSI_DRIVERS, ())}
+        self._claims = {key_of(claim): claim for claim in cluster.evidence.list(CLAIMS)}
+        self._volumes = {name_of(volume): volume for volume in cluster.evidence.list(VOLUMES) if volume.get("spec")}
+        self._drivers = {name_of(driver): driver for driver in cluster.evidence.list(CSI_DRIVERS)}
 
     def are_known(self, pod: Obj) -> bool:
         return not node_of(pod) or all(self._volume(pod, claim) is not None for claim in claims_of(pod))

@@ -1,0 +1,57 @@
+"""A simulated cluster in this process as a source: its evidence, and the way to write to it."""
+
+from collections.abc import Sequence
+
+from quorate.kube.clock import Duration, Instant
+from quorate.kube.errors import StatusError
+from quorate.model.evidence import Evidence, LogKey
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
+from quorate.simulator.world import World
+from quorate.sources.cluster.api_writer import Query, Response
+from quorate.sources.cluster.client import LOG_LINES
+
+
+def evidence_of_world(world: World) -> Evidence:
+    """Return all its objects. They are not copied, so the evidence holds only until the world runs on."""
+    return Evidence(world.store.objects, world.now, source="this world", logs=WorldLogs(world))
+
+
+class WorldLogs:
+    """Reads a world's logs (a LogSource), as many lines as of a live cluster."""
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+
+    def get(self, key: LogKey, default: Sequence[str] = ()) -> Sequence[str]:
+        namespace, name, container, previous = key
+        pod = self.world.reader.get("pods", namespace, name)
+        if pod is None or self.world.handler.logs is None:
+            return default
+        query = {"timestamps": "true", "tailLines": str(LOG_LINES), **({"previous": "true"} if previous else {})}
+        try:
+            return list(self.world.handler.logs(pod, container, query, self.world.now))
+        except StatusError:
+            return default
+
+
+class WorldTransport:
+    """Sends requests directly to a world's API server, and is the world's clock."""
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+
+    def request(self, method: str, path: str, query: Query, content_type: str, body: bytes) -> Response:
+        headers = {"accept": "application/json", **({"content-type": content_type} if content_type else {})}
+        response = self.world.handler.handle(HttpRequest(method, path, query, headers, body))
+        assert isinstance(response, HttpResponse)
+        return response.code, response.body
+
+    @property
+    def server_time(self) -> Instant:
+        return self.world.now
+
+    def now(self) -> Instant:
+        return self.world.now
+
+    def wait(self, by: Duration) -> None:
+        self.world.run_for(by)
