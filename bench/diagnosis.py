@@ -26,7 +26,7 @@ from scenarios.style import PLAIN, random_style
 
 from bench.calibration import Answer, answers, table
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.errors import StatusError
@@ -143,7 +143,7 @@ def _choose_scenarios(rng: Random) -> list[Scenario]:
     return chosen
 
 
-def _findings(cluster: ScenarioCluster, target: str) -> tuple[Finding, ...]:
+def _findings(cluster: ScenarioCluster, target: str) -> tuple[Hypothesis, ...]:
     evidence = cluster.evidence()
     obj = resolve(evidence, parse_target([target], NAMESPACE))[0]  # type: ignore[arg-type]
     return diagnose(evidence, obj).findings

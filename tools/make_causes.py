@@ -28,7 +28,7 @@ from quorate.diagnose.alerts import alerts_in
 from quorate.diagnose.causes import Cause, load
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target, resolve
@@ -66,7 +66,7 @@ accuracy: in 300 seeded worlds with 424 faults, the right cause was first in 100
 334 healthy workloads, 100.0 % had no finding.
 
 The confidence in a cause depends on the evidence for it, the evidence against it, and the evidence that could not be read
-([finding.py](../src/quorate/diagnose/finding.py)). The examples are from the recorded dumps.
+([finding.py](../src/quorate/diagnose/hypothesis.py)). The examples are from the recorded dumps.
 
 """
 
@@ -85,7 +85,7 @@ def page() -> str:
     return HEAD + "".join([*(_cause(c, examples[c.id], books) for c in load()), *_rules(books), *_statements()])
 
 
-def _example(case_id: str) -> Finding:
+def _example(case_id: str) -> Hypothesis:
     case = next(c for c in SCENARIOS if c.id == case_id)
     path, workload = recorded(case)
     evidence = Dump([path]).evidence()
@@ -95,9 +95,9 @@ def _example(case_id: str) -> Finding:
     return next((f for f in findings if f.cause == case.cause), findings[0])
 
 
-def _recorded_examples() -> dict[str, Finding]:
+def _recorded_examples() -> dict[str, Hypothesis]:
     """Return the findings of the recorded clusters, by cause, for causes without a scenario."""
-    examples: dict[str, Finding] = {}
+    examples: dict[str, Hypothesis] = {}
     for path in sorted(CASES.glob("*.json")):
         case = json.loads(path.read_text())
         wanted = {*case["accepted"][:1], *case.get("consequences", ())} - {s.cause for s in SCENARIOS} - examples.keys()
@@ -114,9 +114,9 @@ def _recorded_examples() -> dict[str, Finding]:
     return _pasted_examples() | examples
 
 
-def _pasted_examples() -> dict[str, Finding]:
+def _pasted_examples() -> dict[str, Hypothesis]:
     """Return the first findings of the pasted texts, for causes that only a text has."""
-    examples: dict[str, Finding] = {}
+    examples: dict[str, Hypothesis] = {}
     for path in sorted(PASTED.glob("*.md")):
         cause = path.read_text().partition(" -->")[0].rpartition(" ")[2]
         if cause in ONLY_PASTED and cause not in examples:
@@ -125,7 +125,7 @@ def _pasted_examples() -> dict[str, Finding]:
     return examples
 
 
-def _cause(cause: Cause, example: Finding, books: tuple[Playbook, ...]) -> str:
+def _cause(cause: Cause, example: Hypothesis, books: tuple[Playbook, ...]) -> str:
     against, missing = texts_of(cause.id, "contradicts"), texts_of(cause.id, "missing")
     rows = [
         ("Example", example.sentence),

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target
 from quorate.kube.times import parse_time
@@ -157,7 +157,7 @@ class Cluster:
         claim["metadata"]["annotations"] = {"pv.kubernetes.io/bind-completed": "yes"}
         return claim
 
-    def first(self, folder: Path, ask: str) -> Finding | None:
+    def first(self, folder: Path, ask: str) -> Hypothesis | None:
         (folder / "objects.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": self.objects}))
         for (pod, container), text in self.logs.items():
             (folder / "shop" / pod).mkdir(parents=True, exist_ok=True)

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.node_fit import meant_nodes
 from quorate.diagnose.unexpanded import unexpanded
 from quorate.model.events import instant
@@ -56,7 +56,7 @@ def workload(name: str, image: str = "registry.example.com/web:2", **container: 
     return group, pod
 
 
-def findings(name: str, lines: list[str], *objects: Obj) -> tuple[Finding, ...]:
+def findings(name: str, lines: list[str], *objects: Obj) -> tuple[Hypothesis, ...]:
     logs = {("shop", f"{name}-1", name, False): lines}
     target = next(o for o in objects if o["metadata"]["name"] == name)
     return diagnose(Evidence(collect(objects), AT, read=READ, logs=logs), target).findings

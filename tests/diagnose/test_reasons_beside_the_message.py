@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 from tests.diagnose.small_cluster import EARLIER, LONG_AGO, NOW, Cluster, Obj, runs, waits
 
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.kubectl import shell_lines
 
 both = pytest.mark.parametrize("is_so", [True, False])
 
 
-def found(cluster: Cluster, folder: Path, ask: str = "sts/db") -> Finding:
+def found(cluster: Cluster, folder: Path, ask: str = "sts/db") -> Hypothesis:
     finding = cluster.first(folder, ask)
     assert finding is not None
     return finding

@@ -7,7 +7,7 @@ import pytest
 from quorate.diagnose import detection
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause, autoscalers_conflict, load
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.data import report
 from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
@@ -109,7 +109,7 @@ def test_healthy_objects_without_pods_are_not_listed(evidence: Evidence) -> None
     }
 
 
-def _detect(case: Case) -> Finding | None:
+def _detect(case: Case) -> Hypothesis | None:
     """The Service is at fault, "web" is not reached through it, and "caller" needs "web"."""
     causes = {
         "front": None,
@@ -151,14 +151,14 @@ def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch
 def test_two_objects_that_blame_each_other(evidence: Evidence, monkeypatch: pytest.MonkeyPatch) -> None:
     """Each finding holds only if the other object has a problem, and only one has: that is the cause of both."""
 
-    def detect(case: Case) -> Finding | None:
+    def detect(case: Case) -> Hypothesis | None:
         other = {"web": "caller", "caller": "web"}.get(case.name)
         found = Assessment().supports(0.9, "it was seen")
         return (
             found.finding("other-fails", "t", "s", caused_by=ObjectRef("Deployment", "shop", other)) if other else None
         )
 
-    def detect_crash(case: Case) -> Finding | None:
+    def detect_crash(case: Case) -> Hypothesis | None:
         return Assessment().supports(0.7, "it was seen").finding("crash", "t", "s") if case.name == "web" else None
 
     causes = (

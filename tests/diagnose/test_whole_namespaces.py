@@ -7,7 +7,7 @@ import pytest
 from tests.diagnose.test_running_applications import NOW, PLACE, ago, pod, service
 
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.model.evidence import Evidence, collect
 from quorate.model.kubectl import shell_lines
@@ -16,7 +16,7 @@ Obj = dict[str, Any]
 TRACES = 'traces export: Post "http://collector:4318/v1/traces": dial tcp: lookup collector: no such host'
 
 
-def first(logs: dict[str, list[str]], *objects: Obj) -> Finding | None:
+def first(logs: dict[str, list[str]], *objects: Obj) -> Hypothesis | None:
     evidence = Evidence(collect(objects), NOW, logs={(PLACE, p, "main", False): w for p, w in logs.items()})
     diagnoses = diagnose_evidence(evidence, DiagnosisRequest(namespace=PLACE)).diagnoses
     assert not any(d.unexamined for d in diagnoses)

@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import UnreadTargetError
@@ -101,7 +101,7 @@ def main_cause_changed(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) 
     return any((d.label, d.namespace, d.first.cause) not in old_causes for d in after if d.first is not None)
 
 
-def _causes(diagnosis: Diagnosis) -> dict[str, Finding]:
+def _causes(diagnosis: Diagnosis) -> dict[str, Hypothesis]:
     return {f.cause: f for f in diagnosis.findings if f.severity == "problem"}
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.creation_failures import CreationFailure
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import Fix
 
@@ -58,7 +58,7 @@ def missing_pods(case: Case) -> list[str]:
     return [case.label, *(f"Pod/{n}" for n in case.missing)]
 
 
-def retried_soon(case: Case, cause: str, failure: CreationFailure, gone: str, where: str) -> Finding | None:
+def retried_soon(case: Case, cause: str, failure: CreationFailure, gone: str, where: str) -> Hypothesis | None:
     """Return that a refusal is over and the controller has only not tried again yet; None if it should have by now."""
     if failure.last is None or case.now - failure.last > LONGEST_RETRY:
         return None

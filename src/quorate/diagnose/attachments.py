@@ -1,7 +1,7 @@
 """Attachments of a pod's volumes that are being deleted, and do not go: the driver does not detach the volume."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
@@ -16,7 +16,7 @@ DETACHING = 2 * MINUTE
 """Drivers report errors, and try again, while a cloud is still at a detachment that will succeed."""
 
 
-def failed_detachment(case: Case, pod: PodState, cause: str) -> Finding | None:
+def failed_detachment(case: Case, pod: PodState, cause: str) -> Hypothesis | None:
     """Find an attachment that stays with an error. Until it is gone, no node gets the volume, not even the same one."""
     claims = (case.evidence.get("persistentvolumeclaims", case.namespace, n) for n in claim_names(pod.pod))
     volumes = {c["spec"].get("volumeName") for c in claims if c is not None} - {None}

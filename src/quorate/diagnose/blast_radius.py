@@ -1,7 +1,7 @@
 """The blast radius of a problem: replicas, quorum, claims at risk, Services without endpoints."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import BlastRadius, Finding
+from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
 from quorate.diagnose.workload import ALONE
 from quorate.kube.clock import Instant
 from quorate.kube.owners import WORKLOADS
@@ -10,7 +10,7 @@ from quorate.model.events import instant
 from quorate.model.unseen import AT_LEAST
 
 
-def blast_radius_of(case: Case, findings: list[Finding]) -> BlastRadius:
+def blast_radius_of(case: Case, findings: list[Hypothesis]) -> BlastRadius:
     unhealthy = [p.name for p in case.unhealthy_pods]
     # Between two crashes a pod serves.
     serving = case.ready + _between_crashes(case)

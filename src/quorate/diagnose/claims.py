@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment
+from quorate.diagnose.hypothesis import Assessment
 from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
 from quorate.kube.clock import Instant
 from quorate.model.events import Event, instant

@@ -8,8 +8,8 @@ from typing import Any, Literal
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.components import operator_down
 from quorate.diagnose.external_owners import owner_of
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
 from quorate.kube.clock import SECOND
@@ -88,7 +88,7 @@ def pods_waiting_for_config(case: Case) -> list[tuple[PodState, str]]:
     return out
 
 
-def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> Finding | None:
+def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> Hypothesis | None:
     """Find pods whose ConfigMap or Secret does not exist."""
     resource = RESOURCES[holder]
     pods: list[PodState] = []
@@ -187,7 +187,7 @@ def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> F
     )
 
 
-def find_missing_key(case: Case, cause: str, title: str) -> Finding | None:
+def find_missing_key(case: Case, cause: str, title: str) -> Hypothesis | None:
     """Find pods whose ConfigMap or Secret exists, but lacks a key."""
     for pod, message in pods_waiting_for_config(case):
         if match := _KEY.search(message):

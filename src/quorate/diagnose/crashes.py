@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.deciding_line import deciding_line
-from quorate.diagnose.finding import Assessment
+from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.probing import concerns
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.lazy_regex import lazy_regex

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import find_custom, kinds_of_custom_resources
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -20,7 +20,7 @@ ANNOTATION = "cert-manager.io/issuer"
 LOCAL = lazy_regex(r"(?:^|//|@)(?:localhost|127\.0\.0\.1)(?::\d+)?(?:[/,]|$)")
 
 
-def wrong_reference(case: Case, cause: str) -> Finding | None:
+def wrong_reference(case: Case, cause: str) -> Hypothesis | None:
     """Return what is wrong with what an object refers to, as a finding of the cause."""
     return _other_scope(case, cause) or _own_pod(case, cause)
 
@@ -39,7 +39,7 @@ def _references(obj: Obj) -> Iterator[tuple[str, str, str, str]]:
         yield f"annotation {ANNOTATION}", "Issuer", str(name), right
 
 
-def _other_scope(case: Case, cause: str) -> Finding | None:
+def _other_scope(case: Case, cause: str) -> Hypothesis | None:
     """Find a reference to an object of the namespace where only one for the whole cluster has this name."""
     for field, kind, name, right in _references(case.obj):
         if kind.startswith("Cluster") or find_custom(case.evidence, kind, case.namespace, name) is not None:
@@ -62,7 +62,7 @@ def _other_scope(case: Case, cause: str) -> Finding | None:
     return None
 
 
-def _other_name(case: Case, cause: str, field: str, kind: str, name: str) -> Finding | None:
+def _other_name(case: Case, cause: str, field: str, kind: str, name: str) -> Hypothesis | None:
     """Find a reference of a failing object to one that does not exist, while others of that kind were read."""
     resources = list(kinds_of_custom_resources(case.evidence).get(kind.lower(), ()))
     present = [str(o["metadata"]["name"]) for r in resources for o in case.evidence.list(r, case.namespace)]
@@ -76,7 +76,7 @@ def _other_name(case: Case, cause: str, field: str, kind: str, name: str) -> Fin
     )
 
 
-def _own_pod(case: Case, cause: str) -> Finding | None:
+def _own_pod(case: Case, cause: str) -> Hypothesis | None:
     """Find a trigger of KEDA that asks localhost, which is the pod of KEDA's operator."""
     if not is_custom(case.obj) or "keda.sh" not in str(case.obj["apiVersion"]):
         return None

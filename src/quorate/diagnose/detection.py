@@ -6,7 +6,7 @@ from dataclasses import replace
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import explanations, load
 from quorate.diagnose.commands import followable
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import built_in_resource, find_custom
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
 from quorate.diagnose.source_advice import advise_at_source
@@ -23,7 +23,7 @@ MAX_DEPTH = 8
 """How many objects a cause may be away."""
 
 
-def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Finding], list[str]]:
+def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothesis], list[str]]:
     """Return the ranked findings, and the causes that could not be examined.
 
     A finding that another object causes holds only if that one has a problem, which then comes first. `callers` are the uids of
@@ -31,7 +31,7 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Finding
     """
     found, unexamined = _detect(case)
     uid = case.obj["metadata"]["uid"]
-    problems: dict[ObjectRef, Finding] = {}
+    problems: dict[ObjectRef, Hypothesis] = {}
     for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
         problem = _problem_at(case.evidence, subject, (*callers, uid))
         if problem is not None:
@@ -63,7 +63,7 @@ def _object(evidence: Evidence, subject: ObjectRef) -> Obj | None:
     return find_custom(evidence, subject.kind, subject.namespace, subject.name)
 
 
-def _without_unproven_blame(found: Iterable[Finding], problems: dict[ObjectRef, Finding]) -> list[Finding]:
+def _without_unproven_blame(found: Iterable[Hypothesis], problems: dict[ObjectRef, Hypothesis]) -> list[Hypothesis]:
     """Return the problems of other objects, no more certain than that they are to blame here."""
     certainty = {s: max((f.confidence for f in found if f.caused_by == s), default=0.0) for s in problems}
     out = {
@@ -74,7 +74,7 @@ def _without_unproven_blame(found: Iterable[Finding], problems: dict[ObjectRef, 
     return list(out.values())
 
 
-def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]) -> Finding | None:
+def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]) -> Hypothesis | None:
     """Return the main problem of another object, or what causes it in turn; None if none is found."""
     obj = _object(evidence, subject)
     if obj is None or obj["metadata"]["uid"] in callers or len(callers) > MAX_DEPTH:
@@ -84,9 +84,9 @@ def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]
     return None if first is None else replace(first, caused_by=first.caused_by or subject)
 
 
-def _detect(case: Case) -> tuple[list[Finding], list[str]]:
+def _detect(case: Case) -> tuple[list[Hypothesis], list[str]]:
     """Return what the causes find in the case alone. It is kept, as callers of the object need it, too."""
-    known: dict[str, tuple[list[Finding], list[str]]] = case.evidence.cache.setdefault("findings", {})
+    known: dict[str, tuple[list[Hypothesis], list[str]]] = case.evidence.cache.setdefault("findings", {})
     uid = case.obj["metadata"]["uid"]
     if uid not in known:
         found, unexamined = [], []
@@ -109,7 +109,7 @@ def _detect(case: Case) -> tuple[list[Finding], list[str]]:
     return known[uid]
 
 
-def _advised(case: Case, finding: Finding) -> Finding:
+def _advised(case: Case, finding: Hypothesis) -> Hypothesis:
     """Return the finding with advice that can be followed as it stands."""
     advice = followable(case, finding.advice)
     finding = advise_at_source(case, replace(finding, advice=advice))

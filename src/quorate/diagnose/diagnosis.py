@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from quorate.diagnose.finding import BlastRadius, Finding
+from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.symptoms import Symptom
 from quorate.diagnose.timeline import TimelineEntry
 from quorate.kube.clock import Instant
 from quorate.model.command import Command
-from quorate.model.fix import ObjectRef
+from quorate.model.finding import Finding, Observed, Unknown, by_severity
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.unseen import readable
 
 Verdict = Literal["healthy", "progressing", "problem", "unknown"]
@@ -31,7 +32,7 @@ class Diagnosis:
     at: Instant
     onset: Instant | None
     symptoms: tuple[Symptom, ...]
-    findings: tuple[Finding, ...]
+    findings: tuple[Hypothesis, ...]
     blast_radius: BlastRadius
     playbook: PlaybookRun | None = None
     timeline: tuple[TimelineEntry, ...] = ()
@@ -47,7 +48,7 @@ class Diagnosis:
         return readable(f"{self.kind}/{self.name}")
 
     @property
-    def first(self) -> Finding | None:
+    def first(self) -> Hypothesis | None:
         """The most likely problem; None if there is none."""
         return next((f for f in self.findings if f.severity == "problem"), None)
 
@@ -64,6 +65,43 @@ class Diagnosis:
     @property
     def exit_code(self) -> int:
         return EXIT[self.verdict]
+
+
+def as_findings(diagnosis: Diagnosis) -> tuple[Finding, ...]:
+    """Return its hypotheses as the findings that all commands share: the problems first, the most likely before the others.
+
+    Symptoms without a cause are one finding without a check. A change that is merely in progress is none.
+    """
+    subject = ObjectRef(diagnosis.kind, diagnosis.namespace, diagnosis.name)
+    causes = [h for h in diagnosis.findings if h.severity == "problem" and not h.explained_by]
+    findings = [
+        Finding(
+            check=hypothesis.cause,
+            subject=subject,
+            severity="error" if hypothesis.severity == "problem" else "note",
+            message=hypothesis.sentence,
+            evidence=tuple(item.message for item in hypothesis.evidence_for),
+            proof=Observed(hypothesis.likelihood, hypothesis.confidence),
+            fix=hypothesis.advice,
+            caused_by=hypothesis.caused_by,
+            title=hypothesis.title,
+            since=hypothesis.since,
+            related=tuple(other.title for other in causes if other is not hypothesis),
+        )
+        for hypothesis in diagnosis.findings
+        if hypothesis.severity != "progress"
+    ]
+    if diagnosis.first is None and diagnosis.exit_code:
+        unexplained = Finding(
+            subject=subject,
+            message=diagnosis.headline,
+            evidence=tuple(symptom.message for symptom in diagnosis.symptoms),
+            proof=Unknown("no cause was found"),
+            fix=Fix("", diagnosis.next_steps),
+            since=diagnosis.onset,
+        )
+        findings.append(unexplained)
+    return by_severity(findings)
 
 
 def worst(diagnoses: Sequence[Diagnosis]) -> int:

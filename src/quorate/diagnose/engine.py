@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.controllers import LEASES
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
-from quorate.diagnose.finding import EvidenceItem, Finding
+from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.next_steps import next_steps, unseen_parts
 from quorate.diagnose.onset import onset_of
 from quorate.diagnose.playbook import Playbook, choose_playbook
@@ -78,7 +78,7 @@ OF_READY_PODS = ("logged-error", "requests-fail")
 """Causes that only repeat the log of a pod: what was changed in it last is the first thing to look at."""
 
 
-def _with_update(case: Case, findings: list[Finding]) -> list[Finding]:
+def _with_update(case: Case, findings: list[Hypothesis]) -> list[Hypothesis]:
     """Add to the main finding what the update changed that began the trouble."""
     first, change = findings[0], update_that_began_it(case)
     if first.cause in OF_READY_PODS and first.caused_by is None and (update := recent_update(case)):
@@ -105,7 +105,7 @@ DNS_CAUSES = ("headless-service-missing", "service-not-headless", "service-selec
 """Causes that break DNS between pods. The API shows no such symptom, so they imply the symptom "dns"."""
 
 
-def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Finding]) -> list[str]:
+def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Hypothesis]) -> list[str]:
     present = {s.id for s in symptoms} | {p.stage for p in case.pods if not p.is_healthy}
     first = next((f for f in findings if f.severity == "problem"), None)
     if first is not None and first.cause in DNS_CAUSES:
@@ -113,7 +113,7 @@ def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Findi
     return [name for name in SYMPTOMS if name in present]
 
 
-def _verdict(symptoms: list[Symptom], findings: list[Finding]) -> Verdict:
+def _verdict(symptoms: list[Symptom], findings: list[Hypothesis]) -> Verdict:
     if any(f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE for f in findings):
         return "problem"
     if not symptoms:
@@ -123,7 +123,7 @@ def _verdict(symptoms: list[Symptom], findings: list[Finding]) -> Verdict:
     return "unknown"
 
 
-def _relevant(verdict: Verdict, findings: list[Finding]) -> list[Finding]:
+def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
     """Drop problems if the verdict is healthy or progressing, and progress if it is a problem."""
     if verdict in ("healthy", "progressing"):
         return [f for f in findings if f.severity != "problem"]
@@ -132,7 +132,7 @@ def _relevant(verdict: Verdict, findings: list[Finding]) -> list[Finding]:
     return findings
 
 
-def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Finding]) -> str:
+def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
     if verdict == "healthy" and case.retry is not None:
         return f"{case.label} failed, but Pod/{case.retry['metadata']['name']} has done the same since"
     if verdict == "healthy":

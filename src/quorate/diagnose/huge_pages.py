@@ -5,7 +5,7 @@ The kernel lets a program map them, and the limit of 0 that the kubelet sets str
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, log_command
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
 from quorate.model.command import describe
@@ -19,7 +19,7 @@ _OTHER_REASON = lazy_regex(r"(?i)/dev/shm|out of shared memory|no space left")
 """A mapped file on a full file system gives the same signal."""
 
 
-def denied_huge_pages(case: Case, crash: Crash, cause: str) -> Finding | None:
+def denied_huge_pages(case: Case, crash: Crash, cause: str) -> Hypothesis | None:
     pod = crash.first
     ending = "\n".join(line.text for line in log_of(case.evidence, pod.pod, pod.container)[-LAST_LINES:])
     is_bus_error = _BUS_ERROR.search(ending) or (crash.exit is not None and crash.exit.code == EXIT_OF_SIGBUS)

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.connections.missing import is_slip
-from quorate.diagnose.finding import Assessment
+from quorate.diagnose.hypothesis import Assessment
 from quorate.kube.images import full_name, repository
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest

@@ -8,8 +8,8 @@ from quorate.diagnose.components import network_down_on
 from quorate.diagnose.connections.calls import configured_calls
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.crashes import describe_exit
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.hidden_files import mount_at
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.recovered import server_came_back
 from quorate.diagnose.server_software import is_named_after, runs_one_of
 from quorate.diagnose.side_issues import (
@@ -321,7 +321,7 @@ def sentence_of(problem: LoggedProblem, sentence: str) -> str:
 
 def explained(
     case: Case, problem: LoggedProblem, cause: str, title: str, risk: str = "", server: str = ""
-) -> Finding | None:
+) -> Hypothesis | None:
     """Return the finding for a message whose phrase says by itself what to do; None if that is for the cause to find out.
 
     `server`: the label of the workload that the message is about.

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube import Obj
 from quorate.kube.selectors import matches, of_labels, text
@@ -18,7 +18,7 @@ FIELDS = {"ServiceMonitor": "serviceMonitorSelector", "PodMonitor": "podMonitorS
 """The field of a Prometheus that says which monitors it takes."""
 
 
-def without_targets(case: Case, cause: str) -> Finding | None:
+def without_targets(case: Case, cause: str) -> Hypothesis | None:
     """Return why a monitor leads to no targets, as a finding of the cause."""
     if case.kind not in FIELDS or not str(case.obj.get("apiVersion")).startswith(GROUP):
         return None
@@ -26,7 +26,7 @@ def without_targets(case: Case, cause: str) -> Finding | None:
     return found or (_no_service(case, cause) if case.kind == "ServiceMonitor" else None)
 
 
-def _not_taken(case: Case, cause: str) -> Finding | None:
+def _not_taken(case: Case, cause: str) -> Hypothesis | None:
     """Find a monitor without the labels that every Prometheus asks for."""
     field, labels = FIELDS[case.kind], _labels(case.obj)
     resources = kinds_of_custom_resources(case.evidence).get("prometheus", ())
@@ -47,7 +47,7 @@ def _not_taken(case: Case, cause: str) -> Finding | None:
     return assessment.finding(cause, TITLE, sentence, objects=[case.label, server], advice=advice)
 
 
-def _no_service(case: Case, cause: str) -> Finding | None:
+def _no_service(case: Case, cause: str) -> Hypothesis | None:
     """Find a monitor that selects a Service by labels which only its pods have, or names a port that the Service does not have."""
     wanted = case.spec.get("selector")
     # Tables tell no names of ports, and most of them no labels.
@@ -88,7 +88,7 @@ def _is_meant(service: Obj, case: Case, wanted: dict[str, Any]) -> bool:
     )
 
 
-def _other_labels(case: Case, cause: str, service: Obj, wanted: str) -> Finding | None:
+def _other_labels(case: Case, cause: str, service: Obj, wanted: str) -> Hypothesis | None:
     label, has = f"Service/{service['metadata']['name']}", _shown(_labels(service))
     assessment = Assessment().supports(0.88, f"it selects Services with {wanted}", f"{case.label} spec.selector")
     assessment.supports(0.4, f"its labels: {has}", f"{label} metadata.labels")
@@ -100,7 +100,7 @@ def _other_labels(case: Case, cause: str, service: Obj, wanted: str) -> Finding 
     return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
 
 
-def _other_port(case: Case, cause: str, service: Obj, port: str) -> Finding | None:
+def _other_port(case: Case, cause: str, service: Obj, port: str) -> Hypothesis | None:
     label = f"Service/{service['metadata']['name']}"
     names = _ports(service)
     has = f"only {', '.join(names)}" if names else "no names for its ports"

@@ -7,7 +7,7 @@ from typing import Literal
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.checks import check_named
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.observation import Observation, Signal
 from quorate.diagnose.playbook import Playbook, Rule
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
@@ -61,7 +61,7 @@ class PlaybookRun:
     mitigation: tuple[str, ...]
 
 
-def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Sequence[Finding]) -> PlaybookRun:
+def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Sequence[Hypothesis]) -> PlaybookRun:
     observations: dict[str, Observation] = {}
 
     def observe(name: str) -> Observation:
@@ -118,7 +118,7 @@ def _step(instruction: str, observations: list[Observation]) -> StepRun:
     )
 
 
-def _without_onset(rule: Rule, observations: list[Observation], findings: Sequence[Finding]) -> RuleRun:
+def _without_onset(rule: Rule, observations: list[Observation], findings: Sequence[Hypothesis]) -> RuleRun:
     if not any(f.severity == "problem" for f in findings):
         return _rule_run(rule, rule.within, "not correlated", "nothing is wrong now, so there is no onset")
     signals = "; ".join(dict.fromkeys(s.message for f in observations for s in f.signals))
@@ -169,7 +169,7 @@ OUTSIDE_CAUSES = frozenset(
 """Causes that an update of the workload does not bring about, whenever it happened."""
 
 
-def _checked(run: RuleRun, rule: Rule, case: Case, findings: Sequence[Finding]) -> RuleRun:
+def _checked(run: RuleRun, rule: Rule, case: Case, findings: Sequence[Hypothesis]) -> RuleRun:
     """Return the run of a rule; as not correlated if it only coincides in time.
 
     It does if the diagnosis found another cause, or if pods that the update did not touch have the trouble, too.
@@ -221,7 +221,7 @@ def _offset(signal: Signal, onset: Instant, distance: Duration) -> str:
     return f"{human_duration(distance)} {'before' if signal.at < onset else 'after'} the onset"
 
 
-def _dismissed(book: Playbook, case: Case, findings: Sequence[Finding]) -> list[DismissedSuspect]:
+def _dismissed(book: Playbook, case: Case, findings: Sequence[Hypothesis]) -> list[DismissedSuspect]:
     """Return the suspects that do not apply. One whose cause was found is included only if it has a `truth`."""
     found_causes = {f.cause for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE}
     out = []

@@ -3,7 +3,7 @@
 import ipaddress
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged_problems
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
@@ -37,7 +37,7 @@ WAY_OUT = Fix(
 _SILENT = lazy_regex(r"i/o timeout|timed out|no route to host")
 
 
-def one_node_only(case: Case, cause: str) -> Finding | None:
+def one_node_only(case: Case, cause: str) -> Hypothesis | None:
     """Return that the DNS answers some lookups of a text and not others, as a finding of the cause."""
     event = next(reversed(case.events_of(case.obj, ONE_NODE)), None)
     if event is None:
@@ -51,7 +51,7 @@ def one_node_only(case: Case, cause: str) -> Finding | None:
     return assessment.finding(cause, TITLE, sentence, objects=[case.label], advice=ADVICE)
 
 
-def several_unreached(case: Case, problem: LoggedProblem, cause: str) -> Finding | None:
+def several_unreached(case: Case, problem: LoggedProblem, cause: str) -> Hypothesis | None:
     """Return that several addresses within the cluster give no answer, as a finding of the cause: one server alone may be down."""
     found = [p for p in logged_problems(case) if p.message.kind == "refused" and _SILENT.search(p.message.text)]
     hosts = list(dict.fromkeys(p.named("host") for p in found if _is_private(p.named("host"))))

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
@@ -40,7 +40,7 @@ OF_THE_UNREACHED = lazy_regex(
 )
 
 
-def slip_of(case: Case, cause: str, title: str) -> Finding | None:
+def slip_of(case: Case, cause: str, title: str) -> Hypothesis | None:
     """Return what is wrong with the rules of this policy, as a finding of the cause."""
     return (
         _own_namespace_only(case, cause, title)
@@ -50,7 +50,7 @@ def slip_of(case: Case, cause: str, title: str) -> Finding | None:
     )
 
 
-def _own_namespace_only(case: Case, cause: str, title: str) -> Finding | None:
+def _own_namespace_only(case: Case, cause: str, title: str) -> Hypothesis | None:
     """Find a rule for pods of another namespace that means those of the policy's own, for want of a namespaceSelector.
 
     It shows by another policy, which admits all pods of the namespace already, or by whose labels these are, and as no pod there has them.
@@ -97,7 +97,7 @@ def _own_namespace_only(case: Case, cause: str, title: str) -> Finding | None:
     return None
 
 
-def _without_dns(case: Case, cause: str) -> Finding | None:
+def _without_dns(case: Case, cause: str) -> Hypothesis | None:
     """Find a policy that closes port 53 for its pods, if the text tells of names without an address."""
     message = OF_NAMES.search(case.evidence.text)
     chosen = case.spec.get("podSelector") or {}
@@ -127,7 +127,7 @@ def _without_dns(case: Case, cause: str) -> Finding | None:
     )
 
 
-def _without_ingress_controller(case: Case, cause: str) -> Finding | None:
+def _without_ingress_controller(case: Case, cause: str) -> Hypothesis | None:
     """Find a policy that admits nobody from other namespaces, if the text tells of visitors, who come through the ingress controller."""
     message = OF_VISITORS.search(case.evidence.text)
     types, rules = case.spec.get("policyTypes"), case.spec.get("ingress") or []
@@ -163,7 +163,7 @@ def _without_ingress_controller(case: Case, cause: str) -> Finding | None:
     )
 
 
-def _unlabelled_namespace(case: Case, cause: str) -> Finding | None:
+def _unlabelled_namespace(case: Case, cause: str) -> Hypothesis | None:
     """Find a policy that admits namespaces by a label of which the text says that pods have it, if pods are not reached."""
     peers = [peer for field, _, peer in _peers(case.spec) if field == "ingress"]
     labels = [(peer.get("namespaceSelector") or {}).get("matchLabels") or {} for peer in peers]

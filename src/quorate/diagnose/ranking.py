@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 
 MIN_CONFIDENCE = 0.2
 """Findings with less confidence are dropped."""
@@ -28,24 +28,24 @@ Texts of public threads that were new to the diagnosis: of 38 first answers stat
 _SEVERITY_ORDER = {"problem": 0, "progress": 1, "notice": 2}
 
 
-def calibrated(finding: Finding, tells_why: bool, is_text: bool) -> Finding:
+def calibrated(finding: Hypothesis, tells_why: bool, is_text: bool) -> Hypothesis:
     """Return a finding with the confidence that it deserves as a cause."""
     above = max(0.0, finding.confidence - MIN_PROBLEM_CONFIDENCE)
     share = (1 if tells_why else WITHOUT_REASON) * (OF_A_TEXT if is_text else 1)
     return finding if share == 1 else replace(finding, confidence=round(finding.confidence - above * (1 - share), 3))
 
 
-def rank_findings(findings: Iterable[Finding], explains: Mapping[str, frozenset[str]]) -> list[Finding]:
+def rank_findings(findings: Iterable[Hypothesis], explains: Mapping[str, frozenset[str]]) -> list[Hypothesis]:
     """Sort findings: problems, progress, notices; in each group first those without an explanation, then by confidence."""
     relevant = [f for f in findings if f.confidence >= MIN_CONFIDENCE]
     return in_order(replace(f, explained_by=_explanation(f, relevant, explains)) for f in relevant)
 
 
-def in_order(findings: Iterable[Finding]) -> list[Finding]:
+def in_order(findings: Iterable[Hypothesis]) -> list[Hypothesis]:
     return sorted(findings, key=lambda f: (_SEVERITY_ORDER[f.severity], bool(f.explained_by), -f.confidence, f.cause))
 
 
-def _explanation(finding: Finding, all_found: list[Finding], explains: Mapping[str, frozenset[str]]) -> str:
+def _explanation(finding: Hypothesis, all_found: list[Hypothesis], explains: Mapping[str, frozenset[str]]) -> str:
     cause = ""
     highest = 0.0
     for other in all_found:
@@ -61,13 +61,13 @@ def _explanation(finding: Finding, all_found: list[Finding], explains: Mapping[s
     return cause
 
 
-def _is_awaited(finding: Finding, other: Finding, explains: Mapping[str, frozenset[str]]) -> bool:
+def _is_awaited(finding: Hypothesis, other: Hypothesis, explains: Mapping[str, frozenset[str]]) -> bool:
     """Whether the other finding says what is wrong with a pod for which this one waits."""
     is_consequence = other.cause in explains.get(finding.cause, frozenset()) or bool(other.waits_for)
     return not is_consequence and not set(finding.waits_for).isdisjoint(other.objects)
 
 
-def _about_same(finding: Finding, other: Finding) -> bool:
+def _about_same(finding: Hypothesis, other: Hypothesis) -> bool:
     """Whether two findings concern a common pod. A finding without pods concerns all of them."""
     pods = {o for o in finding.objects if o.startswith("Pod/")}
     other_pods = {o for o in other.objects if o.startswith("Pod/")}

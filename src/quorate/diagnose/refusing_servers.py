@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
@@ -41,7 +41,7 @@ _HANDSHAKE = (
 )
 
 
-def refusing_server(case: Case, cause: str, kinds: tuple[str, ...]) -> Finding | None:
+def refusing_server(case: Case, cause: str, kinds: tuple[str, ...]) -> Hypothesis | None:
     """Return the finding for a server whose log ends with a refusal of these kinds, if nothing else says why it is not ready."""
     late = [p for p in case.in_stage("unready") if p.in_stage_for(case.now, case.startup_limit(p))]
     problem = next(filter(None, (_refusal(case, p) for p in late)), None) if not logged_problems(case) else None

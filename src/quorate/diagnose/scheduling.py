@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Assessment
+from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.placement import affinity_terms, anti_terms, matches_affinity, matches_selector
 from quorate.diagnose.scheduler_messages import SchedulingFailure, parse
 from quorate.kube.pod import condition

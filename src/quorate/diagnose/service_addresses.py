@@ -1,7 +1,7 @@
 """Pods answer at their own addresses, and not at that of their Service: the nodes do not pass it on."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.command import command, get, kubectl
 from quorate.model.events import BYPASSED
 from quorate.model.fix import Fix, Manual
@@ -22,7 +22,7 @@ FILTER = Fix(
 )
 
 
-def dead_address(case: Case, cause: str) -> Finding | None:
+def dead_address(case: Case, cause: str) -> Hypothesis | None:
     """Return that only the pods of the DNS answer, and not its Service, as a finding of the cause."""
     event = next(reversed(case.events_of(case.obj, BYPASSED)), None)
     if event is None:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
@@ -32,7 +32,7 @@ class Dependent:
     claims: tuple[str, ...] = ()
 
     @property
-    def other_problems(self) -> list[Finding]:
+    def other_problems(self) -> list[Hypothesis]:
         """Problems of the workload that this cause does not explain."""
         first = self.diagnosis.first
         others = (f for f in self.diagnosis.findings if f.severity == "problem" and f is not first)
@@ -44,7 +44,7 @@ class SharedCause:
     """`objects` are those at fault, e.g. "Node/node-0". `finding` contains only what holds for all dependents."""
 
     objects: tuple[str, ...]
-    finding: Finding
+    finding: Hypothesis
     dependents: tuple[Dependent, ...]
 
     @property

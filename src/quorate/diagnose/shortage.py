@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case, names, plural
 from quorate.diagnose.components import component_down
 from quorate.diagnose.crowding import grown_workload
 from quorate.diagnose.device_plugins import is_device, offers, plugin_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import volumes_of
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
 from quorate.diagnose.steps import as_settings
@@ -22,7 +22,7 @@ from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_r
 from quorate.model.pod_state import PodState
 
 
-def shortage(case: Case, cause: str, title: str, resource: str, reason: str = "") -> Finding | None:
+def shortage(case: Case, cause: str, title: str, resource: str, reason: str = "") -> Hypothesis | None:
     reason = reason or f"Insufficient {resource}"
     blocked_pods = find_unschedulable(case, reason)
     if blocked_pods is None:

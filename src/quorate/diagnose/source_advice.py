@@ -6,7 +6,7 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.external_owners import helm_release, owner_of, owner_of_object
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above, value_in
 from quorate.diagnose.steps import changed_container
 from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
@@ -45,7 +45,7 @@ class Source:
     label: str = ""
 
 
-def advise_at_source(case: Case, finding: Finding) -> Finding:
+def advise_at_source(case: Case, finding: Hypothesis) -> Hypothesis:
     """Return the finding with advice that lasts: commands that change an object which others write are replaced."""
     owner = owner_of(case)
     if owner is not None and "static pod" in owner.name:
@@ -135,7 +135,7 @@ def _bounds(autoscaler: Obj, workload: Obj, name: str, requests: Obj) -> Source:
     return Source(sentence, (Patch(ObjectRef.of(autoscaler), patch),), label)
 
 
-def _advised(finding: Finding, sources: list[Source], commands: list[Step]) -> Finding:
+def _advised(finding: Hypothesis, sources: list[Source], commands: list[Step]) -> Hypothesis:
     sentences = [finding.advice.title.rstrip("."), *(s.sentence for s in sources)]
     advice = replace(
         finding.advice, title=readable(". ".join(filter(None, sentences))), steps=tuple(dict.fromkeys(commands))

@@ -5,7 +5,7 @@
     NEEDS     resources that it reads
     EXPLAINS  causes that are its consequences: they rank after it
     TELLS_WHY  False if it only says what happens: then it is stated with less certainty
-    detect    (case) -> Finding | None
+    detect    (case) -> Hypothesis | None
 
 `load()` finds the files; there is no other list.
 """
@@ -17,7 +17,7 @@ from importlib import import_module
 from pathlib import Path
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis as Hypothesis
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +28,7 @@ class Cause:
     needs: tuple[str, ...]
     explains: frozenset[str]
     tells_why: bool
-    detect: Callable[[Case], Finding | None]
+    detect: Callable[[Case], Hypothesis | None]
 
 
 @lru_cache(maxsize=1)

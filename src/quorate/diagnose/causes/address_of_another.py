@@ -7,7 +7,7 @@ from quorate.diagnose.connections.addresses import ADDRESS_WORDS, words_of
 from quorate.diagnose.connections.calls import Call, configured_calls
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.lines import lasting_lines
@@ -27,7 +27,7 @@ FRONTS = lazy_regex(r"proxy|gateway|ingress|bouncer|pool|router|envoy|nginx|mock
 GENERAL = frozenset({"service", "svc", "server", "api", *ADDRESS_WORDS})
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     calls = [c for c in configured_calls(case.evidence, case.obj) if c.service is not None] if case.pods else []
     for call in calls:
         meant = _meant(case, call)
@@ -58,7 +58,7 @@ def _meant(case: Case, call: Call) -> Obj | None:
     return found if is_other else None
 
 
-def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Finding | None:
+def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypothesis | None:
     setting, name, ports = call.address.setting, meant["metadata"]["name"], meant["spec"].get("ports") or []
     text = f"{call.where} says {call.text}, and is named after Service {name}"
     assessment = Assessment().supports(0.65, text, setting.holder).supports(0.6, f"its log says: {line[:300]}", where)

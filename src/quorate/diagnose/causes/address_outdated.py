@@ -9,7 +9,7 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.host_network import pod_at
 from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged_problems, state_of_pods
 from quorate.kube.owners import WORKLOADS
 from quorate.model.fix import Fix, Patch
@@ -30,12 +30,12 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     refused = [p for p in logged_problems(case) if p.message.kind == "refused"]
     return next((f for p in refused for f in (*_aliases(case, p), *_written(case, p)) if f is not None), None)
 
 
-def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Finding | None]:
+def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
     """/etc/hosts is read before the DNS is asked."""
     for i, alias in enumerate(problem.first.pod["spec"].get("hostAliases") or ()):
         address = str(alias.get("ip"))
@@ -58,7 +58,7 @@ def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Finding | None]:
             )
 
 
-def _written(case: Case, problem: LoggedProblem) -> Iterator[Finding | None]:
+def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
     """A pod gets another address with each start, and a Service when it is created again."""
     evidence, host, port = case.evidence, problem.named("host"), problem.named("port")
     written = next((a for a in addresses_in(settings_of(evidence, case.obj)) if a.host == host), None)

@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.disruption import scale_down_blocker
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import anti_terms, domains, term_for_own_pods, volume_nodes, volumes_of
-from quorate.diagnose.scheduling import SchedulingFailure, assess, find_unschedulable
+from quorate.diagnose.scheduler_messages import SchedulingFailure
+from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.command import describe, get
@@ -24,7 +25,7 @@ RESTORED = "velero.io/restore-name"
 REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *REASONS)
     if blocked_pods is None:
         return None

@@ -1,7 +1,7 @@
 """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -40,7 +40,7 @@ _NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io "(
 """The API server found a binding for the account, and not the role that it gives."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "forbidden")
     if problem is None:
         return None
@@ -65,7 +65,7 @@ def detect(case: Case) -> Finding | None:
     return assess(case, problem).finding(ID, title_of(problem, TITLE), sentence, objects=objects, advice=advice)
 
 
-def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> Finding | None:
+def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> Hypothesis | None:
     """Blame the role that is missing: further roles for single kinds of objects would only hide that."""
     assessment = assess(case, problem).supports(
         0.6, f"a binding gives it {kind} {role}, which does not exist", f"{kind}/{role}"
@@ -85,7 +85,7 @@ def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> F
     )
 
 
-def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) -> Finding | None:
+def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) -> Hypothesis | None:
     """Blame the binding or role that was meant to allow it: a second one beside it would hide the mistake."""
     meta, kind = fault.obj["metadata"], fault.obj["kind"]
     path, value = fault.patch

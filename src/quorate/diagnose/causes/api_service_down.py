@@ -3,7 +3,7 @@
 from quorate.diagnose.api_services import api_service
 from quorate.diagnose.autoscaling import AUTOSCALERS
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.selectors import of_labels
@@ -16,7 +16,7 @@ NEEDS = ("apiservices.apiregistration.k8s.io", "services", "pods", "endpointslic
 EXPLAINS = ()
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     service = api_service(case.obj) if case.kind == "APIService" else None
     if service is None or service.is_available or (service.since is not None and case.now - service.since < MINUTE):
         return None

@@ -1,7 +1,7 @@
 """A database cannot store its write-ahead log in the archive: it keeps all of it, until its volume is full."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged
 
 ID = "archiving-fails"
@@ -18,7 +18,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "archive")
     if problem is None:
         return None

@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.diagnose.autoscaling import target_object, target_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged
 from quorate.kube.pod import condition
 from quorate.kube.quantity import parse
@@ -25,7 +25,7 @@ TOLERANCE = 1.1
 """An autoscaler acts only if the load differs from its target by more than a tenth (--horizontal-pod-autoscaler-tolerance)."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     max_ = int(case.spec.get("maxReplicas") or 0)
     if case.kind != "HorizontalPodAutoscaler" or not max_ or int(case.status.get("currentReplicas") or 0) < max_:
         return None

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.autoscaling import failing, made_by_keda, target_object, target_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get
@@ -14,7 +14,7 @@ NEEDS = ("horizontalpodautoscalers.autoscaling", "deployments.apps", "statefulse
 EXPLAINS = ("autoscaler-without-metrics",)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "HorizontalPodAutoscaler":
         return None
     kind, name = target_of(case.obj)
@@ -38,7 +38,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)
 
 
-def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str) -> Finding | None:
+def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str) -> Hypothesis | None:
     assessment = Assessment()
     if message:
         assessment.supports(0.85, message, f"{case.label} condition AbleToScale")

@@ -6,7 +6,7 @@ from quorate.diagnose.api_services import service_of_group
 from quorate.diagnose.autoscaling import failing, target_of, target_subject
 from quorate.diagnose.case import Case
 from quorate.diagnose.components import component_down
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, get, grep, kubectl, placeholder
 from quorate.model.fix import ALL_CONTAINERS, Fix, ObjectRef, patch_pod_spec, patch_template
@@ -37,7 +37,7 @@ PROXIES = {
 FIRST_REQUEST = {"cpu": "100m", "memory": "128Mi"}
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     found = failing(case, "ScalingActive")
     if found is None or found[0] in ("ScalingDisabled", "AmbiguousSelector", "InvalidSelector"):
         return None
@@ -91,7 +91,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice, suspect=by)
 
 
-def _without_request(case: Case, assessment: Assessment, request: re.Match[str]) -> Finding | None:
+def _without_request(case: Case, assessment: Assessment, request: re.Match[str]) -> Hypothesis | None:
     kind, name = target_of(case.obj)
     resource, container, pod = request[1], request[2] or "", (request[3] or "").rpartition("/")[2]
     kind, name = kind or "Deployment", name or _OF_PODS.sub("", pod) or "<name>"

@@ -4,7 +4,7 @@ from typing import Any
 
 from quorate.diagnose.autoscaling import AUTOSCALERS, failing, target_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch
@@ -22,7 +22,7 @@ _KEY = lazy_regex(r"\{(\S+) [^\s}]+\}|[^\s/{}]+/([^\s/{}]+)")
 """One of them in that message: "{web shop}", or "shop/web"."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "HorizontalPodAutoscaler":
         return None
     kind, name = target_of(case.obj)
@@ -72,7 +72,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _vertical(case: Case, kind: str, name: str) -> Finding | None:
+def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
     """Find a VerticalPodAutoscaler that changes the requests by which this one measures the load."""
     by = {(m.get("resource") or {}).get("name") for m in case.spec.get("metrics") or () if m.get("type") == "Resource"}
     for vertical in case.evidence.list(VERTICAL, case.namespace):

@@ -1,7 +1,7 @@
 """An alert says that no backup has succeeded for more than a day: of a claim of the workload, or of a schedule of this Velero."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.troubled import alert_about
 from quorate.model.command import describe
 from quorate.model.fix import Fix
@@ -12,7 +12,7 @@ NEEDS = ("persistentvolumeclaims",)
 TELLS_WHY = False
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     schedules = (s for s in case.evidence.signs if s.kind == ID and s.labels.get("schedule"))
     if case.kind == "Deployment" and "velero" in case.name:
         sign = next((s for s in schedules if s.labels.get("namespace", case.namespace) == case.namespace), None)

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.side_issues import OF_MEMBERS
 from quorate.model.fix import Fix, Patch
@@ -15,7 +15,7 @@ NEEDS = ("pods", "services", "controllerrevisions.apps")
 EXPLAINS = ("not-ready", "name-unresolved")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if not case.ordered or case.desired < 2 or not case.pods:
         return None
     first = case.pods[0]

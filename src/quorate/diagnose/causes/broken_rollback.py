@@ -4,7 +4,7 @@ Kubernetes replaces no pod, not even that one, before it is ready (kubernetes/ku
 """
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.events import instant
@@ -65,7 +65,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "StatefulSet" and case.strategy == "OnDelete":
         return _never_replaced(case)
     if case.kind != "StatefulSet" or not case.ordered or case.strategy != "RollingUpdate":
@@ -111,7 +111,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[pod.label, case.label], advice=advice)
 
 
-def _never_replaced(case: Case) -> Finding | None:
+def _never_replaced(case: Case) -> Hypothesis | None:
     """Find pods of an old revision that cannot start while those of the newest are ready: under OnDelete nothing replaces them."""
     stuck = [
         p
@@ -134,7 +134,7 @@ def _never_replaced(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[*(p.label for p in stuck), case.label], advice=advice)
 
 
-def _by_image(case: Case) -> Finding | None:
+def _by_image(case: Case) -> Hypothesis | None:
     """Find it in descriptions, which show no revisions: the only pod that fails has another image than the template."""
     wanted = {
         c.get("name"): str(c.get("image") or "") for c in (case.template.get("spec") or {}).get("containers") or ()

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.concerned import concerned_objects
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.node_states import node_states
 from quorate.kube.budgets import Budget
 from quorate.model.command import describe, get
@@ -22,7 +22,7 @@ REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByCl
 ONE_UNAVAILABLE = {"spec": {"minAvailable": None, "maxUnavailable": 1}}
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "PodDisruptionBudget":
         return _of_budget(case)
     if case.kind == "PersistentVolumeClaim":
@@ -100,7 +100,7 @@ def _is_drained(case: Case, name: str) -> bool:
     )
 
 
-def _of_eviction(case: Case) -> Finding | None:
+def _of_eviction(case: Case) -> Hypothesis | None:
     """Find the budget for which kubectl could not evict a pod, where a table shows neither its selector nor the pod's labels."""
     refused = [(p, e) for p in case.pods for e in case.events_of(p.pod, REFUSED) if "disruption budget" in e.message]
     found = case.evidence.list("poddisruptionbudgets.policy", case.namespace)
@@ -137,7 +137,7 @@ def _of_eviction(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[label, pod.label], advice=advice)
 
 
-def _of_budget(case: Case) -> Finding | None:
+def _of_budget(case: Case) -> Hypothesis | None:
     """Find what a budget does to the workloads that it protects. If their pods are not ready, the cause lies there."""
     for obj in concerned_objects(case.evidence, case.obj):
         protected = Case(case.evidence, obj)
@@ -148,7 +148,7 @@ def _of_budget(case: Case) -> Finding | None:
     return None if case.evidence.was_read("pods", case.namespace) else _of_budget_alone(case)
 
 
-def _of_budget_alone(case: Case) -> Finding | None:
+def _of_budget_alone(case: Case) -> Hypothesis | None:
     """Assess a budget whose pods were not seen, by its own count."""
     if case.status.get("disruptionsAllowed") != 0:
         return None

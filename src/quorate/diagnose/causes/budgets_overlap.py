@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.budgets import Budget
 from quorate.model.command import get
 from quorate.model.fix import Fix, Patch
@@ -15,7 +15,7 @@ NEEDS = ("poddisruptionbudgets.policy", "pods")
 EXPLAINS = ("budget-blocks",)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     overlapping = case.budgets
     if len(overlapping) < 2 or case.kind == "PersistentVolumeClaim":
         return None

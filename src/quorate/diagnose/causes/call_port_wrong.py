@@ -8,7 +8,7 @@ from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.listening import declared_ports, is_headless, signs_of, specs_behind
 from quorate.diagnose.connections.missing import GENERAL
 from quorate.diagnose.connections.ports import ServicePort, ports_of, set_port
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
@@ -35,7 +35,7 @@ USUAL = (80, 443)
 """Ports that a Service has although its pods listen on another one."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "Service":
         return _renumbered(case)
     findings = [
@@ -44,7 +44,7 @@ def detect(case: Case) -> Finding | None:
     return max((f for f in findings if f is not None), key=lambda f: f.confidence, default=None)
 
 
-def _renumbered(case: Case) -> Finding | None:
+def _renumbered(case: Case) -> Hypothesis | None:
     """Find a Service that has another port than all its callers use, and on which its pods listen: it was changed, not they."""
     renumbered = _renumbered_port(case.evidence, case.obj)
     if renumbered is None:
@@ -139,7 +139,7 @@ def _server_with_port(case: Case, call: Call) -> str:
     return found[0] if len(found) == 1 and not is_same else ""
 
 
-def _assess(case: Case, call: Call) -> Finding | None:
+def _assess(case: Case, call: Call) -> Hypothesis | None:
     assert call.service is not None
     setting, ports = call.address.port_setting or call.address.setting, ports_of(call.service)
     listed = ", ".join(str(p.number) for p in ports)

@@ -10,9 +10,9 @@ from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.listening import declared_ports
 from quorate.diagnose.connections.missing import fitting_service, full_quota, is_slip, unserved_workload
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
-from quorate.diagnose.logged_problems import OBSERVERS
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.side_issues import OBSERVERS
 from quorate.diagnose.steps import expose
 from quorate.kube import Obj
 from quorate.model.command import get
@@ -36,13 +36,13 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     missing = [c for c in calls_of(case.evidence, case.obj) if c.name and c.service is None]
     found = (_assess(case, c) for c in missing if case.evidence.was_read("services", c.namespace))
     return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
 
 
-def _assess(case: Case, call: Call) -> Finding | None:
+def _assess(case: Case, call: Call) -> Hypothesis | None:
     """Weigh it: applications do without many servers, and a word in a setting may be no host name."""
     evidence = case.evidence
     setting, where = call.address.setting, f" in namespace {call.namespace}" if call.namespace != case.namespace else ""

@@ -8,7 +8,7 @@ from quorate.diagnose.connections.complaints import complaining_callers, complai
 from quorate.diagnose.connections.listening import ready_behind
 from quorate.diagnose.connections.missing import is_unserved
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logged_problems import logged
 from quorate.diagnose.placement import selector_text
@@ -35,7 +35,7 @@ RELEASE = lazy_regex(r"colou?r|version|slot|track|variant", re.I)
 SCALABLE = ("Deployment", "StatefulSet", "ReplicaSet", "ReplicationController")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "DaemonSet" and case.status.get("desiredNumberScheduled") == 0:
         return _on_no_node(case)
     if case.kind not in SCALABLE or case.desired or case.obj["metadata"].get("deletionTimestamp"):
@@ -120,7 +120,7 @@ def _needs_servers(caller: Obj) -> bool:
     return bool(desired_pods(caller) or (condition(caller, "Failed") or {}).get("status") == "True")
 
 
-def _on_no_node(case: Case) -> Finding | None:
+def _on_no_node(case: Case) -> Hypothesis | None:
     """Assess a DaemonSet that is meant for no node. Many are, for other systems or devices: only a complaint makes it a problem."""
     services = [s for s in case.services if not ready_behind(case.evidence, s)]
     found = next(((s, *c) for s in services for c in complaining_callers(case.evidence, s)), None)
@@ -163,7 +163,7 @@ def _successor(case: Case, service: Obj) -> tuple[str, str, str] | None:
     return None
 
 
-def _missed(case: Case, broker: Case) -> Finding | None:
+def _missed(case: Case, broker: Case) -> Hypothesis | None:
     """Assess a consumer without pods whose broker has become full meanwhile."""
     problem = logged(broker, "full")
     assessment = Assessment().supports(0.5, f"{case.label} is scaled to 0", f"{case.label} spec.replicas")
@@ -184,7 +184,7 @@ def _missed(case: Case, broker: Case) -> Finding | None:
     )
 
 
-def _stopped(case: Case) -> Finding | None:
+def _stopped(case: Case) -> Hypothesis | None:
     """Assess a workload that nobody calls, such as a consumer of a queue: only the event of its scaling tells that it ran."""
     stopped = [e for e in case.events if _SCALED.search(e.message) or _DOWN.search(e.message)]
     if not stopped or _scaler(case):

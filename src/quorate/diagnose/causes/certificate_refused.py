@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.called_server import called_server, label_of, server_behind
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, explained, logged, state_of_pods
 from quorate.diagnose.refusing_servers import HANDSHAKES, refusing_server
 from quorate.diagnose.secret_makers import maker_of
@@ -66,7 +66,7 @@ STARTTLS: dict[str, tuple[str, ...]] = {
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "certificate")
     if problem is None:
         return refusing_server(case, ID, HANDSHAKES)

@@ -4,7 +4,7 @@ Or it refuses that a controller deletes an old pod.
 """
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube.clock import MINUTE
 from quorate.model.command import get
@@ -22,7 +22,7 @@ EVICTION = "disruption budget"
 OTHER_FIELDS = "updates to statefulset spec for fields other than"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     event = next(reversed(case.events_of(case.obj, REFUSED)), None)
     if event is None:
         return _of_controller(case)
@@ -48,7 +48,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 
 
-def _of_controller(case: Case) -> Finding | None:
+def _of_controller(case: Case) -> Hypothesis | None:
     """Find a rollout or a scale-down that waits because the controller may not delete a pod."""
     if not case.outdated and len(case.pods) <= case.desired:
         return None

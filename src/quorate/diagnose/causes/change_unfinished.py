@@ -1,7 +1,7 @@
 """`quorate resize` or `quorate rollout` has begun to change the StatefulSet and has not ended: it still runs, waits, or was interrupted."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.ages import human_duration
 from quorate.model.command import command
@@ -13,7 +13,7 @@ NEEDS = ("configmaps",)
 EXPLAINS = ()
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     change = unfinished_change(case)
     if change is None:
         return None

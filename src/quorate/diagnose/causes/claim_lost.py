@@ -1,7 +1,7 @@
 """A claim has lost its volume: the PersistentVolume was deleted."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.command import get
 from quorate.model.fix import Fix
 
@@ -21,7 +21,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     volumes = case.evidence.was_read("persistentvolumes") and case.evidence.list("persistentvolumes")
     lost = []
     for claim in case.claims:
@@ -69,7 +69,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _told_alone(case: Case) -> Finding | None:
+def _told_alone(case: Case) -> Hypothesis | None:
     """Return what the scheduler says of a claim that was not read."""
     pods = [p for p in case.in_stage("unscheduled") if "bound to non-existent " in p.message]
     if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):

@@ -3,8 +3,8 @@
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.components import operator_down
 from quorate.diagnose.external_owners import owner_of
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.suggestions import nearest
@@ -29,7 +29,7 @@ _ORDINAL = lazy_regex(r"-\d+$")
 """The end of names of a member's own claim."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     claims_read = case.evidence.was_read("persistentvolumeclaims", case.namespace)
     for pod in case.in_stage("unscheduled", "creating"):
         # Of a pod that only an event tells of, the message is all that names its claims.

@@ -5,7 +5,7 @@ A StatefulSet takes a claim that exists as it is, also after it was installed ag
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.claims import CLASSES, PendingClaim, assess, concerned_objects, pending_claims
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.model.fix import Delete, Fix, set_annotations
@@ -30,7 +30,7 @@ PATIENCE = 5 * MINUTE
 """Whoever moves data to another class creates claims that differ from the template, and they are bound by then."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for claim in pending_claims(case):
         # A claim with a source or a volume of its own was made so on purpose.
         if (
@@ -45,7 +45,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _of_earlier_template(case: Case, claim: PendingClaim) -> Finding | None:
+def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
     templates = case.spec.get("volumeClaimTemplates") or ()
     template = next((t for t in templates if claim.name.startswith(f"{t['metadata']['name']}-{case.name}-")), None)
     wanted = storage_class_name(template) if template is not None else ""
@@ -70,7 +70,7 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, [claim]), advice=advice)
 
 
-def _for_lost_node(case: Case, claim: PendingClaim) -> Finding | None:
+def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
     node = (claim.obj["metadata"].get("annotations") or {}).get(SELECTED_NODE)
     nodes = case.evidence.list("nodes") if case.evidence.was_read("nodes") else []
     is_told = any(f'"{node}" not found' in event.message for event in claim.events)

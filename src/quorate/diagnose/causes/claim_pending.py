@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.claims import list_names, pending_claims, waits_for_node
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
@@ -18,7 +18,7 @@ EXPLAINS = ("progress-deadline", "start-silent", "bootstrap-deadlock")
 REASON = "unbound immediate PersistentVolumeClaims"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     waiting = [
         p
         for p in pending_claims(case)

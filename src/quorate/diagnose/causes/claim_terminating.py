@@ -1,7 +1,7 @@
 """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
 from quorate.model.command import get
@@ -14,7 +14,7 @@ NEEDS = ("persistentvolumeclaims", "persistentvolumes", "pods")
 EXPLAINS = ("claim-pending", "start-silent", "mount-failed", "provisioner-silent", "not-ready", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     terminating = [c for c in case.claims if c["metadata"].get("deletionTimestamp")]
     if not terminating:
         return None

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.fixing.revisions import newest
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged
 from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.scalings import scaled_up
@@ -63,7 +63,7 @@ class Rise:
     undo: Patch
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find it at the client, and at the server that suffers."""
     if case.kind not in ROLLED_OUT:
         return None
@@ -141,7 +141,7 @@ def _strain(server: Case, since: Instant) -> str | None:
     return f"{problem.first.name} says: {problem.message.text[:200]}"
 
 
-def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: bool) -> Finding | None:
+def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: bool) -> Hypothesis | None:
     assessment = Assessment().supports(0.7, rise.what, rise.where, rise.since)
     assessment.supports(0.6, f"since then {strain}", server.label)
     ago = human_duration(server.now - rise.since)

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.called_server import label_of, server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     advice_of,
     assess,
@@ -32,7 +32,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "other-release")
     if problem is None:
         return None

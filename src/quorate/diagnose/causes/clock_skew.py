@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.node_clocks import ClockError, clock_error
 from quorate.kube.ages import human_duration
@@ -42,11 +42,11 @@ _OF_TIME = lazy_regex(
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return _of_logs(case) or _of_events(case)
 
 
-def _of_logs(case: Case) -> Finding | None:
+def _of_logs(case: Case) -> Hypothesis | None:
     problem = logged(case, "clock") or logged(case, "certificate", "login-denied")
     if problem is None:
         return None
@@ -69,7 +69,7 @@ def _of_logs(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=_synchronise(nodes, risk))
 
 
-def _of_events(case: Case) -> Finding | None:
+def _of_events(case: Case) -> Hypothesis | None:
     """Find a node that refuses a valid certificate or token itself: of a registry, a storage driver or a network plugin."""
     for pod in case.in_stage("image", "creating", "init", "config"):
         messages = (e for e in reversed(case.events_of(pod.pod)) if e.warning and _OF_TIME.search(e.message))

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
@@ -55,7 +55,7 @@ NO_IDENTITY = lazy_regex(
 REFUSED = lazy_regex(r"access ?denied|not authorized|unauthorized|forbidden|\b40[13]\b|credentials", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem, archive = logged(case, "no-identity"), logged(case, "archive")
     refused = archive if archive is not None and REFUSED.search(archive.message.text) else None
     problem = problem or refused

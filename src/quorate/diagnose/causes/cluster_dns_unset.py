@@ -1,7 +1,7 @@
 """The kubelet of a node has no address of the cluster's DNS, so pods there ask the DNS of the node, which knows no Services."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.command import get
 from quorate.model.fix import Fix
 
@@ -13,7 +13,7 @@ EXPLAINS = ("name-unresolved", "logged-error", "not-ready", "crash-application")
 REASON = "MissingClusterDNS"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     events = [(pod, event) for pod in case.pods for event in case.events_of(pod.pod, REASON)]
     if not events:
         return None

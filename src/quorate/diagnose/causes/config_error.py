@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
@@ -39,7 +39,7 @@ _SUMMARIES = (
 """What to do, by the message of the kubelet or the container runtime."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = case.in_stage("config")
     if not pods:
         return None
@@ -70,7 +70,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, title, sentence, objects=[p.label for p in pods], advice=advice)
 
 
-def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment) -> Finding | None:
+def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment) -> Hypothesis | None:
     """Find variables that take the resources of a container which the pod does not have: the API server does not check the name."""
     pod, found = pods[0], re.search(r"container (\S+) not found", pods[0].message)
     wrong = {

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.configuration import find_missing_key
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 
 ID = "config-key-missing"
 TITLE = "A key is missing in a ConfigMap or Secret"
@@ -19,5 +19,5 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return find_missing_key(case, ID, TITLE)

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.configuration import find_missing_object
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 
 ID = "config-map-missing"
 TITLE = "A ConfigMap is missing"
@@ -19,5 +19,5 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return find_missing_object(case, ID, TITLE, "ConfigMap")

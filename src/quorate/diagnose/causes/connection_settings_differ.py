@@ -7,8 +7,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.changes import configured_at
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.revisions import template_of
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -70,7 +70,7 @@ SCHEMES = {
 FILES = lazy_regex(r"(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)s?(?:_file)?$", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Blame the side that was changed last. The other one worked with it before."""
     for client, complaint in troubled_clients(case, *KINDS):
         if _server_changed_last(client, case):
@@ -98,7 +98,7 @@ def _server_changed_last(client: Case, server: Case) -> bool:
     return client_at is not None and server_at is not None and server_at > client_at
 
 
-def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: ObjectRef | None) -> Finding | None:
+def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: ObjectRef | None) -> Hypothesis | None:
     kind, text = problem.message.kind, problem.message.text
     software = problem.message.phrase.software
     address = f"{problem.named('host')}:{problem.named('port')}".strip(":")

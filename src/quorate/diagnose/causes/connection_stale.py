@@ -2,7 +2,7 @@
 
 from quorate.diagnose.called_server import label_of, possible_servers
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, log_command, logged
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.ages import human_duration
@@ -15,7 +15,7 @@ NEEDS = ("pods", "services")
 EXPLAINS = ("logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "connection-gone", "gave-up")
     if problem is None or not problem.is_running:
         return None

@@ -10,7 +10,7 @@ from quorate.diagnose.connections.complaints import complaints_of
 from quorate.diagnose.connections.hints import repeated_error
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import MANY, STILL, assess, logged, logged_problems, state_of_pods
 from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.server_software import is_named_after
@@ -45,7 +45,7 @@ SHARED = 0.9
 POOL = lazy_regex(r"pool|max.*conn|connection.*limit", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "too-many-connections")
     if problem is None:
         return _of_server(case) or _by_numbers(case)
@@ -88,7 +88,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _of_server(case: Case) -> Finding | None:
+def _of_server(case: Case) -> Hypothesis | None:
     """Find it in the log of the server: its clients may only notice that their connections are closed."""
     refusals = [
         c
@@ -111,7 +111,7 @@ def _of_server(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=_advice(case, limit, callers))
 
 
-def _by_numbers(case: Case) -> Finding | None:
+def _by_numbers(case: Case) -> Hypothesis | None:
     """Find it where the words are unknown: an error speaks of connections, and the pools together want more than the server takes."""
     for call in (c for c in calls_of(case.evidence, case.obj) if c.service is not None):
         server = server_behind(case, call)

@@ -1,7 +1,7 @@
 """An application takes connections from its pool and does not give them back, until none is left."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, log_command, logged
 from quorate.diagnose.stack_frames import own_frame
 from quorate.diagnose.workload import ROLLED_OUT
@@ -22,7 +22,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """The pool is empty, and its guard has seen who keeps the connections: however long ago, they are still gone."""
     problem = logged(case, "pool-empty", "too-many-connections")
     if problem is None:

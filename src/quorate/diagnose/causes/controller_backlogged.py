@@ -11,7 +11,7 @@ from quorate.diagnose.controllers import (
     peers,
     unobserved_for,
 )
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.command import get, grep, kubectl
@@ -23,7 +23,7 @@ NEEDS = ("leases.coordination.k8s.io", "statefulsets.apps", "deployments.apps", 
 EXPLAINS = ("spec-rewritten", "on-delete-drift")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     leader = leader_of(case, MANAGER)
     if leader is not None and not leader.is_healthy:

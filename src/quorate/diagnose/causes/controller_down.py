@@ -11,7 +11,7 @@ from quorate.diagnose.controllers import (
     peers,
     unobserved_for,
 )
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.model.command import get, kubectl
@@ -23,7 +23,7 @@ NEEDS = ("leases.coordination.k8s.io", "statefulsets.apps", "deployments.apps", 
 EXPLAINS = ("claim-pending", "provisioner-silent", "on-delete-drift", "spec-rewritten")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if not case.unobserved and not (
         case.missing_count and not case.creation_failures and not case.waits_for_earlier_pod
     ):

@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import complaint_about
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
@@ -38,7 +38,7 @@ UNCONNECTED = lazy_regex(
 """The kernel accepts a connection, however little cpu the process gets."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind not in WORKLOADS and case.kind != "Pod":
         return None
     for pod in [p for p in case.pods if p.stage in ("unready", "crashing", "ready")][:3]:

@@ -5,9 +5,9 @@ from quorate.diagnose.churn import find_churn
 from quorate.diagnose.connections.settings import setting_in, settings_of
 from quorate.diagnose.crashes import ERROR_LINE, Crash, assess, crashes, describe_exit, largest_crash, log_command
 from quorate.diagnose.deciding_line import CONTRAST
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.hidden_files import given_file
 from quorate.diagnose.huge_pages import denied_huge_pages
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.programs import words
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update, undo_command
@@ -44,7 +44,7 @@ def _own(crash: Crash) -> bool:
     )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, _own)
     if crash is None:
         return _ends_at_once(case)
@@ -111,7 +111,7 @@ def _only_shell(case: Case, crash: Crash) -> str:
     return image if _SHELL.search(image) else ""
 
 
-def _ends_at_once(case: Case) -> Finding | None:
+def _ends_at_once(case: Case) -> Hypothesis | None:
     """Detect the crash by events alone: the controller replaces each failed pod before it can be read."""
     loop = find_churn(case)
     if loop is None or crashes(case):

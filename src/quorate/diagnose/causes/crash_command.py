@@ -2,8 +2,8 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import assess, describe_exit, largest_crash, log_command
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.hidden_files import is_hidden, mount_at, source_of
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.lazy_regex import lazy_regex
@@ -42,7 +42,7 @@ NOT_BEGUN = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(
         case,
         lambda c: (

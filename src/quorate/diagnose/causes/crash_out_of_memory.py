@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.crashes import assess, largest_crash, log_command
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.limit_range import has_default_limit
 from quorate.diagnose.logged_problems import explained, logged
 from quorate.diagnose.runtime_memory import SHARE, leaves_too_little, runtime_limit
@@ -32,7 +32,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(
         case,
         lambda c: c.exit is not None and (c.exit.reason == "OOMKilled" or (c.exit.code == 137 and not c.killed_by)),
@@ -104,7 +104,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)
 
 
-def _told(case: Case) -> Finding | None:
+def _told(case: Case) -> Hypothesis | None:
     """Find it by what the kernel or a person says, where the end of the container was not seen."""
     problem = logged(case, "memory-limit")
     if problem is None or (problem.first.exit is not None and problem.first.exit.code != UNSEEN_EXIT_CODE):

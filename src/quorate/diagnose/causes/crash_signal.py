@@ -2,8 +2,8 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, describe_exit, largest_crash, log_command
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.huge_pages import denied_huge_pages
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.side_issues import LAST_WORDS
@@ -21,7 +21,7 @@ def _signal(crash: Crash) -> int:
     return crash.exit.signal or (crash.exit.code - 128 if 128 < crash.exit.code < 160 else 0)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: _signal(c) not in (0, 9))
     if crash is None:
         return None

@@ -3,7 +3,7 @@
 from quorate.diagnose.admission_failures import missing_pods
 from quorate.diagnose.case import Case
 from quorate.diagnose.creation_failures import CreationFailure
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.security_context_constraints import advice_for, refused_fields
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix
@@ -27,7 +27,7 @@ KNOWN_MESSAGES = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for refusal in case.creation_failures:
         if refusal.what in ("replicaset", "revision") or any(w in refusal.message for w in KNOWN_MESSAGES):
             continue
@@ -47,7 +47,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _untold(case: Case, refusal: CreationFailure) -> Finding | None:
+def _untold(case: Case, refusal: CreationFailure) -> Hypothesis | None:
     """Say where the reason stands, if only the condition was read."""
     assessment = Assessment().supports(0.6, "its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
     assessment.missing("the message of the refusal was not read")

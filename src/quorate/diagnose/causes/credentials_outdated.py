@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from quorate.diagnose.called_server import server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, log_command, logged, state_of_pods
 from quorate.diagnose.server_software import has_data
 from quorate.diagnose.shared_credentials import credentials_of
@@ -26,7 +26,7 @@ NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = ("login-refused", "logged-error", "requests-fail", "service-degraded", "not-ready", "crash-application")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "signature", "login-denied")
     if problem is None:
         return None
@@ -70,7 +70,7 @@ def _refusal(problem: LoggedProblem) -> str:
     return f"{state_of_pods(problem)}: {what}"
 
 
-def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Finding | None:
+def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hypothesis | None:
     since, is_token = _started(newer), problem.message.kind == "signature"
     users = [u for u in (case, *_neighbours(case)) if source in credentials_of(case.evidence, u.obj, keys=is_token)]
     older = [u for u in users if u.obj is not newer.obj and _is_older(u, newer) and not _is_database(u)]

@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.controllers import MANAGER, leader_of
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
@@ -22,7 +22,7 @@ MIN_DEADLINE = 10
 _TOO_MANY = lazy_regex(r"too many missed start times?", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "CronJob" or case.spec.get("suspend"):
         return None
     runs = CronRuns(case)

@@ -4,7 +4,7 @@ from typing import Any
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.command import get, logs
@@ -22,7 +22,7 @@ MANY = 3
 """So many missed or parallel runs are no longer a slow one."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "CronJob":
         return None
     runs, policy = CronRuns(case), str(case.spec.get("concurrencyPolicy") or "Allow")

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.cron_runs import CronRuns, outcome
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.steps import run_now
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import time_text
@@ -16,7 +16,7 @@ NEEDS = ("cronjobs.batch", "jobs.batch", "pods", "events")
 EXPLAINS = ()
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "CronJob":
         return None
     runs = CronRuns(case)
@@ -29,7 +29,7 @@ def detect(case: Case) -> Finding | None:
     return _no_success(case, runs)
 
 
-def _failed(case: Case, names: list[str]) -> Finding | None:
+def _failed(case: Case, names: list[str]) -> Hypothesis | None:
     assessment = Assessment().supports(
         0.9,
         f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}",
@@ -51,7 +51,7 @@ def _failed(case: Case, names: list[str]) -> Finding | None:
     )
 
 
-def _no_success(case: Case, runs: CronRuns) -> Finding | None:
+def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
     """Detect it by the status alone: failed Jobs are deleted at once if none may be kept."""
     succeeded = instant(case.status.get("lastSuccessfulTime"))
     if runs.last is None or runs.running or case.status.get("active") or case.now - runs.last < 5 * MINUTE:

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.cron_runs import CronRuns
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import cron
 from quorate.kube.suggestions import nearest
 from quorate.model.command import placeholder
@@ -16,7 +16,7 @@ EXPLAINS = ("cronjob-not-started",)
 REASONS = ("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "CronJob" or "schedule" not in case.spec:  # not seen: the API demands one
         return None
     if case.spec.get("suspend"):

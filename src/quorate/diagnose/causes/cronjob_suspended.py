@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.clock import DAY, Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
@@ -27,7 +27,7 @@ _MEANT = lazy_regex(
 """What notes at a CronJob say that need not run."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "CronJob" or not case.spec.get("suspend"):
         return None
     runs = CronRuns(case)

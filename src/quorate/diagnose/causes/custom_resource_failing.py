@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.custom_references import wrong_reference
 from quorate.diagnose.finalizers import keeper_of
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.monitor_selection import without_targets
@@ -39,7 +39,7 @@ PATIENCE = 10 * MINUTE
 """So long an operator may work on a change."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     group = str(case.obj.get("apiVersion") or "").rpartition("/")[0]
     if (wrong := wrong_reference(case, ID) or without_targets(case, ID)) is not None:
         return wrong
@@ -48,7 +48,7 @@ def detect(case: Case) -> Finding | None:
     return _impossible(case, group) or _reported(case, group) or _ignored(case, group) or _only_logged(case)
 
 
-def _impossible(case: Case, group: str) -> Finding | None:
+def _impossible(case: Case, group: str) -> Hypothesis | None:
     """Name a request above its limit: the API server checks it in pods, which the operator then cannot create, not in its own resources."""
     found = next(_above_limit(case.spec, "spec"), None)
     if found is None:
@@ -80,7 +80,7 @@ def _above_limit(value: Any, where: str) -> Iterator[tuple[str, str, str, str]]:
             yield from _above_limit(inner, f"{where}[{i}]")
 
 
-def _reported(case: Case, group: str) -> Finding | None:
+def _reported(case: Case, group: str) -> Hypothesis | None:
     found = [c for c in complaints(case.obj) if c.kind == "failed" or c.since is None or case.now - c.since > PATIENCE]
     created = instant(case.obj["metadata"].get("creationTimestamp"))
     if not found or (found[0].kind == "busy" and created is not None and case.now - created < PATIENCE):
@@ -130,7 +130,7 @@ def _says_nothing(complaint: Complaint) -> bool:
     return not complaint.message or NOT_READY.search(complaint.message) is not None
 
 
-def _only_logged(case: Case) -> Finding | None:
+def _only_logged(case: Case) -> Hypothesis | None:
     """Find a resource without a status of which its operator has made nothing, and logs why."""
     if case.status or concerned_objects(case.evidence, case.obj):
         return None
@@ -195,7 +195,7 @@ def _troubled(case: Case) -> ObjectRef | None:
     return next((ObjectRef(c.kind, c.namespace, c.name) for c in troubled), None)
 
 
-def _ignored(case: Case, group: str) -> Finding | None:
+def _ignored(case: Case, group: str) -> Hypothesis | None:
     """Find a spec that its operator has not observed: it does not run, or cannot read it."""
     generation, observed = case.generation, case.status.get("observedGeneration")
     changed = case.spec_changed_at or instant(case.obj["metadata"].get("creationTimestamp"))

@@ -1,7 +1,7 @@
 """The application cannot start with its data: it was not shut down cleanly, or the volume is damaged."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     advice_of,
     assess,
@@ -25,7 +25,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "corrupt")
     if problem is None or logged(case, "disk-fails") is not None:
         return None  # Data that cannot be read need not be damaged.

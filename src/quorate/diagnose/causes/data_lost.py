@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.called_server import label_of, server_of, troubled_clients
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.ages import human_duration
@@ -49,7 +49,7 @@ class Loss:
     first_start: str
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find it at the database, and at those who miss their tables since then."""
     problem = logged(case, *MISSED)
     server = server_of(case, problem.message) if problem is not None else None
@@ -61,7 +61,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Finding | None:
+def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Hypothesis | None:
     loss = _loss(server)
     ran = [p for p in client.pods if loss is not None and _made_before(p, loss.since)]
     if loss is None or not ran:

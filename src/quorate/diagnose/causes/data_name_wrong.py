@@ -7,7 +7,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, logged, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 
@@ -49,7 +49,7 @@ OWN = lazy_regex(r"(^|_)(POSTGRES_DB|(MYSQL|MARIADB|POSTGRES(QL)?|MONGODB|MONGO_
 """The variables that say to images of databases which one to create."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "missing-data")
     name = problem.named("name") if problem is not None else ""
     setting = _setting(case, name) if name else None

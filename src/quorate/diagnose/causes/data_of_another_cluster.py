@@ -8,7 +8,7 @@ from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged, state_of_pods
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.pod import claim_names
@@ -31,7 +31,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "other-cluster")
     if problem is None:
         return None

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, logged, state_of_pods, title_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.owners import WORKLOADS
@@ -30,7 +30,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "old-data")
     if problem is None:
         return None

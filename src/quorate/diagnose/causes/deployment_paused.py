@@ -1,7 +1,7 @@
 """The Deployment is paused, so changes of its template are not rolled out."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import condition
@@ -14,7 +14,7 @@ NEEDS = ("deployments.apps", "replicasets.apps")
 EXPLAINS = ("progress-deadline",)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Deployment" or not case.spec.get("paused"):
         return None
     assessment = Assessment().supports(0.85, "spec.paused is true", f"{case.label} spec.paused")

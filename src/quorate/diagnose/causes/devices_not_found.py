@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.device_plugins import awaited_devices, is_plugin_of, nodes_without
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import node_names
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, logs
@@ -23,7 +23,7 @@ SAYS = lazy_regex(
 """What plugins log that find nothing."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "DaemonSet":
         return None
     resource = next((r for r in awaited_devices(case.evidence) if is_plugin_of(case.obj, r)), "")

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.listening import pods_behind
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import assess, logged
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.workload import workload_of
@@ -28,7 +28,7 @@ EXPLAINS = (
 LABEL = ("k8s-app", "kube-dns")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.namespace == "kube-system":
         return None
     servers = [
@@ -74,7 +74,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _without_pods(case: Case) -> Finding | None:
+def _without_pods(case: Case) -> Hypothesis | None:
     """Find the Deployment of the DNS without a pod: it is scaled to 0, or its pods are not created."""
     found = case.evidence.list(WORKLOADS["Deployment"], "kube-system")
     servers = [d for d in found if labels_of_pods(d).get(LABEL[0]) == LABEL[1]]
@@ -89,7 +89,7 @@ def _without_pods(case: Case) -> Finding | None:
     return _of_log(case, subject, "is scaled to 0", advice)
 
 
-def _unselected(case: Case, servers: list[Obj]) -> Finding | None:
+def _unselected(case: Case, servers: list[Obj]) -> Hypothesis | None:
     """Find the Service of the DNS that leads to none of its pods."""
     service = case.evidence.get("services", "kube-system", "kube-dns")
     if service is None or not service["spec"].get("selector") or pods_behind(case.evidence, service):
@@ -100,7 +100,7 @@ def _unselected(case: Case, servers: list[Obj]) -> Finding | None:
     return _of_log(case, ObjectRef("Service", "kube-system", "kube-dns"), text, advice)
 
 
-def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Finding | None:
+def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Hypothesis | None:
     """Return the fault if the log misses a name: a cluster may have another DNS in the place of this one."""
     problem = logged(case, "unresolved")
     if problem is None:

@@ -1,7 +1,7 @@
 """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.fix import Fix, Patch
 
 ID = "endpoints-unfit"
@@ -10,7 +10,7 @@ NEEDS = ("services", "endpoints")
 EXPLAINS = ("logged-error",)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     endpoints = case.evidence.get("endpoints", case.namespace, case.name) if case.kind == "Service" else None
     if endpoints is None or case.spec.get("selector"):
         return None

@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.control_plane import control_plane_pods
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import kubectl
 from quorate.model.fix import Fix, ObjectRef
@@ -35,7 +35,7 @@ _FULL = lazy_regex(
 _SOLVED = lazy_regex(r"alarm disarmed|disarmed.*NOSPACE", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     servers = control_plane_pods(case.evidence, "etcd")
     is_server = any(s is case.obj for s in servers)
     if not is_server and not case.unhealthy_pods and not case.missing_count and not case.unobserved:

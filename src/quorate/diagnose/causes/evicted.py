@@ -3,7 +3,7 @@
 from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.consumption import Consumer, largest_consumer
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.clock import HOUR
 from quorate.kube.pod import condition
 from quorate.model.command import describe, get
@@ -26,7 +26,7 @@ SHORT = {"MemoryPressure": "memory", "DiskPressure": "disk space", "PIDPressure"
 PRESSURES = tuple(SHORT)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted"]
     events = [t for p in case.pods for t in case.events_of(p.pod, "Evicted") if case.now - t.last < HOUR]
     if not evicted and not events:
@@ -75,7 +75,7 @@ def detect(case: Case) -> Finding | None:
 
 def _eaten(
     case: Case, assessment: Assessment, eater: Consumer, evicted: list[PodState], nodes: list[str], severity: Severity
-) -> Finding | None:
+) -> Hypothesis | None:
     """Blame the workload that used up the node, not those that had to leave with it."""
     meta, node = eater.workload["metadata"], ", ".join(nodes)
     used = f"{format_quantity('memory', eater.used)} of {eater.resource} more than it requests"

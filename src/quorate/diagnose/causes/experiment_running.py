@@ -6,7 +6,7 @@ from quorate.diagnose.connections.calls import calls_of, service_of_host
 from quorate.diagnose.connections.listening import pods_behind
 from quorate.diagnose.experiment import Experiment
 from quorate.diagnose.experiments import experiments_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.kube.owners import WORKLOADS
@@ -38,7 +38,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find it at the experiment, and at the workloads that suffer from it: those that it disturbs, and their callers."""
     for experiment in experiments_of(case.evidence):
         subject = experiment.subject
@@ -64,7 +64,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _finding(case: Case, experiment: Experiment, weight: float) -> Finding | None:
+def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | None:
     subject = experiment.subject
     pods = [p for p in case.evidence.list("pods") if experiment.disturbs(p)]
     owners = sorted({f"{p['metadata'].get('namespace', '')}/{p['metadata']['name']}" for p in pods})

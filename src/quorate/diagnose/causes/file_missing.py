@@ -4,8 +4,8 @@ from posixpath import dirname
 
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.hidden_files import given_file, is_hidden, source_of
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -40,7 +40,7 @@ EXPLAINS = (
 GIVE_TOKEN = {"spec": {"template": {"spec": {"automountServiceAccountToken": True}}}}
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "missing-file", "wrong-runtime") or without_token(case)
     if problem is None or (problem.first.exit is not None and problem.first.exit.reason == "StartError"):
         return None  # The container runtime says that, not the application: its command is wrong.

@@ -1,7 +1,7 @@
 """An application refuses a file or directory because others than its own user may use it, mostly since fsGroup opened its volume."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.template_changes import latest_changes
 from quorate.kube import Obj
@@ -25,7 +25,7 @@ READ_ONLY = ("secret", "configMap", "projected", "downwardAPI")
 """Volumes that the kubelet fills: their files belong to root, and no container can change them."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "too-open")
     mount = problem.volume_at(problem.named("file")) if problem is not None else None
     if problem is None or mount is None:

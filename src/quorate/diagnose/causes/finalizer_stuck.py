@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finalizers import BUILT_IN, Keeper, advice_for, keeper_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
@@ -19,11 +19,11 @@ EXPLAINS = ("terminating-stuck", "controller-backlogged", "grace-period-running"
 RISK = "removing it by hand skips the clean-up: what the finalizer guards (an external volume, a registration) is left behind"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return _pods(case) or _object(case)
 
 
-def _pods(case: Case) -> Finding | None:
+def _pods(case: Case) -> Hypothesis | None:
     pods = [
         p
         for p in case.in_stage("terminating")
@@ -53,7 +53,7 @@ def _pods(case: Case) -> Finding | None:
     return _found(assessment, sentence, [p.label for p in pods], finalizers[0], keeper, show)
 
 
-def _object(case: Case) -> Finding | None:
+def _object(case: Case) -> Hypothesis | None:
     """Find an object without pods, such as a custom resource or a volume, whose deletion waits."""
     meta, since = case.obj["metadata"], instant(case.obj["metadata"].get("deletionTimestamp"))
     finalizers = [str(f) for f in meta.get("finalizers") or ()]
@@ -80,7 +80,7 @@ def _object(case: Case) -> Finding | None:
     return _found(assessment, sentence, [case.label], finalizer, keeper, get(case.resource, n=case.namespace, o="yaml"))
 
 
-def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer: str) -> Finding | None:
+def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer: str) -> Hypothesis | None:
     """Say what keeps a kind of object: mostly one that waits for the operator, which was removed first."""
     summary = (
         "List the objects of this kind that are left, with their finalizers. Start their operator again: it cleans up and lets them go, and "
@@ -93,7 +93,7 @@ def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer
 
 def _found(
     assessment: Assessment, sentence: str, objects: list[str], finalizer: str, keeper: Keeper, show: Command
-) -> Finding | None:
+) -> Hypothesis | None:
     summary, commands = advice_for(finalizer, keeper)
     return assessment.finding(
         ID, TITLE, sentence, objects=objects, advice=Fix(summary, (show, *commands), RISK), suspect=keeper.down

@@ -1,7 +1,7 @@
 """Nothing is wrong: a pod is shutting down within its grace period."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
@@ -14,7 +14,7 @@ NEEDS = ("pods",)
 EXPLAINS = ()
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("terminating") if not overdue(case, p) and p.node not in case.unreachable_nodes]
     if not pods or any(p.stage not in ("terminating", "ready", "succeeded") for p in case.pods):
         return None

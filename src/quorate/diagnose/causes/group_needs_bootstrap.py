@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, logged_problems, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
@@ -32,7 +32,7 @@ POSITION = lazy_regex(r"(?:Recovered position|Found saved state|seqno\)?)\W+(?:[
 """The last transaction of a member of Galera, as it or its operator logs it; -1 if it was not shut down cleanly."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "no-bootstrap")
     if problem is None:
         return _each_waits(case)
@@ -75,7 +75,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label, *claims], advice=advice)
 
 
-def _each_waits(case: Case) -> Finding | None:
+def _each_waits(case: Case) -> Hypothesis | None:
     """Find a group of which all members run, and each gives up because another one does not answer."""
     if case.kind != "StatefulSet" or not 1 < case.desired == len(case.in_stage("crashing", "unready")):
         return None

@@ -5,8 +5,8 @@ The API server does not check it (kubernetes/kubernetes#69608): only the peers n
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import logs_were_read
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged
 from quorate.kube.suggestions import nearest
 from quorate.model.fix import Fix, create_service
@@ -28,7 +28,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
     if not name or not case.evidence.was_read("services", case.namespace):
         return None

@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, log_command, logged, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
@@ -77,7 +77,7 @@ AREAS = {
 """Parts of Java's memory that a larger heap does not enlarge."""
 
 
-def _beside_the_heap(case: Case, problem: LoggedProblem) -> Finding | None:
+def _beside_the_heap(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Return the finding that threads or another area have no memory left: a larger heap would leave them even less."""
     text, assessment = problem.message.text, assess(case, problem)
     area = next((a for a in AREAS if a.lower() in text.lower()), "")
@@ -98,7 +98,7 @@ def _beside_the_heap(case: Case, problem: LoggedProblem) -> Finding | None:
     return assessment.finding(ID, title, sentence, objects=[*problem.labels, case.label], advice=Fix(summary, commands))
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "out-of-memory")
     if problem is None:
         return None

@@ -1,7 +1,7 @@
 """The pod needs a host port, and another pod uses it on every node that could run the pod."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import volume_affinity_text, volumes_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
@@ -19,7 +19,7 @@ EXPLAINS = ("progress-deadline", "unhealthy-surge", "bootstrap-deadlock")
 REASON = "didn't have free ports"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None

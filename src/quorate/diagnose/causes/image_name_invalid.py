@@ -1,7 +1,7 @@
 """The image's name is not a valid reference."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.model.command import placeholder
@@ -13,7 +13,7 @@ NEEDS = ("pods",)
 EXPLAINS = ("progress-deadline", "unhealthy-surge", "not-ready", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) != "name":
             continue

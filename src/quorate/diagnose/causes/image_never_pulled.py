@@ -1,7 +1,7 @@
 """The pull policy is Never, and the node does not have the image."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.kube.owners import WORKLOADS
 from quorate.model.fix import Fix, patch_pod_spec
@@ -13,7 +13,7 @@ NEEDS = ("pods",)
 EXPLAINS = ("progress-deadline", "unhealthy-surge", "not-ready", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) != "never":
             continue

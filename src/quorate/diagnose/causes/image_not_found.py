@@ -1,7 +1,7 @@
 """The image, or its tag, is not in its registry."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import (
     NEVER_PUSHED,
     assess,
@@ -24,7 +24,7 @@ NEEDS = ("pods", "events")
 EXPLAINS = ("progress-deadline", "unhealthy-surge", "not-ready", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         kind = pull_error(case, pull)
         if kind not in ("not-found", "damaged", ""):

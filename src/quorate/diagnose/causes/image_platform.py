@@ -1,7 +1,7 @@
 """The image exists, but not for the architecture or the operating system of the node."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.diagnose.scheduling import allowed_nodes
 from quorate.diagnose.workload import ROLLED_OUT
@@ -16,7 +16,7 @@ EXPLAINS = ("image-not-found", "progress-deadline", "unhealthy-surge", "not-read
 ARCHITECTURE = "kubernetes.io/arch"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) != "platform":
             continue

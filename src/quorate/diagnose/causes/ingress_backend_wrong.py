@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.missing import fitting_service
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.model.command import VALUE, get
 from quorate.model.fix import Fix, Patch
@@ -15,7 +15,7 @@ TITLE = "An Ingress sends to a Service or port that does not exist"
 NEEDS = ("services",)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Ingress":
         return None
     for field, backend in _backends(case.spec):
@@ -54,7 +54,7 @@ def detect(case: Case) -> Finding | None:
     return _described_empty(case) or _split_rule(case)
 
 
-def _split_rule(case: Case) -> Finding | None:
+def _split_rule(case: Case) -> Hypothesis | None:
     """Find a host without paths beside paths without a host: one dash too many has made two rules of one.
 
     A host alone is no fault: it may be there for a certificate, a redirect or the default backend.
@@ -90,7 +90,7 @@ def _namesake(case: Case, name: str) -> Obj | None:
     return found[0] if len(found) == 1 and found[0]["metadata"].get("namespace") else None
 
 
-def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> Finding | None:
+def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> Hypothesis | None:
     where = f"Service {name} is in namespace {namespace}"
     assessment = Assessment().supports(0.8, f"{where}, and the Ingress in {case.namespace}", f"{case.label} {field}")
     sentence = f"Ingress {case.name} sends requests to {name} of its own namespace {case.namespace}, but {where}: an Ingress leads to no other one"
@@ -102,7 +102,7 @@ def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> 
     return assessment.finding(ID, title, sentence, objects=[case.label, f"Service/{name}"], advice=advice)
 
 
-def _described_empty(case: Case) -> Finding | None:
+def _described_empty(case: Case) -> Hypothesis | None:
     """Find a path behind which the description of the Ingress shows no pods."""
     empty = [b for b in case.status.get("emptyBackends") or () if b["service"] != "default-http-backend"]
     if not empty:

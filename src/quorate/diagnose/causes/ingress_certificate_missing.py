@@ -3,7 +3,7 @@
 import json
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
@@ -25,7 +25,7 @@ USUAL = 10 * MINUTE
 """So long an authority may take to issue a certificate."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Ingress" or not case.evidence.was_read("secrets", case.namespace):
         return None
     for i, entry in enumerate(case.spec.get("tls") or ()):
@@ -35,7 +35,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _finding(case: Case, entry: int, name: str, hosts: str) -> Finding | None:
+def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None:
     maker = maker_of(case.evidence, case.namespace, name)
     notes = case.obj["metadata"].get("annotations") or {}
     is_issued = maker is not None or any(map(ISSUED.match, notes))

@@ -1,7 +1,7 @@
 """The certificate of an Ingress is for a host that none of its rules names, so visitors get the controller's own certificate."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.ingress_nginx import is_served_by_nginx
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.fix import Fix, Patch
@@ -17,7 +17,7 @@ WRONG_ONE = lazy_regex(
 """How people tell that visitors get another certificate."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Ingress" or not is_served_by_nginx(case):
         return None
     ruled = [str(rule.get("host") or "") for rule in case.spec.get("rules") or ()]

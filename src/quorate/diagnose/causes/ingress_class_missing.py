@@ -1,7 +1,7 @@
 """An Ingress names a class that does not exist, or none where there is no default, so no controller serves it."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import get
@@ -21,7 +21,7 @@ SERVE_ALL = lazy_regex(r"traefik|\bk3s\b|\bGKE\b|\bgce\b|\balb\b|kong|haproxy|mi
 """Controllers and clusters that serve an Ingress without a class."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     classes = case.evidence.list("ingressclasses.networking.k8s.io") if case.kind == "Ingress" else ()
     name, annotations = case.spec.get("ingressClassName"), case.obj["metadata"].get("annotations") or {}
     known = {c["metadata"]["name"]: c["metadata"].get("annotations") or {} for c in classes}
@@ -41,7 +41,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, f"{case.label} is not served: {text}", objects=[case.label], advice=advice)
 
 
-def _classless(case: Case) -> Finding | None:
+def _classless(case: Case) -> Hypothesis | None:
     """Judge the manifest of an Ingress without a class, if the text tells that its pages are not found."""
     text = case.evidence.text
     message = NOT_FOUND.search(text)

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.ingress_nginx import ANNOTATIONS as NGINX
 from quorate.diagnose.ingress_nginx import is_served_by_nginx
 from quorate.diagnose.pods_with_labels import with_labels
@@ -30,7 +30,7 @@ TIMES = 3
 MAX_PODS = 2
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Ingress" or not is_served_by_nginx(case):
         return None
     target = str((case.obj["metadata"].get("annotations") or {}).get(f"{NGINX}rewrite-target") or "")

@@ -1,8 +1,8 @@
 """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import why_it_never_ends
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.model.fix import Fix, Patch
@@ -19,7 +19,7 @@ PREPARES = lazy_regex(r"init|wait|check|setup|migrat|install|copy|restore|bootst
 """Words in the names of init containers that are meant to end, also with the image of a server."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [
         p
         for p in case.in_stage("init")

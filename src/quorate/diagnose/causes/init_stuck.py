@@ -5,7 +5,7 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.addresses import addresses_in
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.crashes import describe_exit, last_log_lines
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.ages import human_duration
 from quorate.model.command import logs
@@ -21,7 +21,7 @@ TIMED_OUT = 124
 """How the program timeout ends when the time is over."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [
         p
         for p in case.in_stage("init")

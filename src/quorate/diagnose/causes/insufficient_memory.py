@@ -1,7 +1,7 @@
 """No node has enough free memory for the pod."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.shortage import shortage
 
 ID = "insufficient-memory"
@@ -10,5 +10,5 @@ NEEDS = ("pods", "nodes", "events")
 EXPLAINS = ("progress-deadline", "unhealthy-surge")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return shortage(case, ID, TITLE, "memory")

@@ -1,7 +1,7 @@
 """No node has enough of a resource other than CPU and memory: ephemeral storage, GPUs, or pods per node."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.diagnose.shortage import shortage
 from quorate.kube.lazy_regex import lazy_regex
@@ -14,7 +14,7 @@ EXPLAINS = ("progress-deadline", "unhealthy-surge")
 _SHORT = lazy_regex(r"Insufficient ([\w./-]*\w)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("unscheduled"):
         failure = scheduling_failure(case, pod)
         for _, reason in failure.reasons if failure is not None else ():

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import crashes
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.model.command import describe, logs
 from quorate.model.events import instant
@@ -23,7 +23,7 @@ ADVICE = {
 }
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failed = case.condition_failed or _reported(case)
     if failed is None:
         return None

@@ -3,8 +3,8 @@
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import why_it_never_ends
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.model.command import kubectl, logs
@@ -24,7 +24,7 @@ QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 """Commands by which a proxy ends with code 0, so that the pod counts as succeeded."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("ready", "unready"):
         done = containers_done(pod.pod)
         if done and (finding := _kept(case, pod, done)) is not None:
@@ -40,7 +40,7 @@ def _patience(case: Case, pod: PodState, running: list[dict[str, Any]]) -> Durat
     return 10 * MINUTE if is_idle and len(set(images)) == len(images) else HOUR
 
 
-def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Finding | None:
+def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesis | None:
     names = {str(s["name"]) for s in done}
     running = [c for c in pod.pod["spec"]["containers"] if c["name"] not in names]
     template = (case.template.get("spec") or {}) if case.kind == "Job" else {}

@@ -1,7 +1,7 @@
 """A Job is suspended and starts no pods: a person or a queue such as Kueue holds it back."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import condition
@@ -17,7 +17,7 @@ EXPLAINS = ()
 QUEUE = "kueue.x-k8s.io/queue-name"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Job" or not case.spec.get("suspend") or case.status.get("completionTime") or case.condition_failed:
         return None
     found = condition(case.obj, "Suspended") or {}

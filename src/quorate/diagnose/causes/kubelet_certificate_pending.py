@@ -1,7 +1,7 @@
 """Certificates of kubelets wait for approval: without them a node does not join, or the API server gets no logs from it."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
@@ -22,7 +22,7 @@ EFFECTS = {
 NODE = "system:node:"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Tell it the same way at each request: a kubelet makes a new one every quarter of an hour."""
     signer = str(case.spec.get("signerName") or "")
     if case.kind != "CertificateSigningRequest" or case.obj not in (pending := _pending(case.evidence, signer)):

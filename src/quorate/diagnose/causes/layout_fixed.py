@@ -5,7 +5,7 @@ from dataclasses import replace
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import set_value
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, logged, state_of_pods
 from quorate.model.fix import Delete, Fix, Patch, Step, scale
 
@@ -27,7 +27,7 @@ EXPLAINS = (
 RISK = "the data is whole: delete neither volumes nor what the software notes on them about its layout"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "fixed-layout")
     if problem is None:
         return None

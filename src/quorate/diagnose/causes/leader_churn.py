@@ -1,7 +1,7 @@
 """An alert says that the members elect a new leader again and again. They may all be ready meanwhile."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.troubled import alert_about
 from quorate.model.command import logs
 from quorate.model.fix import Fix
@@ -12,7 +12,7 @@ NEEDS = ("pods",)
 TELLS_WHY = False
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     sign = alert_about(case, ID)
     if sign is None or not case.template:
         return None

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from quorate.diagnose.admission_failures import StatusError, assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.limit_range import claim_limit_violations, limit_violations
 from quorate.diagnose.steps import as_settings
 from quorate.kube.lazy_regex import lazy_regex
@@ -26,7 +26,7 @@ _MESSAGE = lazy_regex(
 _LIMIT = lazy_regex(r"spec\.containers\[(\d+)\]\.resources\.requests: .*must be less than or equal to (\S+) limit of")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE) or _lowered(case)
     if failure is None and (not case.missing_count or case.waits_for_earlier_pod or case.creation_failures):
         return None

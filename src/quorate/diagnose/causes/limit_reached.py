@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers
 from quorate.model.command import describe, kubectl, logs
 from quorate.model.fix import Fix, set_resources
@@ -18,7 +18,7 @@ RESOURCES = {"cpu-throttled": "cpu", "memory-nearly-full": "memory"}
 """Limits that many workloads touch without harm: they count if requests suffer at the same time."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     signs = signs_about(case)
     reached = [s for s in signs if s.kind not in DEGRADED]
     if not reached or not case.template:

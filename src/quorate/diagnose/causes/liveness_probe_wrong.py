@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from quorate.diagnose.case import Case, names, plural, verb
 from quorate.diagnose.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.probe_output import meaning_of_output
 from quorate.diagnose.probing import concerns, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback
@@ -27,7 +27,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: c.killed_by == "liveness") or _kills_between(case)
     if crash is None:
         return None

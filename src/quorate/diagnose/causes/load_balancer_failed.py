@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.components import component_down
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube import Obj
@@ -25,7 +25,7 @@ _CLASS = "kubernetes.io/ingress.class"
 _POOLS = ("ipaddresspool", "ciliumloadbalancerippool")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     # An event alone tells the type, too.
     is_service = case.kind == "Service" and (
         case.spec.get("type") == "LoadBalancer"
@@ -73,7 +73,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _without_controller(case: Case, created: Instant | None) -> Finding | None:
+def _without_controller(case: Case, created: Instant | None) -> Hypothesis | None:
     """Judge a Service without events that somebody asks about: nobody seems to serve Services of this type."""
     # A manifest has no status. A description says if there were events.
     if (created is None and "status" not in case.obj) or any(
@@ -96,7 +96,7 @@ def _without_controller(case: Case, created: Instant | None) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 
 
-def _without_address(case: Case, created: Instant | None) -> Finding | None:
+def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
     """Judge an Ingress that a table shows without an address: no controller serves it, or the one that does tells none."""
     # A manifest has no status, and what a controller speaks of it serves.
     if (created is None and "loadBalancer" not in case.status) or any(e.source != "kubectl" for e in case.events):

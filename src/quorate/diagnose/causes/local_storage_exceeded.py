@@ -1,7 +1,7 @@
 """A pod writes more to its node's disk than its own limit allows, so the kubelet evicts it, and its successor after it."""
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
@@ -22,7 +22,7 @@ _LIMIT = lazy_regex(
 """How the kubelet names the limit that was exceeded. It says otherwise when the node itself runs short."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted" and _LIMIT.search(p.message)]
     if not evicted:
         return None

@@ -11,7 +11,7 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.host_network import uses_host_network
 from quorate.diagnose.connections.listening import declared_ports, servers_of
 from quorate.diagnose.connections.settings import Setting, containers_at_work, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -49,7 +49,7 @@ SOCKET = lazy_regex(r"(?P<mysql>mysqld?\.sock)|\.s\.PGSQL\.\d+")
 ADVERTISED = lazy_regex(r"advertis|announce", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for problem in logged_problems(case):
         if problem.message.kind == "refused" and LOCAL.match(problem.named("host").strip("[]")):
             # On the network of the node, localhost is the node.
@@ -59,7 +59,7 @@ def detect(case: Case) -> Finding | None:
     return _by_settings(case)
 
 
-def _by_settings(case: Case) -> Finding | None:
+def _by_settings(case: Case) -> Hypothesis | None:
     """Find it where no log says so: a pod of one container has its own address in a setting, at the port of a server beside it."""
     pods = failing_without_reason(case)
     if not pods or uses_host_network(pods[0].pod) or len(containers_at_work(pods[0].pod)) > 1:
@@ -89,7 +89,7 @@ def _by_settings(case: Case) -> Finding | None:
     return None
 
 
-def _at_socket(case: Case, problem: LoggedProblem, software: str) -> Finding | None:
+def _at_socket(case: Case, problem: LoggedProblem, software: str) -> Hypothesis | None:
     """Without a host, and for MySQL also with the host localhost, a client looks for the socket of a server beside it."""
     spec, port = problem.first.pod["spec"], str(PORTS[software])
     service = _fitting(case, port, (software,))
@@ -109,7 +109,7 @@ def _at_socket(case: Case, problem: LoggedProblem, software: str) -> Finding | N
     return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=advice)
 
 
-def _assess(case: Case, problem: LoggedProblem) -> Finding | None:
+def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     port = problem.named("port")
     assessment = assess(case, problem)
     objects = [*problem.labels, case.label]

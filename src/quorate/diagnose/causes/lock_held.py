@@ -8,7 +8,7 @@ import re
 from quorate.diagnose.called_server import label_of, server_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import restarted_by_probe
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -49,7 +49,7 @@ EXPLAINS = (
 _OF_A_FILE = lazy_regex(r"(?i)temporarily unavailable|director|file")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "locked")
     if (claim := _shared_data(case)) and (problem is None or "data" in problem.message.text.lower()):
         return _one_directory(case, problem, claim)
@@ -124,7 +124,7 @@ def _recreate_strategy(case: Case) -> Patch:
     return Patch(case.ref, {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}, "strategic")
 
 
-def _behind_old_leader(case: Case) -> Finding | None:
+def _behind_old_leader(case: Case) -> Hypothesis | None:
     """Find a new pod that passes its probes only when it leads, while the rolling update keeps the old leader until it does."""
     old = [p for p in case.outdated if p.stage == "ready"]
     if case.kind != "Deployment" or case.strategy != "RollingUpdate" or len(old) < case.desired or not old:
@@ -177,7 +177,7 @@ def _claim_of_replicas(case: Case, problem: LoggedProblem, holder: Obj | None) -
     return claims[0] if is_shared and _OF_A_FILE.search(problem.message.text) else ""
 
 
-def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Finding | None:
+def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Hypothesis | None:
     assessment = assess(case, problem) if problem is not None else Assessment()
     text = f"its {case.desired} replicas keep their data on the claim {claim}"
     assessment.supports(0.85, text, f"{case.label} spec.template.spec.volumes")

@@ -8,7 +8,7 @@ from quorate.diagnose.components import network_down_on
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import ADVICE
 from quorate.diagnose.logged_problems import (
     OF_CLIENTS,
@@ -64,7 +64,7 @@ IN_NAMESPACE = lazy_regex(r"\bnamespace ([\w-]+)")
 _HOST = lazy_regex(r"//(?:[^\s/@]*@)?([a-z][\w.-]*)", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, *ADVICE) or _explained(case)
     if problem is None:
         return _quoted(case) if not logged_problems(case) else None
@@ -148,7 +148,7 @@ def _explained(case: Case) -> LoggedProblem | None:
     return problem if problem.decides and not problem.message.lines_after else None
 
 
-def _quoted(case: Case) -> Finding | None:
+def _quoted(case: Case) -> Hypothesis | None:
     """Quote the error that decides in a log that was sent without the state of its pod, and that no phrase explains."""
     for pod in case.in_stage("unseen"):
         for container in [c["name"] for c in pod.pod["spec"].get("containers") or ()] or [UNNAMED_CONTAINER]:

@@ -11,9 +11,9 @@ from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.external_owners import owner_of_object
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.foreign_passwords import foreign_password, take_the_right_one
 from quorate.diagnose.given_passwords import GivenPassword, given_to, misspelt_user, set_at, write_password
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.line_breaks import password_with_line_break, write_without_line_break
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
@@ -85,7 +85,7 @@ KEY = lazy_regex(r"api.?key|token", re.I)
 CREDENTIAL = lazy_regex(r"pass|pwd|token|secret|cred|auth|dsn|ur[il]|api_?key", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "login-denied", "key-refused")
     if problem is None:
         return refusing_server(case, ID, LOGINS)
@@ -183,7 +183,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=suspect)
 
 
-def _key_refused(case: Case, problem: LoggedProblem) -> Finding | None:
+def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """The key of an account at a provider, such as for payments or mail. Its Secret is known by the provider's name, or is the only one."""
     keys = _credentials([problem.spec])
     message = problem.message.text.lower()
@@ -230,7 +230,7 @@ def _restarts(case: Case, secret: str) -> Iterator[Patch]:
 
 def _unseen_password(
     case: Case, problem: LoggedProblem, assessment: Assessment, sentence: str, objects: list[str]
-) -> Finding | None:
+) -> Hypothesis | None:
     """Say where passwords differ most often, as nothing that was read tells where this one comes from."""
     software, user = problem.message.phrase.software, problem.named("user")
     assessment.missing("no Secret with the password is named in its containers")

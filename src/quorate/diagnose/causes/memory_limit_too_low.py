@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
 from quorate.model.fix import Fix, Remedy, set_resources
@@ -43,7 +43,7 @@ OF_RUNTIME = lazy_regex(
 """Below this limit the runtime dies at any step, and its message names only that step."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("creating", "init", "config", "crashing"):
         container, limit = _smallest(pod)
         telling = OF_RUNTIME if limit and parse(limit) < parse(LEAST) else MESSAGE

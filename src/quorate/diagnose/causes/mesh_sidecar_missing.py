@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
@@ -40,7 +40,7 @@ STILL = 12
 SWITCH = "sidecar.istio.io/inject"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("ready", "unready", "crashing")[:1]:
         if _is_meshed(pod.pod):
             return None
@@ -65,7 +65,7 @@ def _resets(case: Case, pod: PodState, container: str) -> list[LogLine]:
     return [w for _, w in found] if found and len(lines) - found[-1][0] <= STILL else []
 
 
-def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) -> Finding | None:
+def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) -> Hypothesis | None:
     meshed = [p for p in case.evidence.list("pods", case.namespace) if _is_meshed(p)]
     if not meshed:
         return None

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     advice_of,
     assess,
@@ -38,7 +38,7 @@ WAITS = lazy_regex(r"wait|check|dependenc", re.I)
 """Names of init containers that wait until somebody else has migrated."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "migration")
     if problem is None or (problem.first.init and not WAITS.search(problem.container)):
         return None  # An init container that says so is the migration itself.

@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.components import pod_down_on, words_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_driver
 from quorate.diagnose.mounts import (
@@ -32,7 +32,7 @@ _SILENT = lazy_regex(
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for waiting_pod in pods_waiting_for_volumes(case):
         events = [t for t in reversed(waiting_pod.mount) if not MISSING_OBJECT.search(t.message)]
         telling = [t for t in events if not TIMED_OUT.search(t.message)]
@@ -104,7 +104,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Finding | None:
+def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Hypothesis | None:
     """Find two volumes with one claim: the kubelet mounts it once, and waits for the other name for ever."""
     claims = {
         v["name"]: v["persistentVolumeClaim"].get("claimName")

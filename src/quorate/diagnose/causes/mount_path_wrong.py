@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, largest_crash
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -22,7 +22,7 @@ _MOUNT = lazy_regex(
 _VOLUME = lazy_regex(r"/volumes/[^/]+/([^/\s\"]+)|/volume-subpaths/([^/\s\"]+)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: _refused_mount(c) is not None)
     match = _refused_mount(crash) if crash is not None else None
     if crash is None or match is None:

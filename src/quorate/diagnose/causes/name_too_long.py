@@ -2,7 +2,7 @@
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -25,7 +25,7 @@ HASH = 11
 """Length of the hash, with its hyphen, that the StatefulSet controller appends for the label controller-revision-hash."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE, pods_only=False)
     if failure is None or not failure.match[1].startswith(case.name[:40]):
         return _with_dot(case)
@@ -43,7 +43,7 @@ def detect(case: Case) -> Finding | None:
     return assess(failure).finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)
 
 
-def _with_dot(case: Case) -> Finding | None:
+def _with_dot(case: Case) -> Hypothesis | None:
     """Find a name that is valid for the workload, but not as the host name of its pods."""
     failure = find_creation_failure(case, _HOST_NAME, pods_only=False)
     if failure is None or not failure.match[1].startswith(case.name):

@@ -22,7 +22,7 @@ from quorate.diagnose.connections.missing import fitting_service
 from quorate.diagnose.connections.name_clues import NO_ANSWER, Clue, clue_of, full_name_known
 from quorate.diagnose.connections.settings import Setting, pod_spec, secret_settings, settings_of
 from quorate.diagnose.connections.wrong_names import WrongName, only_wrong_name, wrong_name
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -81,7 +81,7 @@ class Reason:
     title: str = TITLE
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "unresolved")
     if problem is None:
         return dead_address(case, ID) or one_node_only(case, ID) or _of_callers(case)
@@ -122,7 +122,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, title, sentence, objects=objects, advice=advice, caused_by=caller)
 
 
-def _of_callers(case: Case) -> Finding | None:
+def _of_callers(case: Case) -> Hypothesis | None:
     """Find DNS settings that are wrong where the log does not say so: callers get its errors, or it only names whom it does not reach."""
     fault = fault_of_settings(case.evidence, pod_spec(case.obj), case.label) if case.kind in WORKLOADS else None
     problem, host = (

@@ -5,7 +5,7 @@ from typing import Any
 from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.finalizers import advice_for, keeper_of, remaining_resources
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
@@ -26,7 +26,7 @@ _IN_INSTANCES = lazy_regex(r"([^\s,:]+) in \d+ resource instances")
 RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     since = instant(case.obj["metadata"].get("deletionTimestamp"))
     if case.kind == "Namespace" and since is None and case.status.get("phase") == "Terminating":
         return _discovery(case, None) or _content(case) or _listed(case)
@@ -39,7 +39,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _listed(case: Case) -> Finding | None:
+def _listed(case: Case) -> Hypothesis | None:
     """Judge a namespace of which only a table tells that it is being deleted: who pastes it has waited."""
     assessment = Assessment().supports(0.6, "its status is Terminating", f"{case.label} status.phase")
     assessment.missing("its conditions were not read: they say what keeps it")
@@ -59,7 +59,7 @@ def _true(case: Case, kind: str) -> str:
     return str(found.get("message") or "") if found is not None and found.get("status") == "True" else ""
 
 
-def _ending(case: Case) -> Finding | None:
+def _ending(case: Case) -> Hypothesis | None:
     """Find pods that are still within their grace period: the namespace goes when they have ended."""
     pods = [p for p in case.evidence.list("pods", case.name) if p["metadata"].get("deletionTimestamp")]
     ends = {p["metadata"]["name"]: instant(p["metadata"]["deletionTimestamp"]) or 0 for p in pods}
@@ -78,7 +78,7 @@ def _ending(case: Case) -> Finding | None:
     )
 
 
-def _discovery(case: Case, since: int | None) -> Finding | None:
+def _discovery(case: Case, since: int | None) -> Hypothesis | None:
     """Find API groups whose objects cannot be listed: the namespace controller cannot know what is left to delete."""
     message = _true(case, "NamespaceDeletionDiscoveryFailure") or _true(
         case, "NamespaceDeletionGroupVersionParsingFailure"
@@ -104,7 +104,7 @@ def _discovery(case: Case, since: int | None) -> Finding | None:
     )
 
 
-def _content(case: Case) -> Finding | None:
+def _content(case: Case) -> Hypothesis | None:
     """Find objects that their own finalizers keep, or that cannot be deleted."""
     message, failure = _true(case, "NamespaceFinalizersRemaining"), _true(case, "NamespaceDeletionContentFailure")
     held = [o for o in _objects(case) if o["metadata"].get("finalizers") and o["metadata"].get("deletionTimestamp")]
@@ -189,7 +189,7 @@ def _failed_clean_up(case: Case, held: list[Obj]) -> Event | None:
     return max(events, key=lambda e: e.last, default=None)
 
 
-def _own(case: Case, since: int) -> Finding | None:
+def _own(case: Case, since: int) -> Hypothesis | None:
     """Find finalizers of the namespace itself. Kubernetes removes only its own."""
     meta, age = case.obj["metadata"], human_duration(case.now - since)
     own = [f for f in (*(case.spec.get("finalizers") or ()), *(meta.get("finalizers") or ())) if f != "kubernetes"]

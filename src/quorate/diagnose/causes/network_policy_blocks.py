@@ -5,7 +5,7 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.blocked import Blocked, assess, blocked_connections
 from quorate.diagnose.connections.policies import peer_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.policy_slips import slip_of
 from quorate.model.fix import Create, Fix, ObjectRef, Patch
 
@@ -33,7 +33,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find it at the policy. For the workloads at both ends that is the cause."""
     found = [
         (assess(case.evidence, b), b)

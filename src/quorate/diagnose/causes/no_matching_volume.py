@@ -13,7 +13,7 @@ from quorate.diagnose.claims import (
     pending_claims,
     waits_for_node,
 )
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.claims import (
     access_modes_match,
     capacity,
@@ -46,11 +46,11 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return _named(case) or _released(case) or _free(case) or _told_alone(case)
 
 
-def _named(case: Case) -> Finding | None:
+def _named(case: Case) -> Hypothesis | None:
     """Examine claims that name a volume which does not exist, belongs to another claim, or does not fit."""
     for claim in pending_claims(case):
         if not claim.volume_name:
@@ -94,7 +94,7 @@ def _named(case: Case) -> Finding | None:
     return None
 
 
-def _released(case: Case) -> Finding | None:
+def _released(case: Case) -> Hypothesis | None:
     """Examine claims that were deleted and created again: the volume that a person made still names the deleted one."""
     for claim in pending_claims(case):
         is_provisioned = claim.storage_class is not None and claim.storage_class.get("provisioner") != NO_PROVISIONER
@@ -135,7 +135,7 @@ def _bind_again(claim: PendingClaim, volume: str) -> Fix:
     )
 
 
-def _free(case: Case) -> Finding | None:
+def _free(case: Case) -> Hypothesis | None:
     claims = [
         p
         for p in pending_claims(case)
@@ -178,7 +178,7 @@ def _free(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, claims), advice=advice)
 
 
-def _unseen(case: Case, claims: list[PendingClaim]) -> Finding | None:
+def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
     claim = claims[0]
     event = claim.newest_event("FailedBinding", "ProvisioningFailed")
     assessment = assess(claim, 0.5, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
@@ -197,7 +197,7 @@ def _unseen(case: Case, claims: list[PendingClaim]) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, claims), advice=advice)
 
 
-def _told_alone(case: Case) -> Finding | None:
+def _told_alone(case: Case) -> Hypothesis | None:
     """Return what the scheduler says of a claim that was not read: its class makes no volume for it, and none of the existing ones fits."""
     pods = [p for p in case.in_stage("unscheduled") if NO_VOLUME in p.message]
     if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):

@@ -1,7 +1,7 @@
 """No node matches the pod's required node affinity."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import affinity_text, matches_affinity, required_affinity
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable
@@ -15,7 +15,7 @@ EXPLAINS = ("progress-deadline", "unhealthy-surge", "bootstrap-deadlock")
 REASONS = ("didn't match Pod's node affinity/selector", "didn't satisfy plugin(s) [NodeAffinity]")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *REASONS)
     if blocked_pods is None or required_affinity(blocked_pods.pods[0].pod) is None:
         return None

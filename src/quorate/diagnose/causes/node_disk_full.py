@@ -1,7 +1,7 @@
 """The disk of a node is full, so that no image can be unpacked there."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
@@ -28,7 +28,7 @@ _FULL = lazy_regex(r"/var/(?:lib|log)/\S+: no space left on device")
 """Without a path on the disk these words also tell of used-up cgroups, keyrings or watches."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "Node":
         return _of_node(case)
     for pull in failing_pulls(case):
@@ -45,7 +45,7 @@ def detect(case: Case) -> Finding | None:
     return _at_creation(case)
 
 
-def _at_creation(case: Case) -> Finding | None:
+def _at_creation(case: Case) -> Hypothesis | None:
     """Find it where the image is there, and the runtime has no room for the files of the sandbox or the container."""
     for pod in case.in_stage("creating", "config"):
         events = case.events_of(pod.pod, "Failed", "FailedCreatePodSandBox")[-1:]
@@ -65,7 +65,7 @@ def _advice(node: str) -> Fix:
     )
 
 
-def _of_node(case: Case) -> Finding | None:
+def _of_node(case: Case) -> Hypothesis | None:
     """Assess a node of which no pods were seen."""
     pressure = condition(case.obj, "DiskPressure") or {}
     if pressure.get("status") != "True":

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
@@ -40,7 +40,7 @@ _FAULTS = lazy_regex(
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failing = case.in_stage("unready", "crashing", "creating", "init", "failed")
     nodes = {p.node for p in failing if p.node}
     # Where pods fail on all nodes, the fault is theirs.

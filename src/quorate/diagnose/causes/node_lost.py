@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.capacity import could_hold
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.diagnose.node_states import certificate_end, is_same_machine, reported_since, successor
@@ -47,7 +47,7 @@ EXPLAINS = (
 _NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "Node":
         return _of_node(case)
     unreachable = case.unreachable_nodes
@@ -120,7 +120,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Finding | None:
+def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothesis | None:
     """Say that all its pods are bound to a node that does not exist: no scheduler is asked, and new ones fare alike."""
     field = "spec.template.spec.nodeName"
     assessment.supports(0.6, f"{field} is {node}", f"{case.label} {field}")
@@ -170,7 +170,7 @@ def _reported(case: Case, nodes: list[str]) -> str:
 
 def _not_ready(
     case: Case, assessment: Assessment, nodes: list[str], affected: list[PodState], message: str
-) -> Finding | None:
+) -> Hypothesis | None:
     """The kubelet answers, so the node must not be treated as powered off. Mostly its network plugin does not run."""
     is_network = bool(_NETWORK.search(message))
     plugin = pod_down_on(case.evidence, nodes[0], NETWORK_PLUGINS) if is_network else None
@@ -225,7 +225,7 @@ def _sentence(
     return f"{text}, and {names(case.in_stage('unscheduled'))} cannot run elsewhere"
 
 
-def _of_node(case: Case) -> Finding | None:
+def _of_node(case: Case) -> Hypothesis | None:
     """Assess a node of which no pods were seen, by what its kubelet says."""
     ready = condition(case.obj, "Ready") or {}
     if not ready or ready.get("status") == "True":

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import matches_selector, selector_text
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import UnschedulablePods, assess, find_unschedulable
@@ -33,7 +33,7 @@ IDENTITIES = (
 """Labels that say what a node is. To write another value does not make it so."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None
@@ -77,7 +77,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
 
 
-def _unread(case: Case, blocked_pods: UnschedulablePods) -> Finding | None:
+def _unread(case: Case, blocked_pods: UnschedulablePods) -> Hypothesis | None:
     """Return what the scheduler says, if the spec of the pods was not read and so the labels are not known."""
     pod = blocked_pods.pods[0]
     is_described = any(c.get("image") for c in pod.pod["spec"].get("containers") or ())

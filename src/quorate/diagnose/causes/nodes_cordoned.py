@@ -1,7 +1,7 @@
 """Nodes are cordoned, and the pod fits on no other node."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
 from quorate.kube.pod import condition
 from quorate.model.fix import Fix, Remedy, cordon
@@ -25,7 +25,7 @@ EXPLAINS = (
 REASON = "were unschedulable"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "Node":
         return _of_node(case)
     blocked_pods = find_unschedulable(case, REASON)
@@ -67,7 +67,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _of_node(case: Case) -> Finding | None:
+def _of_node(case: Case) -> Hypothesis | None:
     """Assess a node of which no pods were seen."""
     if not case.spec.get("unschedulable"):
         return None

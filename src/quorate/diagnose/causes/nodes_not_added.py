@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from quorate.diagnose.capacity import format_quantity, requested
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import component_down
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.scheduling import scheduling_failure
@@ -120,7 +120,7 @@ _MACHINES = ("nodeclaim", "machine", "machinedeployment", "machinepool", "nodepo
 """Custom resources for nodes: those of Karpenter and Cluster API."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     waiting = case.in_stage("unscheduled")
     for pod in waiting:
         refusals = REFUSALS if scheduling_failure(case, pod) is not None else (*REFUSALS, *UNFIT)
@@ -141,7 +141,7 @@ def _told(case: Case, pod: PodState) -> list[Event]:
     return sorted((e for e in found if not re.match(r"\d+/\d+ nodes", e.message)), key=lambda e: e.last)
 
 
-def _no_nodes(case: Case, waiting: list[PodState]) -> Finding | None:
+def _no_nodes(case: Case, waiting: list[PodState]) -> Hypothesis | None:
     """Find that the cluster has no node at all."""
     pod = waiting[0]
     messages = [e for e in case.events_of(pod.pod, "FailedScheduling") if _NONE in e.message]
@@ -159,7 +159,7 @@ def _no_nodes(case: Case, waiting: list[PodState]) -> Finding | None:
     return assessment.finding(ID, "The cluster has no nodes", sentence, objects=[pod.label], advice=advice)
 
 
-def _explained(case: Case, waiting: list[PodState], event: Event) -> Finding | None:
+def _explained(case: Case, waiting: list[PodState], event: Event) -> Hypothesis | None:
     """Explain why Karpenter or Fargate makes no node for a pod. Karpenter says it of each pool: that one has a taint is mostly meant so."""
     who = "Karpenter" if _KARPENTER.search(event.message) else "Fargate" if _FARGATE.search(event.message) else ""
     parts = _POOLS.split(event.message) if who else []
@@ -175,7 +175,7 @@ def _explained(case: Case, waiting: list[PodState], event: Event) -> Finding | N
     return assessment.finding(ID, best.title(TITLE), sentence, objects=[p.label for p in waiting], advice=advice)
 
 
-def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal) -> Finding | None:
+def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal) -> Hypothesis | None:
     match = refusal.pattern.search(event.message)
     name = (match.groupdict().get("pool") if match is not None else "") or ""
     group = _GROUP.search(event.message)
@@ -197,7 +197,7 @@ def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal
     return _finding(case, assessment, waiting, who, text, refusal.summary, pool)
 
 
-def _full_pool(case: Case, waiting: list[PodState]) -> Finding | None:
+def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
     """Find a pool whose limits leave no room, or machines that cannot be created, where no event is left."""
     kinds = kinds_of_custom_resources(case.evidence)
     for pool in (o for r in kinds.get("nodepool", ()) for o in case.evidence.list(r)):
@@ -233,7 +233,7 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Finding | None:
 
 def _finding(
     case: Case, assessment: Assessment, waiting: list[PodState], who: str, text: str, summary: str, pool: Obj | None
-) -> Finding | None:
+) -> Hypothesis | None:
     assessment.supports(
         0.3, f"{names(waiting)} {verb(waiting, 'waits')} for a node", f"{waiting[0].label} condition PodScheduled"
     )

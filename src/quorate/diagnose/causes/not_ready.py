@@ -3,8 +3,8 @@
 import re
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.group_probes import group_probe
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.probing import TOO_SLOW
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
@@ -79,7 +79,7 @@ _ANSWERS = (
 """What the kubelet got from a probe, in words, and what to do."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("unready") if p.in_stage_for(case.now, case.startup_limit(p))]
     if not pods:
         return _now_and_then(case)
@@ -161,7 +161,7 @@ def detect(case: Case) -> Finding | None:
 OFTEN, LONG = 100, 1 * HOUR
 
 
-def _now_and_then(case: Case) -> Finding | None:
+def _now_and_then(case: Case) -> Hypothesis | None:
     """Find a readiness probe that fails again and again for hours while the pod stays ready: single answers come too late.
 
     This holds for pasted text, where somebody asks about it. In a whole cluster such events are too common.

@@ -2,8 +2,8 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.external_owners import owner_of
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.fixing.disruption import deletion_blocker
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.ages import human_duration
@@ -17,7 +17,7 @@ NEEDS = ("pods", "controllerrevisions.apps")
 EXPLAINS = ()
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind not in ("StatefulSet", "DaemonSet") or case.strategy != "OnDelete" or not case.outdated:
         return None
     if unfinished_change(case) is not None:  # Its rollout chooses the pods, and sets the strategy back.

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import is_outside
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, log_command, logged_problems
 from quorate.model.fix import Fix
 
@@ -12,7 +12,7 @@ NEEDS = ("pods", "services")
 EXPLAINS = ("logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     outside = [
         p
         for p in logged_problems(case)

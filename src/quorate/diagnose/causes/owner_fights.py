@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import is_person, owner_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
@@ -17,7 +17,7 @@ EXPLAINS = ()
 SOON = 10 * MINUTE
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     owner = owner_of(case)
     if owner is None or not owner.manager:
         return None

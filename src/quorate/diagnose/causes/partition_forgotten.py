@@ -1,8 +1,8 @@
 """A partition has kept the lower ordinals on an older revision for some time."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.fixing.revisions import last_healthy
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
@@ -19,7 +19,7 @@ CANARY = 30 * MINUTE
 """How long a canary usually runs. A partition that stays longer is probably forgotten."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "StatefulSet" or case.strategy != "RollingUpdate" or not case.partition:
         return None
     held_back = [p for p in case.outdated if case.held_back(p)]

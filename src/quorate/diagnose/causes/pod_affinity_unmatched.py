@@ -1,7 +1,7 @@
 """The pod must run near other pods, but these do not run, or run where it cannot."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import affinity_terms
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable
@@ -15,7 +15,7 @@ EXPLAINS = ("progress-deadline", "unhealthy-surge", "bootstrap-deadlock")
 REASON = "didn't match pod affinity rules"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None

@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -21,7 +21,7 @@ ENFORCE = "pod-security.kubernetes.io/enforce"
 _MESSAGE = lazy_regex(r'violates PodSecurity "([^"]+)": (.*)', re.S)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE)
     namespace = case.evidence.get("namespaces", "", case.namespace)
     level = ((namespace or {"metadata": {}})["metadata"].get("labels") or {}).get(ENFORCE)

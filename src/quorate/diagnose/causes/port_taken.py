@@ -6,7 +6,7 @@ from itertools import count
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.listening import ASIDE, declared_ports
 from quorate.diagnose.connections.settings import containers_at_work, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -42,7 +42,7 @@ EXPLAINS = (
 _SOCKET = lazy_regex(r"(?:unix[: ]|\s['\"]?)(/[\w./-]+\.(?:sock|socket))\b")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "port-taken")
     if problem is None:
         return _declared_twice(case)
@@ -74,7 +74,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, title, sentence, objects=[*problem.labels, case.label], advice=advice)
 
 
-def _declared_twice(case: Case) -> Finding | None:
+def _declared_twice(case: Case) -> Hypothesis | None:
     """Find it where no log says so: one of two containers that declare the same port ends at once."""
     pods = [
         p for p in failing_without_reason(case) if p.exit is not None and p.exit.reason == "Error" and p.exit.code < 126
@@ -100,7 +100,7 @@ def _declared_twice(case: Case) -> Finding | None:
     return None
 
 
-def _socket_left(case: Case, problem: LoggedProblem, path: str) -> Finding | None:
+def _socket_left(case: Case, problem: LoggedProblem, path: str) -> Hypothesis | None:
     """A socket is a file: on a volume it outlives the process that was killed before it could remove it."""
     mount, pod = problem.volume_at(path), problem.first
     summary = f"If no other container listens there, remove {path} before the program starts, as in its command or an init container"

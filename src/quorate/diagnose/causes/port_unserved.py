@@ -12,7 +12,7 @@ from quorate.diagnose.connections.listening import declared_ports, is_headless
 from quorate.diagnose.connections.ports import ServicePort, ports_of
 from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.crashes import restarted_by_probe
-from quorate.diagnose.finding import Assessment, EvidenceItem, Finding
+from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis
 from quorate.diagnose.probing import NOT_LISTENING, probe_of, setting_of_port
 from quorate.diagnose.programs import (
     LOOPBACK,
@@ -72,7 +72,7 @@ UNKNOWN = lazy_regex(r"\bunimplemented\b|unknown (?:service|method) [\w.]+", re.
 is_unknown = searcher(UNKNOWN)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     forwards = case.events_of(case.obj, FORWARD_FAILED)
     if forwards:
         return _not_forwarded(case, forwards[-1])
@@ -94,7 +94,7 @@ def detect(case: Case) -> Finding | None:
     return _runs_another(case, pod)
 
 
-def _runs_another(case: Case, pod: PodState) -> Finding | None:
+def _runs_another(case: Case, pod: PodState) -> Hypothesis | None:
     """Find the program of another workload by its name alone: where servers find each other by a registry, no call fails at its port."""
     for container in pod_spec(case.obj).get("containers") or ():
         changed = change_of(case, container)
@@ -114,7 +114,7 @@ def _runs_another(case: Case, pod: PodState) -> Finding | None:
     return None
 
 
-def _not_forwarded(case: Case, event: Event) -> Finding | None:
+def _not_forwarded(case: Case, event: Event) -> Hypothesis | None:
     port = event.message
     where = case.label if case.kind == "Pod" else f"the pod behind {case.label}"
     message = f"port-forward reached the pod, and its port {port} refused the connection"
@@ -127,7 +127,7 @@ def _not_forwarded(case: Case, event: Event) -> Finding | None:
     return assessment.finding(ID, "Nothing listens on the port", sentence, objects=[case.label], advice=advice)
 
 
-def _assess(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Finding | None:
+def _assess(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Hypothesis | None:
     spec = pod_spec(case.obj)
     declared = next((p for p in declared_ports(spec) if port.target in (p.number, p.name)), None)
     containers = spec.get("containers") or ()

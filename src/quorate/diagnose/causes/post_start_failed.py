@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import log_command
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probing import concerns
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.model.redaction import redact
@@ -22,7 +22,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Where the application ends by itself, a hook that needs it fails, too: then the exit code is that of no signal."""
     for pod in case.in_stage("crashing"):
         events = [e for e in case.events_of(pod.pod, "FailedPostStartHook") if concerns(e, pod.container)]

@@ -1,7 +1,7 @@
 """The scheduler evicts this workload's pods for pods of higher priority (preemption)."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
@@ -27,7 +27,7 @@ EXPLAINS = (
 _BY = lazy_regex(r"Preempted by (?:a )?pod (\S+)|Preempted by (\S+/\S+)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     victims = [
         p for p in case.pods if (condition(p.pod, "DisruptionTarget") or {}).get("reason") == "PreemptionByScheduler"
     ]

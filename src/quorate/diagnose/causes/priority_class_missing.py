@@ -2,7 +2,7 @@
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, get
 from quorate.model.fix import Create, Fix
@@ -16,7 +16,7 @@ CLASSES = "priorityclasses.scheduling.k8s.io"
 _MESSAGE = lazy_regex(r"no PriorityClass with name (\S+) was found")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE)
     name = (
         failure.match[1]

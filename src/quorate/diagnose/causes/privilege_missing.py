@@ -6,7 +6,7 @@ from quorate.diagnose.called_server import label_of, server_of, troubled_clients
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, logged
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
@@ -52,7 +52,7 @@ TOOLS = {
 USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Detect it at the server, where the remedy begins; at its client only if the server is not among what was read."""
     for client, complaint in troubled_clients(case, "no-privilege"):
         return _assess(client, complaint, case.obj, None)
@@ -65,7 +65,7 @@ def detect(case: Case) -> Finding | None:
     return _assess(case, problem, server, None if server is None else ObjectRef.of(server))
 
 
-def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: ObjectRef | None) -> Finding | None:
+def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: ObjectRef | None) -> Hypothesis | None:
     software, what = problem.message.phrase.software, problem.named("name")
     user = problem.named("user") or _user(client)
     who = label_of(server) if server is not None else "the server" if software == GENERAL else software

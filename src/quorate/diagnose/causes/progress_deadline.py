@@ -1,7 +1,7 @@
 """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
 
 from quorate.diagnose.case import Case, plural, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.pod import condition
 from quorate.model.command import kubectl
@@ -14,7 +14,7 @@ NEEDS = ("deployments.apps", "replicasets.apps", "pods")
 EXPLAINS = ()
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Deployment":
         return None
     progressing = condition(case.obj, "Progressing")

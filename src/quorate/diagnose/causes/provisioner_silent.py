@@ -15,7 +15,7 @@ from quorate.diagnose.claims import (
 )
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, words_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import default_class
 from quorate.kube.clock import MINUTE, SECOND
@@ -32,7 +32,7 @@ EXPLAINS = ("claim-pending", "start-silent", "progress-deadline", "bootstrap-dea
 _EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     claims = [p for p in pending_claims(case) if _silent(case, p)]
     if not claims:
         return None

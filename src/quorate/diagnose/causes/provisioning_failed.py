@@ -11,7 +11,7 @@ from quorate.diagnose.claims import (
     pending_claims,
     repeated_provisioning,
 )
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, get
@@ -29,7 +29,7 @@ _MODES = lazy_regex(
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     found = []
     for claim in pending_claims(case):
         event = claim.newest_event(

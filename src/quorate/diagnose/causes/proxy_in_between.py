@@ -6,7 +6,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.steps import list_variables
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.fix import Fix, ObjectRef
@@ -30,7 +30,7 @@ FAILED = lazy_regex(r"proxyconnect|ProxyError|\b(?:403|407|50[234])\b(?! ?m?s\b)
 URL = lazy_regex(r"\b(https?)://(?:[^\s/@]*@)?([\w.-]+)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     found = settings_of(case.evidence, case.obj) if case.pods else ()
     settings = {
         s.key.lower(): s for s in found if s.key.lower() in ("http_proxy", "https_proxy", "no_proxy") and s.value

@@ -1,7 +1,7 @@
 """A pod names an imagePullSecret that does not exist."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, login_command, pull_error
 from quorate.model.fix import Fix
 
@@ -18,7 +18,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) in ("name", "never"):
             continue

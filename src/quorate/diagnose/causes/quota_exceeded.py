@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.diagnose.admission_failures import retried_soon
 from quorate.diagnose.case import Case, plural, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.claims import default_class, has_class
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
@@ -28,11 +28,11 @@ _EXCEEDED = lazy_regex(r"exceeded quota: (\S+), requested: (.+?), used: (.+?), l
 _MUST = lazy_regex(r"failed quota: (\S+): must specify (.+)", re.S)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     return _refused(case) or _full(case) or _without_claim(case)
 
 
-def _refused(case: Case) -> Finding | None:
+def _refused(case: Case) -> Hypothesis | None:
     for failure in case.creation_failures:
         if failure.what in ("replicaset", "revision"):
             continue
@@ -78,7 +78,7 @@ def _refused(case: Case) -> Finding | None:
     return None
 
 
-def _full(case: Case) -> Finding | None:
+def _full(case: Case) -> Hypothesis | None:
     """Detect it without an event: pods are missing, and a quota has no room for one more."""
     if not case.missing_count or case.waits_for_earlier_pod:
         return None
@@ -121,7 +121,7 @@ def _full(case: Case) -> Finding | None:
     return None
 
 
-def _without_claim(case: Case) -> Finding | None:
+def _without_claim(case: Case) -> Hypothesis | None:
     """Find pods that wait for a claim which does not exist because a quota refused it. Only who applied it was told."""
     missing = [
         name
@@ -170,7 +170,7 @@ def _claims(case: Case) -> list[Obj]:
     return [t if has_class(t) else {**t, "spec": {**t["spec"], **of_class}} for t in missing]
 
 
-def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missing: str) -> Finding | None:
+def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missing: str) -> Hypothesis | None:
     objects = [f"ResourceQuota/{quota}", *(f"Pod/{n}" for n in case.missing)]
     obj = case.evidence.get("resourcequotas", case.namespace, quota)
     limits = _raised(case, obj, missing) if obj is not None else {}
@@ -222,7 +222,7 @@ def _raised(case: Case, quota: Obj, missing: str) -> dict[str, str]:
     return needed
 
 
-def _unspecified(case: Case, assessment: Assessment, sentence: str, quota: str, text: str) -> Finding | None:
+def _unspecified(case: Case, assessment: Assessment, sentence: str, quota: str, text: str) -> Hypothesis | None:
     """The quota has room, but counts only pods that say how much they need."""
     amounts = {"cpu": "100m", "memory": "256Mi"}
     names = [n.strip() for part in text.split(";") for n in part.partition(" for:")[0].split(",")]

@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -31,7 +31,7 @@ _ABOUT = lazy_regex(r".{0,40}\b(?:limit|too many|throttl).{0,40}", re.I)
 _NUMBER = lazy_regex(r"(\d+(?:\.\d+)?)(?:\s*(?:r?/s|/sec|rps|qps))?$")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find it at the server, and at the clients that are refused."""
     if (problem := logged(case, KIND)) is not None:
         for server in _servers(case):
@@ -66,7 +66,9 @@ def _words(text: str) -> frozenset[str]:
     return frozenset(w.lower() for w in _WORDS.findall(text))
 
 
-def _finding(client: Case, server: Case, problem: LoggedProblem, limit: Setting, *, at_client: bool) -> Finding | None:
+def _finding(
+    client: Case, server: Case, problem: LoggedProblem, limit: Setting, *, at_client: bool
+) -> Hypothesis | None:
     key = re.sub(r"\.value$", "", limit.key)
     place = f"{key} in {limit.place} of {limit.holder}" if key != limit.place else f"{key} of {limit.holder}"
     assessment = assess_complaint(problem).supports(0.6, f"{place} is {limit.value}", limit.holder)

@@ -12,7 +12,7 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.hints import repeated_error
 from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
@@ -68,7 +68,7 @@ LEADS = lazy_regex(
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if (found := _became_a_copy(case)) is not None:
         return found
     complaints = [c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "read-only"]
@@ -126,7 +126,7 @@ def _failed_writes(case: Case, calls: list[Call]) -> list[Complaint]:
     return [found] if found is not None else []
 
 
-def _only_copies(case: Case, call: Call, assessment: Assessment) -> Finding | None:
+def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis | None:
     """Find a Service that selects copies alone, by the roles in the labels of all members."""
     service = call.service or {}
     behind = ready_behind(case.evidence, service)
@@ -165,7 +165,7 @@ def _roles_of(pods: list[Obj]) -> tuple[str, str, str] | None:
 
 def _both_selected(
     case: Case, call: Call, service: Obj, key: str, writer: str, copy: str, assessment: Assessment
-) -> Finding | None:
+) -> Hypothesis | None:
     selected = ",".join(f"{k}={v}" for k, v in sorted(service["spec"]["selector"].items()))
     pods = [(p["metadata"]["name"], p["metadata"]["labels"].get(key)) for p in ready_behind(case.evidence, service)]
     copies = ", ".join(name for name, value in pods if value != writer)
@@ -187,7 +187,7 @@ def _both_selected(
     )
 
 
-def _became_a_copy(case: Case) -> Finding | None:
+def _became_a_copy(case: Case) -> Hypothesis | None:
     """Find a server that has become a copy of another one while others write to it, at itself and at those."""
     if _turned(case) is not None:
         clients = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
@@ -218,7 +218,7 @@ def _turned(server: Case) -> tuple[PodState, LogLine, str] | None:
     return None
 
 
-def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Finding | None:
+def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Hypothesis | None:
     turned = _turned(server)
     assert turned is not None
     pod, line, of = turned

@@ -5,8 +5,8 @@ from posixpath import dirname
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.hidden_files import mount_at, source_of
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
@@ -33,7 +33,7 @@ _READ_ONLY = lazy_regex(r"read-only file system|EROFS|no usable temporary direct
 _PATH = lazy_regex(r"(?<![\w/.])(/[\w.@-]+(?:/[\w.@-]+)*)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: any(_READ_ONLY.search(line) for line in c.log_lines))
     if crash is None:
         return None
@@ -77,7 +77,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in crash.pods], advice=advice)
 
 
-def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> Finding | None:
+def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> Hypothesis | None:
     """Find a volume that is read-only by its mount. ConfigMaps and Secrets always are, and a disk becomes so after errors."""
     pod = crash.first
     mount = next(m for m in pod.container_spec()["volumeMounts"] if m["mountPath"] == path)

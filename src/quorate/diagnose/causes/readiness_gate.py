@@ -1,7 +1,7 @@
 """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.pod import condition
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -12,7 +12,7 @@ NEEDS = ("pods",)
 EXPLAINS = ("not-ready", "progress-deadline", "unhealthy-surge", "bootstrap-deadlock", "readiness-probe-wrong")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("unready") if _open(p.pod) and p.in_stage_for(case.now, case.startup_limit(p))]
     if not pods:
         return None

@@ -1,7 +1,7 @@
 """The readiness probe has the wrong port, path, scheme or command. The application may be healthy."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probing import find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.kube.clock import SECOND
@@ -13,7 +13,7 @@ NEEDS = ("pods", "events")
 EXPLAINS = ("not-ready", "slow-start", "progress-deadline", "unhealthy-surge", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("unready"):
         probe = probe_of(case, pod, "readiness")
         if probe is None or not pod.in_stage_for(case.now, 20 * SECOND):

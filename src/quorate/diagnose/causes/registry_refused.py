@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.cloud_registries import cloud_login
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, login_command, pods_running_image, pull_error
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import kubectl
@@ -14,7 +14,7 @@ NEEDS = ("pods", "events", "serviceaccounts", "secrets")
 EXPLAINS = ("image-not-found", "progress-deadline", "unhealthy-surge", "not-ready", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         kind = pull_error(case, pull)
         if kind not in ("unauthorized", "ambiguous"):

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, pods_running_image, pull_error
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube.images import registry, registry_host
@@ -51,7 +51,7 @@ TITLES: Mapping[str, str] = {
 """It can be reached then."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         kind = pull_error(case, pull)
         if kind not in PROBLEMS:

@@ -1,7 +1,7 @@
 """The kubelet rejects the pods: they name their node, and it cannot take them."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.command import describe
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
@@ -33,7 +33,7 @@ def _was_rejected(pod: PodState) -> bool:
     return says_so or pod.reason.startswith(REASONS)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     rejected = [p for p in case.in_stage("failed") if _was_rejected(p) and not case.was_replaced(p)]
     if not rejected:
         return None

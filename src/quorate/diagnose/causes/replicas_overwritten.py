@@ -6,7 +6,7 @@ from collections import Counter
 from quorate.diagnose.autoscaling import target_object
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import owner_of_object
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
@@ -23,7 +23,7 @@ _SIZE = lazy_regex(r"New size: (\d+)")
 OFTEN = 2
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     target = target_object(case) if case.kind == "HorizontalPodAutoscaler" else None
     if target is None:
         return None

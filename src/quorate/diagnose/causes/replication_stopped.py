@@ -1,7 +1,7 @@
 """A copy of a database no longer follows its primary: it runs and answers, but with old data."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged, state_of_pods
 
 ID = "replication-stopped"
@@ -10,7 +10,7 @@ NEEDS = ("pods",)
 EXPLAINS = ("not-ready", "slow-start", "crash-application", "logged-error", "progress-deadline", "login-refused")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "left-behind")
     if problem is None:
         return None

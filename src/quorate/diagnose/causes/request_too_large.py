@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, set_annotations
@@ -28,7 +28,7 @@ DEFAULT = 1_000_000
 """Bytes that nginx takes if nothing is set, about."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Ingress":
         return None
     hosts = {str(rule.get("host") or "") for rule in case.spec.get("rules") or ()} - {""}

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import all_callers_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
@@ -63,7 +63,7 @@ PARTS = lazy_regex(r"[0-9a-f]{6,}|\d+|\"[^\"]*\"|'[^']*'", re.I)
 is_thrown, is_wrapped, is_answered = searcher(THROWN), searcher(WRAPPED), searcher(ANSWERED)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:
         return None
     complaints = [text for _, text in _complaints(case)]
@@ -115,7 +115,7 @@ def _own_error(lines: Sequence[LogLine]) -> tuple[LogLine, int, float] | None:
     return last, counts[PARTS.sub("", last.text)], len(repeated) / len(messages)
 
 
-def _assess(case: Case, pod: str, container: str, error: LogLine, times: int, share: float) -> Finding | None:
+def _assess(case: Case, pod: str, container: str, error: LogLine, times: int, share: float) -> Hypothesis | None:
     thrown = is_thrown(error.text) is not None
     weight = (0.5 if thrown else 0.35) + (0.05 if thrown and share >= MANY else 0)
     assessment = Assessment().supports(

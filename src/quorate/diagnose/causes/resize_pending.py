@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
@@ -23,7 +23,7 @@ EXPLAINS = ()
 _ROOM = lazy_regex(r"enough (?:resource|capacity): (\w+), requested: (\d+)(?:, used: (\d+))?, capacity: (\d+)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.pods:
         found = _pending(pod.pod)
         if found is not None and pod.stage != "terminating":
@@ -44,7 +44,9 @@ def _pending(pod: Obj) -> tuple[str, str, Instant | None, str] | None:
     return (word, "", None, "status.resize") if word in ("Deferred", "Infeasible") else None
 
 
-def _finding(case: Case, pod: PodState, reason: str, message: str, since: Instant | None, field: str) -> Finding | None:
+def _finding(
+    case: Case, pod: PodState, reason: str, message: str, since: Instant | None, field: str
+) -> Hypothesis | None:
     changes = _changes(pod.pod)
     wanted = "; ".join(f"{n}: {_amounts(c['spec'])}" for n, c in changes.items()) or "other resources"
     present = "; ".join(f"{n}: {_amounts(c['actual'])}" for n, c in changes.items())

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names, plural, verb
 from quorate.diagnose.churn import find_churn
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pace import last_progress, time_per_pod
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
@@ -18,7 +18,7 @@ CREATION = 10 * SECOND
 """So long at most it takes until the first pod of a new ReplicaSet exists."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.server_fixed:
         return _next_start(case)
     unhealthy = [p for p in case.pods if not p.is_healthy]
@@ -94,7 +94,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], severity="progress", advice=advice)
 
 
-def _next_start(case: Case) -> Finding | None:
+def _next_start(case: Case) -> Hypothesis | None:
     pods = case.unhealthy_pods
     assessment = Assessment().supports(0.8, f"{case.server_fixed} since the last crash", pods[0].status_path)
     sentence = f"{names(pods)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"

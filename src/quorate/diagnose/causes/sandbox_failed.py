@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.case import Case, names, plural
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on, pod_on
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.kube.lazy_regex import lazy_regex
@@ -47,7 +47,7 @@ PROBLEMS = (
 _RANGE = lazy_regex(r"range set: (?:\d+\.){3}(\d+)-(?:\d+\.){3}(\d+)")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = case.in_stage("creating", "init")
     for pod in pods:
         events = case.events_of(pod.pod, "FailedCreatePodSandBox", "FailedPodSandBoxStatus", "NetworkNotReady")

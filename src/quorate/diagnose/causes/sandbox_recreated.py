@@ -1,7 +1,7 @@
 """The node stops healthy containers and re-creates the sandboxes of their pods, again and again."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.model.command import describe
@@ -20,7 +20,7 @@ STOPPED = (UNSEEN_EXIT_CODE, 0, 137, 143)
 """Exit codes of containers that were told to end."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("crashing", "unready") if p.exit is None or p.exit.code in STOPPED]
     found = next((f for p in pods if (f := _recreated(case, p.pod)) is not None), None)
     if found is None:

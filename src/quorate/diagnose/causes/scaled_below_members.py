@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.command import get
 from quorate.model.fix import Fix, scale
 from quorate.model.logs.messages import messages_of
@@ -34,7 +34,7 @@ ORDINALS = r"(?<![\w.-]){name}-(?:(\d+)|\{{(\d+)\.\.\.(\d+)\}})(?![\w-])"
 MISSED = ("no-leader", "unresolved", "refused", "full", "not-a-member")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "StatefulSet" or not case.desired:
         return None
     if case.status.get(AT_LEAST) and not case.evidence.was_read("pods", case.namespace):

@@ -3,7 +3,7 @@
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import component_down, matches
 from quorate.diagnose.controllers import SCHEDULER, leader_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
@@ -38,7 +38,7 @@ def _waits_for_volume(case: Case, pod: PodState) -> bool:
     )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("unscheduled") if p.in_stage_for(case.now, 20 * SECOND)]
     ignored = [
         p

@@ -1,7 +1,7 @@
 """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -12,7 +12,7 @@ NEEDS = ("pods",)
 EXPLAINS = ("progress-deadline", "unhealthy-surge", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = case.in_stage("gated")
     if not pods:
         return None

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from quorate.diagnose.called_server import possible_servers, runs
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.revisions import newest
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import MANY, STILL, LoggedProblem, assess_complaint, logged
 from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.server_software import runs_one_of
@@ -106,7 +106,7 @@ class Change:
     is_image: bool
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find it at the server, and at the clients that complain."""
     if case.kind not in ROLLED_OUT:
         return None
@@ -184,7 +184,7 @@ def _repository(image: str) -> str:
     return re.sub(r"(:[^/:]*)?(@.*)?$", "", image)
 
 
-def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_server: bool) -> Finding | None:
+def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_server: bool) -> Hypothesis | None:
     kind = problem.message.kind
     change = _change(server, kind)
     if change is None or not _began_then(client, problem, change.since):

@@ -7,7 +7,7 @@ from quorate.diagnose.called_server import runs, server_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, pod_spec, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, advice_of, assess, log_command, logged, title_of
 from quorate.diagnose.steps import expansion
 from quorate.diagnose.stopped_consumers import stopped_consumer
@@ -44,7 +44,7 @@ SIZE = lazy_regex(r"(\d+)([kmgt]?i?b?)", re.I)
 DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind not in WORKLOADS and case.kind != "Pod":
         return None
     problem = logged(case, "full")

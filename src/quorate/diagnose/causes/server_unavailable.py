@@ -6,7 +6,7 @@ from quorate.diagnose.connections.complaints import complaint_about
 from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.host_network import pod_serving, servers_called, uses_host_network
 from quorate.diagnose.connections.listening import ready_behind, servers_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import assess, logged_problems
 from quorate.kube.pod import is_ready
 from quorate.model.fix import ObjectRef
@@ -29,14 +29,14 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it."""
     calls = [c for c in calls_of(case.evidence, case.obj) if c.service is not None]
     found = [*(_assess(case, c) for c in calls), _on_node(case)]
     return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
 
 
-def _assess(case: Case, call: Call) -> Finding | None:
+def _assess(case: Case, call: Call) -> Hypothesis | None:
     assert call.service is not None
     complaint = complaint_about(
         case.evidence, case.obj, call, "refused", "unresolved", "no-leader", "too-many-connections"
@@ -74,7 +74,7 @@ def _assess(case: Case, call: Call) -> Finding | None:
     )
 
 
-def _by_its_service(case: Case, call: Call) -> Finding | None:
+def _by_its_service(case: Case, call: Call) -> Hypothesis | None:
     """Suspect the Service, where the log does not say in known words why the pods fail: it holds only if that leads nowhere."""
     if logged_problems(case):
         return None
@@ -84,7 +84,7 @@ def _by_its_service(case: Case, call: Call) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, service.label], caused_by=service)
 
 
-def _on_node(case: Case) -> Finding | None:
+def _on_node(case: Case) -> Hypothesis | None:
     """Name the server that fails on the network of the node: etcd for the API server, which the scheduler and others need."""
     pod = next((p for p in case.in_stage("crashing", "unready", "init") if uses_host_network(p.pod)), None)
     if pod is None:

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods, retried_soon
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.fix import Create, Fix
@@ -15,7 +15,7 @@ EXPLAINS = ("controller-backlogged", "progress-deadline", "unhealthy-surge", "cr
 _MESSAGE = lazy_regex(r'error looking up service account \S+?/(\S+): serviceaccount "?([^" ]+)"? not found')
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE)
     spec = case.template.get("spec") or {}
     name = failure.match[2] if failure is not None else str(spec.get("serviceAccountName") or "default")

@@ -1,7 +1,7 @@
 """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers, troubled_server
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.model.command import kubectl, logs
@@ -13,7 +13,7 @@ TELLS_WHY = False
 NEEDS = ("services", "pods")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect."""
     signs = [s for s in signs_about(case) if s.kind in DEGRADED] if case.template else []
     if not signs:

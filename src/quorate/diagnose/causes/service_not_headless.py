@@ -5,7 +5,7 @@ from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.external_owners import HELM_RELEASE, owner_of
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logged_problems import logged, misses_no_name
 from quorate.model.command import get
 from quorate.model.fix import Fix, ObjectRef, Patch
@@ -27,7 +27,7 @@ def _needs_no_names(case: Case) -> bool:
     return not any(domain in text for text in (*(s.value for s in settings_of(case.evidence, case.obj)), *lines))
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
     service = case.evidence.get("services", case.namespace, str(name)) if name else None
     if (

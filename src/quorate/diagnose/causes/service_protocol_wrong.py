@@ -3,7 +3,7 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.listening import ContainerPort, specs_behind
 from quorate.diagnose.connections.ports import ServicePort, add_complaints, forwarding, set_port
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.kube import Obj
 from quorate.model.fix import Fix, Patch
@@ -19,7 +19,7 @@ UDP_PORTS = frozenset(
 """Ports of servers that speak UDP: names, time, logs, statistics, traces, calls, tunnels."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     ports, declared = forwarding(case)
     for port in ports:
         same = [p for p in declared if port.target in (p.number, p.name)]
@@ -46,7 +46,7 @@ def detect(case: Case) -> Finding | None:
     return next((f for p in ports if not declared and (f := _undeclared(case, p, ports)) is not None), None)
 
 
-def _half(case: Case, ports: list[ServicePort], declared: list[ContainerPort]) -> Finding | None:
+def _half(case: Case, ports: list[ServicePort], declared: list[ContainerPort]) -> Hypothesis | None:
     """Find a port on which the pods speak both protocols, of which the Service forwards one, and its callers need the other."""
     for index, port in enumerate(ports):
         number = next((p.number for p in declared if port.target in (p.number, p.name)), None)
@@ -83,7 +83,7 @@ def _half(case: Case, ports: list[ServicePort], declared: list[ContainerPort]) -
     return None
 
 
-def _undeclared(case: Case, port: ServicePort, ports: list[ServicePort]) -> Finding | None:
+def _undeclared(case: Case, port: ServicePort, ports: list[ServicePort]) -> Hypothesis | None:
     """Find it where the pods declare no ports: by the software that they run, or by callers that do not get through over TCP."""
     if port.protocol == "TCP" or _is_meant(port, ports):
         return None

@@ -4,7 +4,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.components import pod_on
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import is_headless, ready_behind
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, logged, state_of_pods
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.model.command import get
@@ -27,7 +27,7 @@ REPLACEMENTS = ("cilium", "kube-router", "antrea", "ovnkube")
 """Network plugins that do its work. Their installers switch it off by a nodeSelector that no node has."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "refused")
     service = service_of_host(case.evidence, problem.named("host"), case.namespace) if problem is not None else None
     if problem is None or service is None or is_headless(service) or not ready_behind(case.evidence, service):

@@ -5,8 +5,8 @@ from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.listening import declared_ports
 from quorate.diagnose.connections.missing import LIMITS, full_quota, is_unserved, unserved_workload
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.target import workloads
 from quorate.kube.quantity import parse
 from quorate.model.fix import Fix, Patch
@@ -18,7 +18,7 @@ NEEDS = ("resourcequotas", "services", "deployments.apps")
 TYPES = {"services.loadbalancers": "LoadBalancer", "services.nodeports": "NodePort"}
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     evidence = case.evidence
     if (
         case.kind != "ResourceQuota"
@@ -55,7 +55,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _silent(case: Case) -> Finding | None:
+def _silent(case: Case) -> Hypothesis | None:
     """Notice workloads with ports but without a Service: nothing shows that somebody misses one."""
     names = [
         w["metadata"]["name"]

@@ -12,8 +12,8 @@ from quorate.diagnose.connections.listening import declared_ports, pods_behind, 
 from quorate.diagnose.connections.missing import is_unserved
 from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.kube.lazy_regex import lazy_regex
@@ -44,7 +44,7 @@ ROLE = lazy_regex(r"(?:role|Role|active|leader|primary|master)$")
 """Labels that members of a group get while they run."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind == "Service" and not case.spec.get("selector") and (found := _without_selector(case)) is not None:
         return found
     service, workload, governing = _pair(case)
@@ -90,7 +90,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[f"Service/{name}", label], advice=advice, caused_by=subject)
 
 
-def _without_selector(case: Case) -> Finding | None:
+def _without_selector(case: Case) -> Hypothesis | None:
     """Find a Service that has no selector, and for which nobody has written endpoints instead."""
     evidence = case.evidence
     slices = [
@@ -130,7 +130,7 @@ def _without_selector(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 
 
-def _nothing_behind(case: Case) -> Finding | None:
+def _nothing_behind(case: Case) -> Hypothesis | None:
     """Find a Service that others need and for which nothing runs: its workload was deleted, or never installed."""
     selected, evidence = dict(case.spec.get("selector") or {}), case.evidence
     if (

@@ -4,7 +4,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.listening import declared_ports, is_headless, servers_of
 from quorate.diagnose.connections.ports import add_complaints, ports_of
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.server_software import has_data
 from quorate.diagnose.workload import pods_of
@@ -25,7 +25,7 @@ _VERSION = lazy_regex(r"-(?:v?\d+|blue|green|stable|canary|primary)$")
 COMPONENT = "app.kubernetes.io/component"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Compare images: versions, shards and roles of one application may well share a Service."""
     if case.kind != "Service" or not case.spec.get("selector") or is_headless(case.obj):
         return None

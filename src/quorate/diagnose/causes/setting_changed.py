@@ -5,8 +5,8 @@ import re
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.revisions import newest
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.log_advice import ADVICE
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.rollback import undo_command
@@ -40,7 +40,7 @@ LIMITS = ("pool-empty", "too-large", "too-many-requests", "too-many-files", "too
 """Kinds that say that a limit was reached: one that was raised is not the reason."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     """Find the setting that a message is about among those that the newest revision changed."""
     problem = logged(case, *KINDS) if case.kind in ROLLED_OUT and len(case.revisions) > 1 else None
     revision = newest(case)

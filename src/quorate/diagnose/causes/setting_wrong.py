@@ -5,8 +5,8 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import patch_config_map
 from quorate.diagnose.connections.settings import Setting, setting_in, settings_of
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.hidden_files import given_file
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -49,7 +49,7 @@ EXPLAINS = (
 USAGE = lazy_regex(r"usage(?: of|:) ([\w./-]+)", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if without_token(case) is not None:
         return None
     problem = logged(case, "missing-setting", "invalid-setting")
@@ -60,7 +60,7 @@ def detect(case: Case) -> Finding | None:
     return _find(case, problem, in_message=True) if problem is not None else None
 
 
-def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Finding | None:
+def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Hypothesis | None:
     """Say which setting is meant. `in_message`: the log says that it is missing or wrong; else the program only read it before it ended."""
     assessment, variable = assess(case, problem), problem.named("variable")
     if caused_by_update(case, [p.name for p in problem.pods]):
@@ -152,7 +152,7 @@ def _name_again(case: Case, holder: str, present: str, wanted: str) -> Fix:
 
 def _invalid(
     case: Case, problem: LoggedProblem, assessment: Assessment, place: Setting | None, variable: str
-) -> Finding | None:
+) -> Hypothesis | None:
     """Name the setting that the application does not understand, where it is written, and what it was before."""
     value, text = problem.named("value"), problem.message.text
     if place is None:

@@ -8,8 +8,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import is_proxy, only_watches
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube import Obj
@@ -46,7 +46,7 @@ _REFUSED = lazy_regex(
 """What proxies, kube-rbac-proxy, oauth2-proxy and nginx say when nothing listens behind them."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("crashing", "unready", "ready")[:2]:
         containers, template = pod.pod["spec"].get("containers") or (), case.template.get("spec") or {}
         for sidecar in [c for c in containers if is_proxy(c, template)] if len(containers) > 1 else ():
@@ -68,7 +68,7 @@ def _missed(case: Case, pod: PodState, sidecar: Obj) -> Iterator[tuple[int, LogL
     yield from last.items()
 
 
-def _assess(case: Case, pod: PodState, sidecar: Obj, port: int, line: LogLine) -> Finding | None:
+def _assess(case: Case, pod: PodState, sidecar: Obj, port: int, line: LogLine) -> Hypothesis | None:
     others = [c for c in pod.pod["spec"]["containers"] if c is not sidecar and not only_watches(c)]
     listening = {n: c["name"] for c in others for n in _ports(case, pod, c)}
     if not listening or port in listening or any(str(port) in json.dumps(c) for c in others):

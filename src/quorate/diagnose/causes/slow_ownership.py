@@ -1,7 +1,7 @@
 """The kubelet changes the owner of every file on a large volume (fsGroup) before it starts the pod."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.mounts import TIMED_OUT, pods_waiting_for_volumes
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
@@ -25,7 +25,7 @@ REASON = "VolumePermissionChangeInProgress"
 _RECURSIVE = lazy_regex(r"\bch(?:own|mod|grp) (?:-\w*R\w*|--recursive)\b")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("creating", "init"):
         events = case.events_of(pod.pod, REASON)
         if not events:
@@ -46,7 +46,7 @@ def detect(case: Case) -> Finding | None:
     return _untold(case) or _by_init_container(case) or _by_selinux(case)
 
 
-def _by_selinux(case: Case) -> Finding | None:
+def _by_selinux(case: Case) -> Hypothesis | None:
     """With SELinux, CRI-O gives each file a label while it creates the container, and the kubelet does not wait so long."""
     for pod in case.in_stage("config", "creating"):
         event = next(
@@ -69,7 +69,7 @@ def _by_selinux(case: Case) -> Finding | None:
     return None
 
 
-def _by_init_container(case: Case) -> Finding | None:
+def _by_init_container(case: Case) -> Hypothesis | None:
     """Charts do the same in an init container, at each start."""
     for pod in case.in_stage("init"):
         container = pod.container_spec()
@@ -99,7 +99,7 @@ def _by_init_container(case: Case) -> Finding | None:
     return None
 
 
-def _untold(case: Case) -> Finding | None:
+def _untold(case: Case) -> Hypothesis | None:
     """Before 1.33 no event tells of it: the volume is attached, and the kubelet only says that it has waited in vain."""
     for waiting in pods_waiting_for_volumes(case):
         pod, context = waiting.pod, waiting.pod.pod["spec"].get("securityContext") or {}

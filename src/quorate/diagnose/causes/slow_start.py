@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import ERROR_LINE, assess, largest_crash, log_command, run_before_kill
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probe_output import refused_login
 from quorate.diagnose.probing import Probe, find_flaw, probe_of
 from quorate.diagnose.rollback import advice_with_rollback
@@ -58,7 +58,7 @@ def _add_startup_probe(case: Case, pod: PodState, probe: Probe) -> tuple[Step, .
     return (patch_pod_spec(case.ref, containers=[changed]),)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: c.killed_by in ("startup", "liveness"))
     if crash is None:
         return _amid_its_work(case)
@@ -121,7 +121,7 @@ def detect(case: Case) -> Finding | None:
 _KILLED = lazy_regex(r"failed (liveness|startup) probe")
 
 
-def _amid_its_work(case: Case) -> Finding | None:
+def _amid_its_work(case: Case) -> Hypothesis | None:
     """Find a probe that has killed a database for the first time, or in a text without its specification, amid a recovery or upgrade."""
     for pod in case.in_stage("unready", "crashing", "unseen"):
         killing = next((m for t in case.events_of(pod.pod, "Killing") if (m := _KILLED.search(t.message))), None)

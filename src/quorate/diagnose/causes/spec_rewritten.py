@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import is_person
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
@@ -18,7 +18,7 @@ EXPLAINS = ("not-ready", "progress-deadline", "rollout-in-progress", "owner-figh
 MANY, RATE_WINDOW = 4, 10 * MINUTE
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind not in ("StatefulSet", "Deployment", "DaemonSet"):
         return None
     writers = [w for w in case.spec_writes if w.manager not in SYSTEM_MANAGERS and w.subresource != "scale"]

@@ -1,7 +1,7 @@
 """A pod is assigned to a node, but the node has not started it and reports no reason."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.model.command import describe, get
@@ -18,7 +18,7 @@ STEPS = ("SuccessfulAttachVolume", "Pulled", "Created")
 TELLING = ("FailedMount", "FailedAttachVolume", "FailedMapVolume", "FailedCreatePodSandBox", "Failed")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("creating") if p.in_stage_for(case.now, 2 * case.startup_limit(p))]
     if not pods:
         return None

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.probe_output import refused_login
 from quorate.diagnose.probing import Probe, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback
@@ -23,7 +23,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: c.killed_by == "startup")
     probe = probe_of(case, crash.first, "startup") if crash is not None else None
     if crash is None or probe is None:
@@ -46,7 +46,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in crash.pods], advice=advice)
 
 
-def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Finding | None:
+def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
     meaning = refused_login(case, probe)
     if meaning is None:
         return None

@@ -5,7 +5,7 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.claims import PendingClaim, pending_claims
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, words_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube.quantity import parse
 from quorate.model.command import get, grep, logs
@@ -20,7 +20,7 @@ CAPACITIES = "csistoragecapacities.storage.k8s.io"
 _REASON = "did not have enough free storage"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     waiting = find_unschedulable(case, _REASON)
     if waiting is None:
         return None

@@ -11,7 +11,7 @@ from quorate.diagnose.claims import (
     list_names,
     pending_claims,
 )
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, storage_class_name
 from quorate.kube.suggestions import nearest
@@ -32,7 +32,7 @@ EXPLAINS = (
 PROVISIONED = "pv.kubernetes.io/provisioned-by"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     classes_read = case.evidence.was_read(CLASSES)
     found = []
     for claim in pending_claims(case):

@@ -5,7 +5,7 @@ from collections import Counter
 from quorate.diagnose.case import Case
 from quorate.diagnose.claim_class import LIST_CLASSES, change_class
 from quorate.diagnose.claims import CLASSES, assess, concerned_objects, has_class_name, list_names, pending_claims
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
 from quorate.model.command import get
@@ -17,7 +17,7 @@ NEEDS = ("persistentvolumeclaims", "storageclasses.storage.k8s.io", "events")
 EXPLAINS = ("claim-pending", "provisioner-silent", "progress-deadline", "bootstrap-deadlock")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     claims = [p for p in pending_claims(case) if not (has_class_name(p.obj) or p.volume_name or p.delayed)]
     classes_read = case.evidence.was_read(CLASSES)
     default = default_class(case.evidence.list(CLASSES))

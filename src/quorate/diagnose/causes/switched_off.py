@@ -8,7 +8,7 @@ from dataclasses import replace
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import set_value
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
@@ -53,7 +53,7 @@ LONG = 5
 """Shorter words stand in others by chance."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("ready")[:2]:
         for container in pod.pod["spec"].get("containers") or ():
             if not may_say(case.evidence, pod.pod, container["name"], ("abled", "ed off", "deactivated")):
@@ -64,7 +64,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _assess(case: Case, pod: PodState, container: str, lines: Sequence[LogLine]) -> Finding | None:
+def _assess(case: Case, pod: PodState, container: str, lines: Sequence[LogLine]) -> Hypothesis | None:
     found = [(i, w, m["what"]) for i, w in enumerate(lines) if (m := _OFF.search(w.text))]
     times = Counter(_stems(what) for _, _, what in found)
     for i, line, what in reversed(found):

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import (
     UnschedulablePods,
@@ -48,7 +48,7 @@ STATES = {
 """What the taints mean that Kubernetes sets itself."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *REASONS)
     if blocked_pods is None:
         return None
@@ -133,7 +133,7 @@ def _nearly_tolerated(pod: Obj, taint: Obj) -> str:
 
 def _sent_to_control_planes(
     case: Case, blocked: UnschedulablePods, assessment: Assessment, key: str, nodes: Sequence[Obj]
-) -> Finding | None:
+) -> Hypothesis | None:
     """Say that a pod asks for the nodes of the control plane, while the cluster has others."""
     field = "nodeSelector" if blocked.pods[0].pod["spec"].get("nodeSelector") else "node affinity"
     sentence = (
@@ -153,7 +153,7 @@ def _sent_to_control_planes(
 
 def _only_control_planes(
     blocked: UnschedulablePods, assessment: Assessment, keys: list[str], nodes: Sequence[Obj]
-) -> Finding | None:
+) -> Hypothesis | None:
     """Say that a cluster has no node for ordinary pods, as one that was made with a single machine."""
     which = f"{node_names(list(nodes))}, the only {'node' if len(nodes) == 1 else 'nodes'}," if nodes else "every node"
     sentence = (
@@ -169,7 +169,7 @@ def _only_control_planes(
     return assessment.finding(ID, "The cluster has only control planes", sentence, objects=objects, advice=advice)
 
 
-def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) -> Finding | None:
+def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) -> Hypothesis | None:
     """Name the state of the nodes for which Kubernetes has set the taints, where only the scheduler's message was seen."""
     sentence = f"{names(blocked.pods)} cannot be scheduled: all nodes {state}"
     advice = Fix(

@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.ports import add_complaints, ask_port, forwarding, port_names, set_port
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.fix import Fix
@@ -19,7 +19,7 @@ OF_ITS_OWN = lazy_regex(r"metrics|exporter|prometheus|https|tls|admin")
 """Names of ports for which the only other one is no substitute."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     ports, declared = forwarding(case)
     names, numbers = {p.name for p in declared}, {p.number for p in declared}
     port = next((p for p in ports if isinstance(p.target, str) and p.target not in names), None)

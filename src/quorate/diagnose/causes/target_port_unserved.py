@@ -17,7 +17,7 @@ from quorate.diagnose.connections.ports import (
     set_port,
 )
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probing import own_ports
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.fix import Fix
@@ -29,7 +29,7 @@ NEEDS = ("services", "pods")
 METRICS = lazy_regex(r"metric|prom|exporter|monitor|telemetry")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     ports, declared = forwarding(case)
     for port in ports:
         if isinstance(port.target, int) and not any(p.number == port.target for p in declared):
@@ -39,7 +39,7 @@ def detect(case: Case) -> Finding | None:
     return next((f for p in ports if (f := _to_metrics(case, p, declared)) is not None), None)
 
 
-def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) -> Finding | None:
+def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) -> Hypothesis | None:
     """Find a port for clients that leads to the port for metrics: something answers there, but not what they ask for."""
     target = next((p for p in declared if p.number == port.target and METRICS.search(p.name)), None)
     main = [p for p in declared if p.name and not ASIDE.search(p.name)]
@@ -65,7 +65,9 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
     )
 
 
-def _assess(case: Case, port: ServicePort, ports: list[ServicePort], declared: list[ContainerPort]) -> Finding | None:
+def _assess(
+    case: Case, port: ServicePort, ports: list[ServicePort], declared: list[ContainerPort]
+) -> Hypothesis | None:
     """Weigh it: containers need not declare the ports on which they listen."""
     targets = {p.target for p in ports}
     unused = [p for p in declared if p.number not in targets and p.name not in targets and p.protocol == port.protocol]

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
@@ -21,7 +21,7 @@ LONG_HOOK = 20 * MINUTE
 """Hooks that hand over a role or drain connections are done by then. Operators allow days for those that wait for their group."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("terminating") if overdue(case, p) and not p.pod["metadata"].get("finalizers")]
     pods = [p for p in pods if p.since is not None]  # a table does not tell since when
     if not pods:
@@ -60,7 +60,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice)
 
 
-def _held_by_hook(case: Case) -> Finding | None:
+def _held_by_hook(case: Case) -> Hypothesis | None:
     """Find a member that cannot be replaced because its preStop hook goes on, within a very long grace period."""
     for pod in case.in_stage("terminating") if case.kind in ("StatefulSet", "Pod") else ():
         if (

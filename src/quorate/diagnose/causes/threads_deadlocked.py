@@ -1,7 +1,7 @@
 """Threads of an application wait for each other's locks, and so for ever."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, log_command, logged, state_of_pods
 from quorate.diagnose.stack_frames import own_frame
 from quorate.diagnose.workload import ROLLED_OUT
@@ -29,7 +29,7 @@ EXPLAINS = (
 HELD = lazy_regex(r'which is held by "([^"]+)"')
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "deadlock")
     if problem is None:
         return None

@@ -7,7 +7,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.template_changes import latest_changes
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.lines import lasting_lines
@@ -28,7 +28,7 @@ _OF_OTHER = frozenset({"poll", "idle", "flush", "batch", "shutdown", "linger", "
 """Timeouts that are short on purpose."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for setting in _short_settings(case):
         for pod in case.in_stage("ready", "unready", "crashing")[:2]:
             for container in pod.pod["spec"].get("containers") or ():
@@ -50,7 +50,7 @@ def _short_settings(case: Case) -> Iterator[Setting]:
             yield setting
 
 
-def _finding(case: Case, setting: Setting, where: str, line: str) -> Finding | None:
+def _finding(case: Case, setting: Setting, where: str, line: str) -> Hypothesis | None:
     text = f"{setting.place} of {setting.holder} is {setting.value}"
     assessment = Assessment().supports(0.65, text, setting.holder).supports(0.6, f"its log says: {line[:300]}", where)
     old = next((c.old for c in latest_changes(case) if c.what == f"variable {setting.key}"), "")

@@ -3,7 +3,7 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import complaining_callers
 from quorate.diagnose.connections.listening import is_headless, ready_behind
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.model.fix import Fix, Patch
 
 ID = "traffic-policy-local"
@@ -11,7 +11,7 @@ TITLE = "A Service leads only to pods on the node of the caller"
 NEEDS = ("services", "pods")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Service" or case.spec.get("internalTrafficPolicy") != "Local" or is_headless(case.obj):
         return None
     nodes = {str(p["spec"].get("nodeName") or "") for p in ready_behind(case.evidence, case.obj)}

@@ -1,7 +1,7 @@
 """A pasted text tells of a well-known trouble of networks, and shows the setting that it comes from."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.model.command import Command
@@ -25,7 +25,7 @@ EXPLAINS = (
 RESOURCES = ("ingresses.networking.k8s.io", "services", "networkpolicies.networking.k8s.io")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     found = told_trouble(case.evidence.text)
     if found is None or _subject(case.evidence) is not case.obj:
         return None

@@ -1,7 +1,7 @@
 """The rollout is stuck: its new pods do not become available, so the old ones stay."""
 
 from quorate.diagnose.case import Case, names, plural, verb
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.model.command import describe
 
@@ -12,7 +12,7 @@ NEEDS = ("deployments.apps", "replicasets.apps", "pods")
 EXPLAINS = ("progress-deadline",)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind != "Deployment" or case.strategy != "RollingUpdate" or not case.update_hash or not case.outdated:
         return None
     unhealthy = [

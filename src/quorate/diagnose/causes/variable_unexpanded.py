@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.called_server import server_of, troubled_clients
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -49,7 +49,7 @@ _OF_SHELL = lazy_regex(r"\$(?:\{([A-Za-z_]\w*)\}|([A-Z][A-Z0-9]*_[A-Z0-9_]+))")
 _LOGIN = lazy_regex(r"pass|pwd|token|secret|cred|user|login|key", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for problem in logged_problems(case):
         for found in unexpanded(case.evidence, case.namespace, problem.spec):
             if _explains(case, problem, found):
@@ -66,7 +66,7 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _of_a_shell(case: Case, problem: LoggedProblem) -> Finding | None:
+def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Find $NAME or ${NAME} in the value of a variable, and as it is in the error: Kubernetes knows only $(NAME)."""
     for variable in problem.spec.get("env") or ():
         found = _OF_SHELL.search(str(variable.get("value") or ""))
@@ -93,7 +93,7 @@ def _explains(case: Case, problem: LoggedProblem, found: Unexpanded) -> bool:
     return any(text in line.text.lower() for line in log_of(case.evidence, problem.first.pod, problem.container))
 
 
-def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Finding | None:
+def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Hypothesis | None:
     where = f"{problem.first.label} spec.containers[{problem.container}].{found.field}"
     assessment = assess(case, problem).supports(0.9, found.sentence, where)
     sentence = f"{state_of_pods(problem)}: {found.sentence}: {problem.message.text}"
@@ -101,7 +101,7 @@ def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Finding | Non
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=_advice(case, found))
 
 
-def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client: bool) -> Finding | None:
+def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client: bool) -> Hypothesis | None:
     """Say that the text has become the password of a server, which refuses clients that know the real one."""
     containers = pod_spec(server.obj).get("containers") or ()
     texts = (u for c in containers for u in unexpanded(server.evidence, server.namespace, c))

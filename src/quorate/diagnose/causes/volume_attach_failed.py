@@ -6,7 +6,7 @@ from quorate.diagnose.attachments import failed_detachment
 from quorate.diagnose.case import Case
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, pod_down_on, words_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_driver
 from quorate.diagnose.mounts import MULTI_ATTACH, pods_waiting_for_volumes, start_driver, unregistered_driver
@@ -31,7 +31,7 @@ _GONE = lazy_regex(
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for waiting_pod in pods_waiting_for_volumes(case):
         if (kept := failed_detachment(case, waiting_pod.pod, ID)) is not None:
             return kept

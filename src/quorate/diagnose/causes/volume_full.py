@@ -4,7 +4,7 @@ from typing import Any
 
 from quorate.diagnose.called_server import label_of, server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -41,7 +41,7 @@ EXPLAINS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "disk-full")
     if problem is None:
         return None
@@ -106,7 +106,7 @@ def _of_all_pods(case: Case, problem: LoggedProblem, claim: Obj | None) -> list[
     return [c for name in names if (c := case.evidence.get("persistentvolumeclaims", case.namespace, name)) is not None]
 
 
-def _server_full(case: Case, problem: LoggedProblem) -> Finding | None:
+def _server_full(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Assess the complaint of a client: not its own disk is full, but that of the server."""
     server = server_of(case, problem.message)
     who = f"{problem.message.phrase.software}{f' ({label_of(server)})' if server is not None else ''}"
@@ -120,7 +120,7 @@ def _server_full(case: Case, problem: LoggedProblem) -> Finding | None:
     )
 
 
-def _disk_full(case: Case, problem: LoggedProblem, mount: str) -> Finding | None:
+def _disk_full(case: Case, problem: LoggedProblem, mount: str) -> Hypothesis | None:
     """Assess a full emptyDir, or the disk of the node, on which containers write what is in no volume."""
     where = f"the volume at {mount}" if mount else f"the disk of {problem.first.node or 'its node'}"
     if not problem.spec.get("image"):  # then its volumes are not known

@@ -1,7 +1,7 @@
 """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube.pod import claim_names
 from quorate.model.fix import Fix
@@ -14,7 +14,7 @@ EXPLAINS = ("progress-deadline", "unhealthy-surge")
 REASON = "ReadWriteOncePod access mode already in-use by another pod"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None

@@ -1,7 +1,7 @@
 """The nodes already have the maximum number of volumes attached."""
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -14,7 +14,7 @@ EXPLAINS = ("progress-deadline", "bootstrap-deadlock")
 REASON = "exceed max volume count"
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None

@@ -6,7 +6,7 @@ from dataclasses import replace
 from quorate.diagnose.attachments import ATTACHMENTS, failed_detachment
 from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.mounts import MULTI_ATTACH, holder_in, pods_waiting_for_volumes
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
@@ -35,7 +35,7 @@ _OFF = lazy_regex(
 """Somebody says that a node is off."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for waiting_pod in pods_waiting_for_volumes(case):
         event = next((t for t in reversed(waiting_pod.attach) if MULTI_ATTACH.search(t.message)), None)
         attachment = _held_elsewhere(case, waiting_pod.pod.node, claim_names(waiting_pod.pod.pod))
@@ -125,7 +125,7 @@ def _user(case: Case, pod: PodState, message: str) -> PodState | None:
     return None
 
 
-def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -> Finding | None:
+def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -> Hypothesis | None:
     """Blame that two pods share a volume which one node can have: waiting does not end that."""
     owner = workload_of(case.evidence, user.pod)
     label, there = label_of(owner), f" on {user.node}" if user.node else ""

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -41,7 +41,7 @@ IN_MEMORY = ("redis", "valkey", "keydb", "dragonfly")
 """Servers whose newest data is only in memory."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if (problem := logged(case, "wrong-file-system")) is not None:
         advice = advice_of(problem, "Keep this data on a block volume", log_command(case, problem))
         objects = [*problem.labels, case.label]
@@ -122,7 +122,7 @@ def _without_fs_group(case: Case, volume: Obj) -> str:
     return "an NFS export" if "nfs" in source else "a hostPath" if "hostPath" in source else ""
 
 
-def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Finding | None:
+def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Hypothesis | None:
     """Everybody may write to an emptyDir: what is in the way was put there in this pod, and outlives a restart of its node."""
     assessment = assess(case, problem).contradicts(0.2, "who wrote the file is not known")
     sentence = f"{state_of_pods(problem)}: emptyDir {volume} has files that it may not replace, of an earlier run or another container: {problem.message.text}"

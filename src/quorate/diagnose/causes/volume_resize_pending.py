@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.components import find_component, words_of
-from quorate.diagnose.finding import Assessment, Finding, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
@@ -21,7 +21,7 @@ EXPLAINS = ()
 _TOO_SOON = lazy_regex(r"ModificationRateExceeded|modification rate per volume|wait at least \d+ hours", re.I)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     for claim in case.claims:
         status = claim.get("status") or {}
         capacity = (status.get("capacity") or {}).get("storage")

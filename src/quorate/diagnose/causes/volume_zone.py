@@ -1,7 +1,7 @@
 """The pod's volume is pinned to a zone or node where the pod cannot run."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import (
     lost_node,
     matches_affinity,
@@ -27,7 +27,7 @@ REASONS = (
 )
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *REASONS)
     if blocked_pods is None:
         return None

@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get, grep
 from quorate.model.fix import Fix
@@ -17,7 +17,7 @@ EXPLAINS = ("controller-backlogged", "progress-deadline", "unhealthy-surge", "cr
 _MESSAGE = lazy_regex(r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)', re.S)
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE)
     if failure is None:
         return None

@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.listening import declared_ports, ready_behind, servers_of
 from quorate.diagnose.connections.policies import closed_from_outside
 from quorate.diagnose.connections.ports import ports_of
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import command, get, grep, placeholder
@@ -84,7 +84,7 @@ ALLOW = Manual(
 CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE)
     if failure is not None:
         assessment, match, subject = assess(failure), failure.match, f"{failure.subject} cannot be created"
@@ -181,7 +181,7 @@ def _server(case: Case, namespace: str, name: str) -> ObjectRef | None:
     return ObjectRef(server["kind"], namespace, server["metadata"]["name"])
 
 
-def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessment) -> Finding | None:
+def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessment) -> Hypothesis | None:
     """Explain a webhook that keeps its own pods from being created: nobody is left who could admit them."""
     sentence = f"{case.label} answers webhook {webhook}, which also concerns its own pods: as none of them runs, none can be created"
     commands = [Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found]

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.controllers import MANAGER, OBSERVE_LIMIT, last_controller_event, leader_of, peers, unobserved_for
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.quantity import compare
 from quorate.model.command import describe, get, grep, kubectl
@@ -14,7 +14,7 @@ NEEDS = ("resourcequotas", "controllerrevisions.apps", "replicasets.apps", "even
 EXPLAINS = ("controller-backlogged", "controller-down", "progress-deadline")
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     if case.kind not in REVISION_RESOURCES:
         return None
     for failure in case.creation_failures:
@@ -73,7 +73,7 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _found(case: Case, assessment: Assessment, message: str) -> Finding | None:
+def _found(case: Case, assessment: Assessment, message: str) -> Hypothesis | None:
     resource = REVISION_RESOURCES[case.kind].partition(".")[0]
     advice = Fix(
         f"Let the controller create {resource} again: raise the quota, or correct the webhook or policy that refuses them",

@@ -1,7 +1,7 @@
 """A program of an image does not run on the processor of its node: it is of another architecture, or needs a newer one."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged
 from quorate.kube.clock import SECOND
 from quorate.kube.owners import WORKLOADS
@@ -30,7 +30,7 @@ NO_PROGRAM = (1, 126, 128, 255)
 """Exit codes with which runtimes and shells say that they could not run it."""
 
 
-def detect(case: Case) -> Finding | None:
+def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "exec-format", "old-processor")
     if problem is None:
         return _by_nodes(case)
@@ -83,7 +83,7 @@ def _keep_on(case: Case, right: str, wrong: str) -> Fix:
     return Fix(summary, (patch,) if case.kind in WORKLOADS else (), "its pods are replaced")
 
 
-def _by_nodes(case: Case) -> Finding | None:
+def _by_nodes(case: Case) -> Hypothesis | None:
     """Find it without a log: the same pods end at once on each node of one architecture, and run on those of another."""
     pods = case.in_stage("crashing", "init")
     ready = [p for p in case.in_stage("ready") if pods and case.hash_of(p) == case.hash_of(pods[0])]
@@ -115,7 +115,7 @@ def _by_nodes(case: Case) -> Finding | None:
     )
 
 
-def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Finding | None:
+def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Hypothesis | None:
     nodes = sorted({p.node for p in problem.pods if p.node})
     sentence = f"{names(problem.pods)} cannot run: {image} needs a newer processor than {', '.join(nodes) or 'its node'} has: {problem.message.text}"
     advice = Fix(

@@ -20,7 +20,7 @@ from quorate.diagnose.connections.mislabelled import Mislabelled, mislabelled
 from quorate.diagnose.connections.policies import closing, peer_of, refusing
 from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.connections.settings import pod_spec, settings_of
-from quorate.diagnose.finding import Assessment
+from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
 from quorate.kube.ages import human_duration

@@ -7,7 +7,7 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import complaining_callers
 from quorate.diagnose.connections.listening import ContainerPort, declared_ports, is_headless, specs_behind
-from quorate.diagnose.finding import Assessment
+from quorate.diagnose.hypothesis import Assessment
 from quorate.model.command import NUMBER
 from quorate.model.fix import Fix, Patch
 

@@ -5,10 +5,10 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import Owner, helm_release, owner_of, owner_of_object
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.forbidden import CLAIMS, forbidden_reason
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.remedies import RemedyModule, load
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
@@ -18,7 +18,7 @@ from quorate.model.kubectl import shell_lines
 Values = dict[str, str]
 
 
-def remedies_for(case: Case, finding: Finding) -> list[Remedy]:
+def remedies_for(case: Case, finding: Hypothesis) -> list[Remedy]:
     """Return the remedies for a finding, in the order in which they are tried."""
     out = list(finding.advice.remedies)
     for remedy in load().values():
@@ -28,7 +28,7 @@ def remedies_for(case: Case, finding: Finding) -> list[Remedy]:
     return out
 
 
-def choose(case: Case, finding: Finding, values: Values) -> Plan:
+def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
     """Plan the first remedy of a finding that applies. Raises RemedyError with the reason of each if none does."""
     reasons: list[str] = []
     missing_value: MissingValueError | None = None
@@ -58,7 +58,7 @@ def remedy_named(name: str) -> RemedyModule:
     return remedy
 
 
-def choose_named(case: Case, findings: Sequence[Finding], name: str, values: Values, target: str) -> Plan:
+def choose_named(case: Case, findings: Sequence[Hypothesis], name: str, values: Values, target: str) -> Plan:
     """Plan a remedy by its name, with the parameters of a finding that names it too. Raises RemedyError."""
     remedy = remedy_named(name)
     parameters = _checked(remedy, values)

@@ -4,8 +4,8 @@ from typing import Any
 
 from quorate.diagnose.awaited_jobs import preparing_job
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.steps import PlanStep, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.workload import Revision
 from quorate.model.events import instant
 from quorate.model.fix import Delete, ObjectRef, Patch, Remedy, Wait
@@ -145,7 +145,7 @@ def rollback_remedy(case: Case) -> Remedy:
     return Remedy("fix-then-delete" if waits else "undo", case.label)
 
 
-def suggest_rollback(remedy: str, case: Case, finding: Finding) -> Remedy | None:
+def suggest_rollback(remedy: str, case: Case, finding: Hypothesis) -> Remedy | None:
     """Return the reference to this remedy if it is the one that goes back, and if that helps against the finding."""
     rollback = rollback_remedy(case)
     helps = finding.cause in TEMPLATE_CAUSES and revision_before_trouble(case) is not None

@@ -16,14 +16,14 @@ from functools import lru_cache
 from importlib import import_module, resources
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan
+from quorate.diagnose.hypothesis import Hypothesis as Hypothesis
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Remedy
 
 
-def _suggest_nothing(case: Case, finding: Finding) -> Remedy | None:
+def _suggest_nothing(case: Case, finding: Hypothesis) -> Remedy | None:
     return None
 
 
@@ -35,7 +35,7 @@ class RemedyModule:
     parameters: dict[str, str]
     needs: tuple[ListRequest, ...]
     plan: Callable[[RemedyContext], Plan]
-    suggest: Callable[[Case, Finding], Remedy | None]
+    suggest: Callable[[Case, Hypothesis], Remedy | None]
 
 
 @lru_cache(maxsize=1)

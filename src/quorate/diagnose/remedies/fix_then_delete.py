@@ -5,10 +5,10 @@ deleted before the rollback, the new one fails too.
 """
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.revisions import choose_revision, delete_blocking_pods, revert, suggest_rollback
 from quorate.diagnose.fixing.steps import Plan, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.fix import Remedy
 
 ID = "fix-then-delete"
@@ -17,7 +17,7 @@ PARAMETERS = {"to": "the revision's number (kubectl rollout history) or name; de
 NEEDS = ()
 
 
-def suggest(case: Case, finding: Finding) -> Remedy | None:
+def suggest(case: Case, finding: Hypothesis) -> Remedy | None:
     return suggest_rollback(ID, case, finding)
 
 

@@ -4,9 +4,9 @@ from fractions import Fraction
 from typing import Any
 
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
@@ -22,7 +22,7 @@ NEEDS = ()
 KNOWN = ("namespace", "missing", "quota")
 
 
-def suggest(case: Case, finding: Finding) -> Remedy | None:
+def suggest(case: Case, finding: Hypothesis) -> Remedy | None:
     """Suggest this remedy if a quota for revisions has no room for the newest one."""
     limit = f"count/{REVISION_RESOURCES.get(case.kind, '')}"
     if finding.cause != "writes-rejected":

@@ -5,9 +5,9 @@ Without publishNotReadyAddresses no pod has a DNS name before it is ready. So bo
 """
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.remedies import recreate
 from quorate.model.fix import ObjectRef, Patch, Remedy
 
@@ -17,7 +17,7 @@ PARAMETERS: dict[str, str] = {}
 NEEDS = ()
 
 
-def suggest(case: Case, finding: Finding) -> Remedy | None:
+def suggest(case: Case, finding: Hypothesis) -> Remedy | None:
     return Remedy(ID, case.label) if finding.cause == "bootstrap-deadlock" else None
 
 

@@ -1,7 +1,6 @@
 """Restores the template of an earlier revision, like `kubectl rollout undo`. Only the template changes."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.revisions import (
     KINDS_WITH_REVISIONS,
@@ -11,6 +10,7 @@ from quorate.diagnose.fixing.revisions import (
     suggest_rollback,
 )
 from quorate.diagnose.fixing.steps import Plan, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.fix import Remedy
 
 ID = "undo"
@@ -19,7 +19,7 @@ PARAMETERS = {"to": "the revision's number (kubectl rollout history) or name; de
 NEEDS = ()
 
 
-def suggest(case: Case, finding: Finding) -> Remedy | None:
+def suggest(case: Case, finding: Hypothesis) -> Remedy | None:
     return suggest_rollback(ID, case, finding)
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.diagnose.diagnosis import Diagnosis, worst
-from quorate.diagnose.finding import BlastRadius, EvidenceItem, Finding
+from quorate.diagnose.hypothesis import BlastRadius, EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.shared_causes import SharedCause
 from quorate.kube.clock import Instant
@@ -96,7 +96,7 @@ def _time(at: Instant | None) -> str | None:
     return None if at is None else time_text(at)
 
 
-def _finding(finding: Finding) -> Data:
+def _finding(finding: Hypothesis) -> Data:
     return {
         "cause": finding.cause,
         "title": finding.title,

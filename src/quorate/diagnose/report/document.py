@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.finding import EvidenceItem, Finding
+from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.shared_causes import SharedCause, by_importance
 from quorate.diagnose.workload import KINDS, OTHERS
@@ -222,7 +222,7 @@ def _shared_cause(cause: SharedCause) -> Section:
 # -- one object
 
 
-def _first(diagnosis: Diagnosis) -> Finding | None:
+def _first(diagnosis: Diagnosis) -> Hypothesis | None:
     return diagnosis.first or next(iter(diagnosis.findings), None)
 
 
@@ -258,7 +258,7 @@ def _state(diagnosis: Diagnosis) -> Iterator[Block]:
         yield _line("Look here next:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))
 
 
-def _finding(number: int, finding: Finding, diagnosis: Diagnosis, view: View) -> list[Block]:
+def _finding(number: int, finding: Hypothesis, diagnosis: Diagnosis, view: View) -> list[Block]:
     certainty = Span(f", {finding.confidence:.0%}, {finding.likelihood}{finding.place})", "dim")
     title = (Span(finding.title, "strong"), Span(" (", "dim"), Span(finding.cause, "code"), certainty)
     blocks: list[Block] = [Paragraph(finding.sentence)] if finding.sentence != finding.title else []
@@ -274,7 +274,7 @@ def _finding(number: int, finding: Finding, diagnosis: Diagnosis, view: View) ->
     return [Section(title, blocks, mark=f"{number}. ")]
 
 
-def _evidence(finding: Finding, now: Instant, verbose: bool) -> Iterator[Item]:
+def _evidence(finding: Hypothesis, now: Instant, verbose: bool) -> Iterator[Item]:
     def text(item: EvidenceItem) -> Text:
         where = f"  [{item.where}]" if item.where and verbose else ""
         return item.message, Span(where + ("" if item.at is None else f" ({_ago(now, item.at)})"), "dim")
@@ -285,7 +285,7 @@ def _evidence(finding: Finding, now: Instant, verbose: bool) -> Iterator[Item]:
     yield from (Item(missing, mark=Span("? ", "warning")) for missing in finding.missing[:few])
 
 
-def _advice(finding: Finding, offer: Sequence[str] = ()) -> list[Block]:
+def _advice(finding: Hypothesis, offer: Sequence[str] = ()) -> list[Block]:
     advice = finding.advice
     if not advice.title:
         return []

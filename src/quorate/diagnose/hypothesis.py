@@ -1,4 +1,4 @@
-"""Findings: possible causes with the evidence for and against them, and their confidence."""
+"""Hypotheses: possible causes with the evidence for and against them, and their confidence."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -62,7 +62,7 @@ class BlastRadius:
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class Hypothesis:
     """A possible cause. `cause` is the id of its file in causes/.
 
     caused_by  another object whose problem is the cause of this one, such as the Service that a workload calls. The diagnosis
@@ -161,12 +161,12 @@ class Assessment:
         caused_by: ObjectRef | None = None,
         suspect: ObjectRef | None = None,
         waits_for: Sequence[str] = (),
-    ) -> Finding | None:
+    ) -> Hypothesis | None:
         """Return the finding; None without supporting evidence."""
         if not self.supporting or self.confidence <= 0:
             return None
         times = [p.at for p in self.supporting if p.at is not None]
-        return Finding(
+        return Hypothesis(
             cause=cause,
             title=title,
             sentence=readable(sentence),
