@@ -105,9 +105,9 @@ def requests(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
     out: list[tuple[str, str]] = []
     handle = WorldApi.handle
 
-    def counted(self: WorldApi, method: str, path: str, *rest: Any) -> Any:
-        out.append((method, path))
-        return handle(self, method, path, *rest)
+    def counted(self: WorldApi, request: Any, *rest: Any) -> Any:
+        out.append((request.method, request.path))
+        return handle(self, request, *rest)
 
     monkeypatch.setattr(WorldApi, "handle", counted)
     return out

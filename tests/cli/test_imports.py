@@ -8,7 +8,7 @@ ROOT = Path(__file__).parents[2]
 NEVER = {
     "asyncio",
     "cryptography",
-    "httptools",
+    "aiohttp",
     "jwt",
     "pydantic",
     "regex",

@@ -1,28 +1,29 @@
 """A reflector lists and watches a live cluster; the exporter serves its metrics."""
 
+from click.testing import CliRunner
+from collections.abc import Callable
+from collections.abc import Iterator
+from pathlib import Path
+from prometheus_client.parser import text_string_to_metric_families
+from quorate.cli.main import app
+from quorate.kube.clock import MILLISECOND
+from quorate.monitoring.metrics import CONTENT_TYPE
+from quorate.simulator.backoff import Backoff
+from quorate.sources.cluster import reflector
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.connect import connect
+from quorate.sources.cluster.listwatch import ListWatch
+from quorate.system.listening import ListenError
+from quorate.testing.cluster import Cluster
+from quorate.watch.exporting import ClusterMetrics
+from quorate.watch.exporting import ExportOptions
+from quorate.watch.exporting import metrics_server
+from typing import Any
+import pytest
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Callable, Iterator
-from pathlib import Path
-from typing import Any
-
-import pytest
-from click.testing import CliRunner
-from prometheus_client.parser import text_string_to_metric_families
-
-from quorate.cli.main import app
-from quorate.kube.clock import MILLISECOND
-from quorate.monitoring.exporter import Exporter
-from quorate.monitoring.metrics import CONTENT_TYPE
-from quorate.simulator.backoff import Backoff
-from quorate.simulator.server.serve import ListenError
-from quorate.sources.cluster import reflector
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
-from quorate.sources.cluster.connect import connect
-from quorate.sources.cluster.listwatch import ListWatch
-from quorate.testing.cluster import Cluster
-from quorate.watch.exporting import ClusterMetrics, ExportOptions
 
 Lines = list[str]
 
@@ -253,8 +254,8 @@ def get(url: str) -> tuple[int, str, bytes]:
 
 
 def test_metrics_are_served(metrics: ClusterMetrics) -> None:
-    server = Exporter("127.0.0.1", 0, metrics, CONTENT_TYPE)
-    end = server.in_background()
+    server = metrics_server(metrics, "127.0.0.1", 0)
+    server.start()
     try:
         code, content_type, body = get(f"{server.url}/metrics")
         assert (code, content_type) == (200, CONTENT_TYPE)
@@ -263,9 +264,9 @@ def test_metrics_are_served(metrics: ClusterMetrics) -> None:
         assert get(f"{server.url}/readyz")[::2] == (200, b"ok\n")
         assert get(f"{server.url}/secrets")[0] == 404
         with pytest.raises(ListenError, match="--port"):
-            Exporter("127.0.0.1", int(server.url.rpartition(":")[2]), metrics, CONTENT_TYPE)
+            metrics_server(metrics, "127.0.0.1", int(server.url.rpartition(":")[2]))
     finally:
-        end()
+        server.stop()
 
 
 class Waiting:
@@ -277,13 +278,13 @@ class Waiting:
 
 
 def test_readiness_requires_complete_lists() -> None:
-    server = Exporter("127.0.0.1", 0, Waiting(), CONTENT_TYPE)
-    end = server.in_background()
+    server = metrics_server(Waiting(), "127.0.0.1", 0)
+    server.start()
     try:
         assert get(f"{server.url}/readyz")[::2] == (503, b"still to be listed: pods\n")
         assert get(f"{server.url}/livez")[0] == 200
     finally:
-        end()
+        server.stop()
 
 
 # -- the command

@@ -4,16 +4,22 @@ from collections.abc import Callable
 from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
-
 from quorate.kube import Obj
-from quorate.monitoring.change_metrics import ChangeMetrics, ends_attaching
-from quorate.monitoring.exporter import Exporter
-from quorate.monitoring.metrics import CONTENT_TYPE, Exposition
+from quorate.monitoring.change_metrics import ChangeMetrics
+from quorate.monitoring.change_metrics import ends_attaching
+from quorate.monitoring.metrics import CONTENT_TYPE
+from quorate.monitoring.metrics import Exposition
 from quorate.monitoring.metrics import all_metrics as shown_kinds
-from quorate.simulator.server.serve import ListenError
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.connect import connect
-from quorate.sources.cluster.reflector import Reflector, kind_of
+from quorate.sources.cluster.reflector import Reflector
+from quorate.sources.cluster.reflector import kind_of
+from quorate.system.listening import ListenError
+from typing import TYPE_CHECKING
+import time
+
+if TYPE_CHECKING:
+    from quorate.system.http_server import RouteServer
 
 LIST_TIMEOUT = 60.0
 """Seconds in which `export_once` must have listed everything."""
@@ -78,15 +84,39 @@ class ClusterMetrics:
         return "".join(out).encode()
 
 
+def metrics_server(metrics: ClusterMetrics, host: str, port: int) -> "RouteServer":
+    """Return a server, not yet started, of /metrics for Prometheus, /livez and /readyz for a kubelet. Raises ListenError."""
+    from quorate.system.http_server import TEXT, RequestError, Route, RouteServer  # `export_once` serves nothing
+
+    def readiness(_: object) -> bytes:
+        is_ready, message = metrics.readiness()
+        if not is_ready:
+            raise RequestError(503, message.rstrip())
+        return message.encode()
+
+    routes = {
+        "/": Route(b"Metrics are at /metrics; /livez and /readyz report its health.\n", TEXT),
+        "/metrics": Route(lambda _: metrics.metrics(), CONTENT_TYPE),
+        "/readyz": Route(readiness, TEXT),
+        **dict.fromkeys(("/livez", "/healthz"), Route(b"ok\n", TEXT)),
+    }
+    return RouteServer(host, port, routes)
+
+
 def export(options: ExportOptions, ready: Callable[[str, str], None], log: Callable[[str], None]) -> None:
     """Serve until interrupted. Calls `ready` with the cluster's name and the URL of the metrics.
 
     Raises ClusterError, ListenError.
     """
     with closing(ClusterMetrics(options, log)) as metrics:
-        server = Exporter(options.listen, options.port, metrics, CONTENT_TYPE)
-        ready(metrics.source, f"{server.url}/metrics")
-        server.serve()
+        server = metrics_server(metrics, options.listen, options.port)
+        try:
+            server.start()
+            ready(metrics.source, f"{server.url}/metrics")
+            while True:
+                time.sleep(60)
+        finally:
+            server.stop()
 
 
 def export_once(options: ExportOptions, log: Callable[[str], None]) -> bytes:

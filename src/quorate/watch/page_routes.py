@@ -1,15 +1,23 @@
-"""The routes of `quorate watch`: the page, its data, questions, and Alertmanager's webhook."""
+"""The routes of `quorate watch`: the page, its data, questions, and Alertmanager's webhook.
 
+Files are for everybody, data for clients with the token. The token travels in the Authorization header only: a cookie would also go
+to every other port of localhost.
+"""
+
+import hmac
+import ipaddress
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from importlib import resources
 from importlib.resources.abc import Traversable
 from typing import get_args
-from urllib.parse import quote
+from urllib.parse import quote, urlsplit
 
 import orjson
+from aiohttp import web
 
+from quorate.system.http_server import TEXT, RequestError, Route, RouteRequest, RouteServer
 from quorate.watch.overview import Overview
-from quorate.watch.page_server import TEXT, PageRequest, RequestError, Route, RouteServer
 from quorate.watch.what_if import Answer, Event, Question, QuestionError
 
 HEARTBEAT = 1.0
@@ -17,9 +25,19 @@ HEARTBEAT = 1.0
 MAX_ALERTS_BYTES, MAX_QUESTION_BYTES = 4 * 1024 * 1024, 4096
 DEFAULT_ENTRIES, MAX_ENTRIES = 100, 1000
 FILE_TYPES = {"html": "text/html", "css": "text/css", "js": "text/javascript", "txt": "text/plain"}
+HEADERS = {
+    "Content-Security-Policy": (
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
+        "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'"
+    ),
+    "X-Content-Type-Options": "nosniff",
+    "Referrer-Policy": "no-referrer",
+    "Cross-Origin-Resource-Policy": "same-origin",
+    "Cache-Control": "no-store",
+}
 
 
-class PageServer:
+class PageServer(RouteServer):
     """Listens from construction, responds from `start` on. `port` 0 takes a free one. Raises ListenError.
 
     what_if   may raise QuestionError
@@ -38,23 +56,47 @@ class PageServer:
         what_if: Callable[[Question], Answer] | None = None,
         receive: Callable[[bytes], None] | None = None,
     ) -> None:
-        routes = {
-            **dict(_files(resources.files("quorate.watch.page"), "/")),
+        if not token:
+            raise ValueError("the token is empty")
+        public = {**dict(_files(resources.files("quorate.watch.page"), "/")), "/livez": Route(b"ok\n", TEXT)}
+        private = {
             **_data_routes(overview),
             "/api/what-if": Route(lambda r: _answer(what_if, r), method="POST", max_body=MAX_QUESTION_BYTES),
             "/api/alerts": Route(lambda r: _receive(receive, r), TEXT, "POST", max_body=MAX_ALERTS_BYTES),
-            "/livez": Route(lambda _: b"ok\n", TEXT, public=True),
         }
-        self._server = RouteServer(host, port, token, routes)
-        self.url = self._server.url
+        routes = {path: replace(route, admit=self._check_host) for path, route in public.items()}
+        routes |= {path: replace(route, admit=self._check_token) for path, route in private.items()}
+        super().__init__(host, port, routes, HEADERS)
+        self._host, self._token = host, token.encode()
+        self._on_loopback = ipaddress.ip_address(self.socket.getsockname()[0]).is_loopback
         self.login_url = f"{self.url}/#token={quote(token, safe='')}"
 
-    def start(self) -> None:
-        """Serve from a new thread."""
-        self._server.start()
+    def _check_host(self, request: web.BaseRequest) -> None:
+        """On loopback, refuse a Host header that DNS rebinding can produce."""
+        try:
+            name = urlsplit(f"//{request.headers.get('Host', '')}").hostname or ""
+            if name not in ("localhost", self._host):
+                ipaddress.ip_address(name)
+        except ValueError:
+            if self._on_loopback:
+                raise RequestError(403, f"This server answers to its own address only. Open {self.url}.") from None
 
-    def stop(self) -> None:
-        self._server.stop()
+    def _check_token(self, request: web.BaseRequest) -> None:
+        """Any Host will do here: a page under a rebound name has an origin of its own, and so no token."""
+        if _is_from_other_site(request):
+            raise RequestError(403, "Requests from other sites are refused.")
+        scheme, _, token = request.headers.get("Authorization", "").partition(" ")
+        given = token.strip().encode(errors="surrogateescape")
+        if scheme.lower() != "bearer" or not hmac.compare_digest(given, self._token):
+            raise RequestError(401, "The token is missing or wrong. Send it as: Authorization: Bearer TOKEN")
+
+
+def _is_from_other_site(request: web.BaseRequest) -> bool:
+    """Decide as Go's http.CrossOriginProtection does, which also holds behind a proxy that changes the Host."""
+    if site := request.headers.get("Sec-Fetch-Site"):
+        return site not in ("same-origin", "none")
+    origin = request.headers.get("Origin")
+    return origin is not None and origin.partition("://")[2] != request.headers.get("Host")
 
 
 def _files(folder: Traversable, prefix: str) -> Iterator[tuple[str, Route]]:
@@ -62,15 +104,14 @@ def _files(folder: Traversable, prefix: str) -> Iterator[tuple[str, Route]]:
         if file.is_dir():
             yield from _files(file, f"{prefix}{file.name}/")
         elif media_type := FILE_TYPES.get(file.name.rpartition(".")[2]):
-            yield prefix + file.name.removesuffix("index.html"), _file_route(file.read_bytes(), media_type)
-
-
-def _file_route(content: bytes, media_type: str) -> Route:
-    return Route(lambda _: content, f"{media_type}; charset=utf-8", public=True)
+            yield (
+                prefix + file.name.removesuffix("index.html"),
+                Route(file.read_bytes(), f"{media_type}; charset=utf-8"),
+            )
 
 
 def _data_routes(overview: Overview) -> dict[str, Route]:
-    def timeline(request: PageRequest) -> bytes:
+    def timeline(request: RouteRequest) -> bytes:
         before = _number(request, "before") if "before" in request.query else None
         limit = min(_number(request, "limit"), MAX_ENTRIES) if "limit" in request.query else DEFAULT_ENTRIES
         return orjson.dumps(list(overview.timeline(before, request.query.get("workload", ""), limit)))
@@ -91,14 +132,14 @@ def _events(overview: Overview) -> Iterator[bytes]:
         update = overview.update(update.version, HEARTBEAT)
 
 
-def _number(request: PageRequest, name: str) -> int:
+def _number(request: RouteRequest, name: str) -> int:
     text = request.query.get(name, "")
     if not text.isdecimal() or len(text) > 18:
         raise RequestError(400, f"The parameter {name} must be a whole number. Times are microseconds since 1970.")
     return int(text)
 
 
-def _answer(what_if: Callable[[Question], Answer] | None, request: PageRequest) -> bytes:
+def _answer(what_if: Callable[[Question], Answer] | None, request: RouteRequest) -> bytes:
     if what_if is None:
         raise RequestError(404, "This server answers no what-if questions.")
     try:
@@ -114,7 +155,7 @@ def _answer(what_if: Callable[[Question], Answer] | None, request: PageRequest) 
     raise RequestError(400, f'Send JSON with "target", and with "event": one of {", ".join(get_args(Event))}.')
 
 
-def _receive(receive: Callable[[bytes], None] | None, request: PageRequest) -> bytes:
+def _receive(receive: Callable[[bytes], None] | None, request: RouteRequest) -> bytes:
     if receive is None:
         raise RequestError(404, "This server takes no alerts. Start quorate watch with --notify.")
     try:

@@ -4,14 +4,11 @@ import json
 import socket
 from collections.abc import Callable, Iterator
 from contextlib import closing
-from urllib.parse import parse_qsl, urlsplit
+from urllib.parse import urlsplit
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from quorate.simulator.server.app import _query
-from quorate.simulator.server.connection import MAX_BODY_BYTES
+from quorate.simulator.server.app import MAX_BODY_BYTES
 from quorate.testing import Cluster
 
 pytestmark = pytest.mark.cluster(nodes=0, tls=False)
@@ -81,7 +78,10 @@ def test_requests_sent_in_a_row_are_answered_in_order(line: ClientSocket) -> Non
 
 def test_a_request_in_many_pieces(line: ClientSocket) -> None:
     body = made("pieces", k="v" * 100)
-    raw = f"POST {BASE} HTTP/1.1\r\nAuthorization: Bearer {line.token}\r\n{sized(body)}\r\n\r\n".encode() + body
+    raw = (
+        f"POST {BASE} HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer {line.token}\r\n{sized(body)}\r\n\r\n".encode()
+        + body
+    )
     for at in range(0, len(raw), 7):
         line.socket.sendall(raw[at : at + 7])
     assert line.answer()[0] == 201
@@ -126,7 +126,7 @@ def test_not_modified(line: ClientSocket) -> None:
 def test_connection_close(line: ClientSocket, version: str, headers: tuple[str, ...]) -> None:
     line.send("GET", "/version", *headers, version=version)
     code, response_headers, _ = line.answer()
-    assert (code, response_headers["connection"]) == (200, "close")
+    assert (code, response_headers.get("connection")) == (200, "close" if headers else None)  # HTTP/1.0 implies it
     assert line.closed()
 
 
@@ -145,15 +145,6 @@ def test_the_first_of_headers_and_parameters_counts(line: ClientSocket) -> None:
     code, headers, body = line.answer()
     assert (code, headers["content-type"]) == (400, "application/yaml")
     assert b'parsing "x"' in body
-
-
-@given(
-    st.lists(st.sampled_from([*(bytes([b]) for b in b"ab&=+%;\xe9"), b"%26", b"%2B", b"%3D", b"%C3", b"%A9"])).map(
-        b"".join
-    )
-)
-def test_queries_are_decoded_as_by_the_standard_library(raw: bytes) -> None:
-    assert _query(raw) == dict(reversed(parse_qsl(raw.decode("latin-1"), keep_blank_values=True)))
 
 
 def test_escaped_paths_are_decoded(line: ClientSocket) -> None:
@@ -182,9 +173,10 @@ def test_a_connection_can_be_reused_after_a_watch(line: ClientSocket) -> None:
 
 
 def test_malformed_data_after_a_request(line: ClientSocket) -> None:
-    line.socket.sendall(f"GET /version HTTP/1.1\r\nAuthorization: Bearer {line.token}\r\n\r\nNONSENSE\r\n\r\n".encode())
+    line.socket.sendall(f"GET /version HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer {line.token}\r\n\r\n".encode())
     assert line.answer()[0] == 200
-    assert line.until(b"\r\n").startswith(b"HTTP/1.1 400 ")
+    line.socket.sendall(b"NONSENSE\r\n\r\n")
+    assert line.answer()[0] == 400 and line.closed()
 
 
 def test_responses_must_not_be_cached(line: ClientSocket) -> None:
@@ -193,3 +185,22 @@ def test_responses_must_not_be_cached(line: ClientSocket) -> None:
         got, headers, body = line.answer()
         assert (got, headers["cache-control"]) == (code, "no-cache, private")
         assert body.startswith(b"{\n")  # people look at it
+
+
+def test_the_body_of_a_request_for_an_upgrade_is_read(line: ClientSocket) -> None:
+    for upgrade in ("h2c", "websocket"):
+        body = made(upgrade)
+        line.send("POST", BASE, sized(body), "Connection: Upgrade", f"Upgrade: {upgrade}", body=body)
+        assert line.answer()[0] == 201
+
+
+def test_a_client_may_close_its_sending_side(line: ClientSocket) -> None:
+    line.send("GET", "/version", "Connection: close")
+    line.socket.shutdown(socket.SHUT_WR)
+    assert line.answer()[0] == 200
+
+
+def test_warnings_are_utf_8(line: ClientSocket) -> None:
+    body = json.dumps({"metadata": {"name": "a"}, "größe": 1}).encode()
+    line.send("POST", BASE, sized(body), body=body)
+    assert "größe" in line.answer()[1]["warning"].encode("latin-1").decode()

@@ -1,16 +1,15 @@
 """Quorate's own endpoints, without a socket."""
 
 import asyncio
-from functools import partial
 from typing import Any
 
 import orjson
 import pytest
 
 from quorate.kube.clock import WallClock
+from quorate.kube.errors import StatusError
 from quorate.simulator.server.control_api import ControlApi
 from quorate.simulator.server.driver import Driver
-from quorate.simulator.snapshots import take_snapshot
 from quorate.simulator.world import World, create_world
 
 
@@ -18,13 +17,17 @@ class Bench:
     def __init__(self) -> None:
         self.world: World = create_world(seed=5)
         self.driver = Driver(self.world.loop, WallClock(self.world.now, read=lambda: 0))
-        self.own = ControlApi(self.driver, self.world.faults, partial(take_snapshot, self.world))
+        self.own = ControlApi(self.driver, self.world)
 
     def call(self, method: str, path: str, body: Any = None) -> tuple[int, dict[str, Any]]:
         async def ask() -> tuple[int, dict[str, Any]]:
             playing = asyncio.ensure_future(self.driver.run())
             try:
-                return await self.own.handle(method, f"/quorate/{path}", b"" if body is None else orjson.dumps(body))
+                raw = body if isinstance(body, bytes) else b"" if body is None else orjson.dumps(body)
+                response = await self.own.handle(method, f"/quorate/{path}", raw)
+                return response.code, orjson.loads(response.body)
+            except StatusError as error:
+                return error.code, error.status()
             finally:
                 playing.cancel()
 
@@ -102,5 +105,5 @@ def test_invalid_requests_return_a_status(
 
 
 def test_invalid_json_is_rejected(bench: Bench) -> None:
-    code, status = asyncio.run(bench.own.handle("POST", "/quorate/faults", b"{"))
+    code, status = bench.call("POST", "faults", b"{")
     assert (code, status["reason"]) == (400, "BadRequest")

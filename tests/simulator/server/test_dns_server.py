@@ -20,7 +20,7 @@ import httpx
 import pytest
 
 from quorate.simulator.server.dns_server import DnsServer
-from quorate.simulator.server.serve import ListenError
+from quorate.system.listening import ListenError
 
 QUORATE = (sys.executable, "-m", "quorate.cli.main")
 DIG = shutil.which("dig")

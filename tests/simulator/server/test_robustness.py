@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from quorate.simulator.server import streams
-from quorate.simulator.server.connection import MAX_BODY_BYTES, MAX_HEADER_BYTES
+from quorate.simulator.server.app import MAX_BODY_BYTES
 from quorate.testing import Cluster
 
 pytestmark = pytest.mark.cluster(nodes=0, tls=False)
@@ -171,7 +171,7 @@ def test_malformed_http_ends_the_connection(cluster: Cluster, raw: bytes) -> Non
         strange.sendall(raw)
         strange.settimeout(PATIENCE)
         got = strange.recv(1 << 16)
-    assert got[:9] == b"HTTP/1.1 " and got[9:10] == b"4"
+    assert got[:7] == b"HTTP/1." and got[9:10] == b"4"
     assert cluster.now
 
 
@@ -180,11 +180,11 @@ def test_endless_headers_are_rejected(cluster: Cluster) -> None:
         endless.sendall(b"GET / HTTP/1.1\r\nHost: x\r\nX-Pad: ")
         sent = 0
         try:
-            while sent < 64 * MAX_HEADER_BYTES:
+            while sent < 64 << 20:
                 sent += endless.send(b"x" * 65536)
         except OSError:
             pass
-        assert sent < 64 * MAX_HEADER_BYTES
+        assert sent < 64 << 20
     assert cluster.now
 
 

@@ -1,76 +1,65 @@
 """Streams send each line once, in order, and only when it is on disk."""
 
 import asyncio
-from types import SimpleNamespace
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from quorate.simulator.server import streams
-from quorate.simulator.server.streams import Flusher, Stream
-
-REQUEST = SimpleNamespace(content_type="", headers=(), timeout_seconds=None, bookmarks=False)
-
-
-def opened(flusher: Flusher, source: Any = None) -> tuple[Stream, Mock]:
-    connection = Mock(paused=False)
-    stream = Stream(connection, flusher, lambda _: None)
-    stream.run(REQUEST, source or Mock(is_open=True))
-    return stream, connection
+from quorate.simulator.server.persistence_file import DataError
+from quorate.simulator.server.streams import Stream
 
 
-def sent(connection: Mock) -> bytes:
-    return b"".join(call.args[0] for call in connection.send.call_args_list)
+class Watch:
+    """A running stream. `take` adds a line; each write needs one permit of `syncs`."""
+
+    def __init__(self, syncs: Any, timeout_seconds: float | None = None, bookmarks: bool = False) -> None:
+        self.source, self.response = Mock(is_open=True), AsyncMock()
+        wanted = Mock(timeout_seconds=timeout_seconds, bookmarks=bookmarks, open=Mock(return_value=self.source))
+        self.task = asyncio.create_task(Stream(Mock(), wanted, Mock()).send(self.response, syncs))
+        self.take = wanted.open.call_args.args[1]
+
+    async def sent(self) -> bytes:
+        for _ in range(5):
+            await asyncio.sleep(0)
+        return b"".join(call.args[0] for call in self.response.write.call_args_list)
 
 
-async def turns(count: int) -> None:
-    for _ in range(count):
-        await asyncio.sleep(0)
-
-
-def test_a_client_that_reads_again_gets_only_what_is_on_disk() -> None:
-    async def play() -> None:
-        syncs = asyncio.Semaphore(1)
-        stream, connection = opened(Flusher(Mock(wait_until_synced=syncs.acquire)))
-        connection.paused = True
-        stream.take(b"synced\n")
-        await turns(3)
-        stream.take(b"later\n")
-        await turns(3)
-        connection.paused = False
-        connection.on_writable()
-        assert sent(connection) == b"synced\n"
+def test_a_line_is_sent_only_after_a_sync_that_began_after_it() -> None:
+    async def run() -> None:
+        syncs = asyncio.Semaphore(0)
+        watch = Watch(syncs.acquire)
+        watch.take(b"first\n")
+        assert await watch.sent() == b""
+        watch.take(b"later\n")
+        watch.source.is_open = False
         syncs.release()
-        await turns(3)
-        assert sent(connection) == b"synced\nlater\n"
+        assert await watch.sent() == b"first\n"
+        syncs.release()
+        assert await watch.sent() == b"first\nlater\n"
+        assert watch.task.done() and watch.source.close.called
 
-    asyncio.run(play())
-
-
-def test_no_line_is_lost_while_the_flusher_lets_others_run(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(streams, "SLICE", 0.0)
-
-    async def play() -> None:
-        flusher = Flusher(None)
-        watches = [opened(flusher) for _ in range(20)]
-        lines = [b"%d\n" % number for number in range(30)]
-        for line in lines:
-            for stream, _ in watches:
-                stream.take(line)
-            await turns(1)
-        await turns(50)
-        assert {sent(connection) for _, connection in watches} == {b"".join(lines)}
-
-    asyncio.run(play())
+    asyncio.run(run())
 
 
-def test_a_complete_stream_is_ended_although_its_lines_fill_the_socket() -> None:
-    async def play() -> None:
-        stream, connection = opened(Flusher(None), Mock(is_open=False))
-        connection.send.side_effect = lambda _: setattr(connection, "paused", True)
-        stream.take(b"a long log\n")
-        await turns(3)
-        assert connection.end.called and not connection.abort.called
+def test_nothing_is_sent_if_the_disk_fails() -> None:
+    async def run() -> None:
+        watch = Watch(AsyncMock(side_effect=DataError("full")))
+        watch.take(b"lost\n")
+        await watch.task
+        assert await watch.sent() == b"" and watch.source.close.called
 
-    asyncio.run(play())
+    asyncio.run(run())
+
+
+def test_bookmarks_come_regularly_and_before_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(streams, "BOOKMARK_EVERY", 0.02)
+    monkeypatch.setattr(streams, "BOOKMARK_BEFORE_END", 0.005)
+
+    async def run() -> None:
+        watch = Watch(AsyncMock(), 0.055, bookmarks=True)
+        await watch.task
+        assert watch.source.bookmark.call_count == 3
+
+    asyncio.run(run())

@@ -356,3 +356,11 @@ def test_leases_are_renewed_though_each_attempt_has_a_later_time(client: Client,
         time.sleep(0.05)
     assert client("GET", lease)["spec"]["renewTime"] > old
     assert len([r for r in server.requests if r["name"] == "kube-scheduler"]) < 5
+
+
+def test_errors_of_the_connection_have_the_messages_of_go(client: Client, server: WebhookServer) -> None:
+    client.hook({"url": client.cluster.url.replace("http:", "https:"), "caBundle": server.bundle})
+    assert client.map()["message"].endswith("http: server gave HTTP response to HTTPS client")
+    server.reply = lambda _: (200, b" " * (4 << 20))
+    client.hook(by_url(server), "Mutating")
+    assert client.map()["message"].endswith("http: response body too large")

@@ -11,8 +11,8 @@ import orjson
 import pytest
 from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 
-from quorate.simulator.server.serve import ListenError
-from quorate.watch import page_server
+from quorate.system import http_server
+from quorate.system.listening import ListenError
 from quorate.watch.overview import Entry
 from quorate.watch.page_routes import MAX_QUESTION_BYTES, PageServer
 from quorate.watch.what_if import Answer, Question, QuestionError
@@ -100,7 +100,7 @@ def test_events_bring_everything_then_changes_then_heartbeats(server: PageServer
 
 
 def test_streams_are_limited_freed_and_ended(overview: ScriptedOverview, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(page_server, "MAX_STREAMS", 1)
+    monkeypatch.setattr(http_server, "MAX_STREAMS", 1)
     server = PageServer(overview, "127.0.0.1", 0, TOKEN)
     server.start()
     with ExitStack() as stack:

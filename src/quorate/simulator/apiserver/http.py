@@ -1,4 +1,4 @@
-"""HTTP requests and responses as data. The edge reads and writes the sockets."""
+"""HTTP requests and responses as data. `simulator.server` reads and writes the sockets."""
 
 import re
 from dataclasses import dataclass
@@ -44,13 +44,13 @@ def json_response(code: int, obj: Any, warnings: tuple[str, ...] = ()) -> HttpRe
 
 
 def warning_headers(warnings: tuple[str, ...]) -> tuple[tuple[str, str], ...]:
-    """Return Warning headers (RFC 7234, code 299) without duplicates, as UTF-8. kubectl prints them."""
+    """Return Warning headers (RFC 7234, code 299) without duplicates. kubectl prints them."""
     out = []
     for text in dict.fromkeys(warnings):
         if _CONTROL.search(text):
             continue  # as Kubernetes does: the text is not valid in a header
         quoted = text.replace("\\", "\\\\").replace('"', '\\"')
-        out.append(("Warning", f'299 - "{quoted}"'.encode().decode("latin-1")))
+        out.append(("Warning", f'299 - "{quoted}"'))
     return tuple(out)
 
 

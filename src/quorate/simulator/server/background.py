@@ -9,9 +9,9 @@ from typing import Any, NoReturn, TypeVar
 
 from quorate.kube.clock import WallClock
 from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.server.app import Api
 from quorate.simulator.server.driver import Driver
 from quorate.simulator.server.serve import SecureServing, ServingOptions, run_server
+from quorate.simulator.server.serving import WorldApi
 
 T = TypeVar("T")
 START_STOP_TIMEOUT = 60.0
@@ -28,7 +28,7 @@ class Background:
     Raises ListenError, and WorldStoppedError if the server does not start.
     """
 
-    def __init__(self, api: Api, simulation_loop: SimulationLoop, wall: WallClock, listen: ServingOptions) -> None:
+    def __init__(self, api: WorldApi, simulation_loop: SimulationLoop, wall: WallClock, listen: ServingOptions) -> None:
         self.driver = Driver(simulation_loop, wall)
         self.secure_serving = SecureServing(listen)
         self._api = api

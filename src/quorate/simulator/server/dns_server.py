@@ -7,13 +7,15 @@ from collections.abc import AsyncIterator, Callable
 from typing import Any
 
 from quorate.simulator.server.driver import Driver
-from quorate.simulator.server.serve import ListenError
+from quorate.system.listening import ListenError
 
 Respond = Callable[[bytes, bool], bytes | None]
 """(query message, whether it came over TCP) -> response message, or None to send none"""
 
 IDLE_TIMEOUT = 10.0
 """Seconds after which an idle TCP client is disconnected."""
+MAX_TCP_CLIENTS = 64
+"""Beyond that the oldest one is disconnected."""
 MAX_ATTEMPTS = 20
 """Attempts to find a port that is free for UDP and for TCP."""
 
@@ -35,7 +37,7 @@ class DnsServer:
     async def serving(self, driver: Driver) -> AsyncIterator[None]:
         """Respond from the current state of the world that `driver` runs."""
         loop = asyncio.get_running_loop()
-        clients: set[asyncio.Task[Any]] = set()
+        clients: list[asyncio.Task[Any]] = []
 
         def answer(query: bytes, tcp: bool) -> bytes | None:
             driver.catch_up()
@@ -44,12 +46,15 @@ class DnsServer:
         async def handle_client(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
             task = asyncio.current_task()
             assert task is not None
-            clients.add(task)
+            clients.append(task)
+            for oldest in clients[:-MAX_TCP_CLIENTS]:
+                oldest.cancel()
             try:
-                await _handle_client(reader, writer, answer)
+                with contextlib.suppress(asyncio.CancelledError):  # which asyncio would log as an error
+                    await _handle_client(reader, writer, answer)
             finally:
-                clients.discard(task)
-                writer.close()
+                clients.remove(task)
+                writer.transport.abort()
 
         transport, _ = await loop.create_datagram_endpoint(lambda: _Datagrams(answer), sock=self._udp)
         server = await asyncio.start_server(handle_client, sock=self._tcp)

@@ -25,7 +25,7 @@ def kubeconfig(
 ) -> dict[str, Any]:
     """Build a kubeconfig. Context `name` uses the token, "NAME-certificate" the client's (certificate, key) as PEM.
 
-    client-go sends no token over plain HTTP, so there the URL contains it (see `edge.app.App`).
+    client-go sends no token over plain HTTP, so there the URL contains it (see decision 22).
     """
     if server.startswith("http://") and token:
         # Quoted twice, because client-go decodes the path and encodes it again.

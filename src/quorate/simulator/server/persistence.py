@@ -137,25 +137,14 @@ class Persistence:
         self._last_revision = commit.revision
         self._has_pending.set()
 
-    @property
-    def has_unsynced(self) -> bool:
-        """Whether a commit is not on disk yet, or cannot be written at all."""
-        return self._synced_revision < self._last_revision or self.failed is not None
-
     async def wait_until_synced(self) -> None:
         """Return when all commits so far are on disk. Raises DataError if the disk has failed."""
-        await self.when_synced()
-
-    def when_synced(self) -> asyncio.Future[None]:
-        """Return a future for `wait_until_synced`. Its callback costs much less than a task that waits."""
-        waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         if self.failed is not None:
-            waiter.set_exception(self.failed)
-        elif self._synced_revision >= self._last_revision:
-            waiter.set_result(None)
-        else:
+            raise self.failed
+        if self._synced_revision < self._last_revision:
+            waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
             self._waiting.append((self._last_revision, waiter))
-        return waiter
+            await waiter
 
     async def run(self) -> None:
         """Write queued commits in groups until cancelled. Raises DataError if the disk cannot be written.

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import socket
 import ssl
 import threading
 from collections.abc import Callable, Coroutine
@@ -10,29 +9,21 @@ from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from dataclasses import dataclass
 from typing import Any, Protocol
 
-from quorate.errors import QuorateError
 from quorate.kube.clock import WallClock
 from quorate.simulator.apiserver.access.user import MASTERS
 from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.server.accept import accept_connections
-from quorate.simulator.server.app import Api, App
+from quorate.simulator.server.app import App
 from quorate.simulator.server.certificates import CertificateAuthority, CertificateFiles
-from quorate.simulator.server.connection import Listener
 from quorate.simulator.server.driver import Driver
 from quorate.simulator.server.kubeconfig import kubeconfig
 from quorate.simulator.server.persistence import Persistence
 from quorate.simulator.server.persistence_file import DataError
+from quorate.simulator.server.serving import WorldApi
+from quorate.system.http_server import serving
+from quorate.system.listening import open_socket, url_of
 from quorate.system.signals import handle_signals
 
 CERTIFIED_ADMIN = "quorate-admin"
-IDLE_TIMEOUT = 90.0
-"""Seconds after which an idle connection is closed (kube-apiserver: IdleTimeout)."""
-SHUTDOWN_GRACE = 1.0
-"""Seconds for running requests to finish when the server stops."""
-
-
-class ListenError(QuorateError):
-    """The port is in use or not permitted. The message says which port and what to do."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,35 +38,14 @@ class ServingOptions:
     """Name of the context, cluster and user in the kubeconfig."""
 
 
-def open_socket(host: str, port: int) -> socket.socket:
-    """Open a listening socket. Raises ListenError."""
-    family = socket.AF_INET6 if ":" in host else socket.AF_INET
-    sock = socket.socket(family, socket.SOCK_STREAM)
-    sock.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    try:
-        sock.bind((host, port))
-    except OSError as error:
-        sock.close()
-        reason = error.strerror or str(error)
-        raise ListenError(
-            f"cannot listen on {host}:{port}: {reason}. Choose another with --port, or 0 for any free one."
-        ) from None
-    sock.set_inheritable(True)
-    return sock
-
-
 class SecureServing:
     """The listening socket of a world with its certificate and kubeconfig. Close it. Raises ListenError."""
 
     def __init__(self, options: ServingOptions) -> None:
-        self.listen = options
         self.socket = open_socket(options.host, options.port)
         self.files: CertificateFiles | None = None
         try:
-            port = self.socket.getsockname()[1]
-            host = {"0.0.0.0": "127.0.0.1", "::": "::1"}.get(options.host, options.host)
-            host = f"[{host}]" if ":" in host else host
-            self.url = f"{'https' if options.tls else 'http'}://{host}:{port}"
+            self.url = url_of(self.socket, options.host, "https" if options.tls else "http")
             self.authority = CertificateAuthority() if options.tls else None
             ca: bytes | None = None
             client_certificate: tuple[bytes, bytes] | None = None
@@ -106,7 +76,7 @@ class SideServer(Protocol):
 
 
 def serve(
-    api: Api,
+    api: WorldApi,
     simulation_loop: SimulationLoop,
     wall: WallClock,
     options: ServingOptions,
@@ -129,7 +99,7 @@ def serve(
 
 
 async def run_server(
-    api: Api,
+    api: WorldApi,
     driver: Driver,
     secure_serving: SecureServing,
     session: Callable[[], Coroutine[Any, Any, None]],
@@ -144,37 +114,27 @@ async def run_server(
     if secure_serving.authority is not None:
         api.trust(secure_serving.authority)
     app = App(api, driver, persistence)
-    listener = Listener(app)
     tls = _tls(secure_serving.files) if secure_serving.files is not None else None
-    accept_task = accept_connections(secure_serving.socket, listener, tls)
-    world_task = asyncio.ensure_future(_run_world(driver, persistence))
     ending = asyncio.Event()
-    idle_task = asyncio.ensure_future(_close_idle(listener))
-    ending_task = asyncio.ensure_future(ending.wait())
-    session_task = asyncio.ensure_future(session())
-    try:
-        with _ended_by_signals(ending):
-            await asyncio.wait({ending_task, world_task, session_task}, return_when=asyncio.FIRST_COMPLETED)
-            await _end_session(session_task)
-            accept_task.cancel()
-            app.stop_streams()
-            await _finish_requests(listener)
-            for ended in (world_task, session_task):
-                if ended.done() and not ended.cancelled():
-                    ended.result()  # raise the exception that ended it
-    finally:
-        app.stop_streams()
-        for task in (accept_task, ending_task, idle_task, world_task, session_task):
-            task.cancel()
-        for connection in tuple(listener.connections):
-            connection.abort()
-        await asyncio.sleep(0)  # let the event loop call connection_lost
+    async with contextlib.AsyncExitStack() as stack:
 
+        def start(work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
+            task = asyncio.create_task(work)
+            stack.callback(task.cancel)
+            return task
 
-async def _end_session(session: "asyncio.Future[None]") -> None:
-    """Cancel the session and wait until it has cleaned up, while the world still answers its command."""
-    session.cancel()
-    await asyncio.wait({session})
+        stack.enter_context(_ended_by_signals(ending))
+        world_task = start(_run_world(driver, persistence))
+        await stack.enter_async_context(serving(secure_serving.socket, app.handle, tls))
+        stack.callback(app.stop_streams)
+        session_task = start(session())
+        await asyncio.wait({start(ending.wait()), world_task, session_task}, return_when=asyncio.FIRST_COMPLETED)
+        # The session cleans up while the world still answers its command.
+        session_task.cancel()
+        await asyncio.wait({session_task})
+    for ended in (world_task, session_task):
+        if ended.done() and not ended.cancelled():
+            ended.result()  # raise the exception that ended it
 
 
 def _tls(files: CertificateFiles) -> ssl.SSLContext:
@@ -183,7 +143,7 @@ def _tls(files: CertificateFiles) -> ssl.SSLContext:
     context.load_cert_chain(str(files.certificate), str(files.key))
     context.load_verify_locations(str(files.authority))
     context.verify_mode = ssl.CERT_OPTIONAL
-    context.options |= ssl.OP_NO_RENEGOTIATION  # as in Go; a write then never has to wait for a read
+    context.options |= ssl.OP_NO_RENEGOTIATION  # as in Go
     context.set_alpn_protocols(["http/1.1"])
     return context
 
@@ -196,21 +156,6 @@ def _ended_by_signals(ending: asyncio.Event) -> AbstractContextManager[None]:
     if threading.current_thread() is not threading.main_thread():
         return contextlib.nullcontext()
     return handle_signals(("SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"), lambda _: ending.set())
-
-
-async def _finish_requests(listener: Listener) -> None:
-    """Give running requests SHUTDOWN_GRACE seconds to finish."""
-    for connection in tuple(listener.connections):
-        connection.finish()
-    end = asyncio.get_running_loop().time() + SHUTDOWN_GRACE
-    while not all(c.is_done for c in listener.connections) and asyncio.get_running_loop().time() < end:
-        await asyncio.sleep(0.01)
-
-
-async def _close_idle(listener: Listener) -> None:
-    while True:
-        await asyncio.sleep(IDLE_TIMEOUT / 6)
-        listener.close_idle(asyncio.get_running_loop().time() - IDLE_TIMEOUT)
 
 
 async def _run_world(driver: Driver, persistence: Persistence | None) -> None:

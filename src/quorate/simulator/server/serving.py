@@ -1,22 +1,17 @@
 """The API of a world for the HTTP application."""
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Mapping
 
-from quorate.kube.errors import StatusError
 from quorate.monitoring.change_metrics import RESOURCES, ChangeMetrics
 from quorate.monitoring.metrics import Exposition
 from quorate.simulator.apiserver.access.authenticate import Authenticator, Authority, Certificate, Keys
 from quorate.simulator.apiserver.access.user import ANONYMOUS, User
-from quorate.simulator.apiserver.handler import LogRequest, RequestHandler, Response, WatchRequest
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, error_response
+from quorate.simulator.apiserver.handler import Response
+from quorate.simulator.apiserver.http import HttpRequest
 from quorate.simulator.apiserver.store.store import Change
-from quorate.simulator.faults.injection.injector import FaultInjector
 from quorate.simulator.random_streams import RandomStreams
 from quorate.simulator.server.keys import TokenKeys
-from quorate.simulator.server.snapshot import WorldSnapshot
 from quorate.simulator.server.webhooks import HttpWebhookClient, WebhookResponses
-from quorate.simulator.snapshots import take_snapshot
 from quorate.simulator.world import World
 
 READS = frozenset({"GET", "HEAD"})
@@ -25,16 +20,16 @@ WATCH_CACHE_SIZE = 20_000
 
 
 class WorldApi:
-    """A world's API server for `edge.app` (implements `edge.app.Api`).
+    """A world with what it needs to be served: credentials, webhooks over HTTPS, and metrics.
 
     token         the administrator's bearer token; "": every client is the administrator
-    service_urls  URLs that replace Services of webhooks, see `edge.webhooks.HttpWebhookClient`
+    service_urls  URLs that replace Services of webhooks, see `HttpWebhookClient`
     """
 
     def __init__(
         self, world: World, token: str = "", keys: Keys | None = None, service_urls: Mapping[str, str] | None = None
     ) -> None:
-        self._world, self._front = world, world.handler
+        self.world, self._front = world, world.handler
         self._exposition = Exposition()
         self._changes: ChangeMetrics | None = None
         self.webhooks = HttpWebhookClient(world.server.webhook_functions, world.loop, service_urls)
@@ -42,23 +37,12 @@ class WorldApi:
         authenticator = Authenticator(world.reader, world.loop, token, keys or TokenKeys())
         self._authenticator = world.server.authorizer.authenticator = authenticator
 
-    @property
-    def handler(self) -> RequestHandler:
-        return self._front
-
-    @property
-    def faults(self) -> FaultInjector:
-        return self._world.faults
-
-    def take_snapshot(self) -> WorldSnapshot:
-        return take_snapshot(self._world)
-
     def trust(self, authority: Authority) -> None:
         """Sign with this CA from now on, and write its certificate to kube-system.
 
         From there controllers copy it to each namespace's kube-root-ca.crt.
         """
-        self._world.server.authorizer.authority = authority
+        self.world.server.authorizer.authority = authority
         meta = {"name": "extension-apiserver-authentication", "namespace": "kube-system"}
         config_map = {
             "apiVersion": "v1",
@@ -66,44 +50,32 @@ class WorldApi:
             "metadata": meta,
             "data": {"client-ca-file": authority.certificate.decode()},
         }
-        client = self._world.client("system:apiserver", "kube-apiserver")
-        present = self._world.get("configmaps", meta["namespace"], meta["name"]) is not None
+        client = self.world.client("system:apiserver", "kube-apiserver")
+        present = self.world.get("configmaps", meta["namespace"], meta["name"]) is not None
         (client.update if present else client.create)("configmaps", config_map)
 
     def metrics(self) -> bytes:
+        """Return the metrics in Prometheus' text format."""
         # Counting begins with the first scrape, so a world that is never scraped does not pay for it.
-        self._changes = self._changes or _count_changes(self._world)
-        return self._exposition.render(self._world.reader, self._world.now) + self._changes.render()
+        self._changes = self._changes or _count_changes(self.world)
+        return self._exposition.render(self.world.reader, self.world.now) + self._changes.render()
 
     def dns(self, question: bytes, tcp: bool) -> bytes | None:
+        """Return the response to a DNS message; None to send none."""
         from quorate.simulator.dns.message import respond
 
-        return respond(self._world.reader, question, self._world.store.revision, tcp)
+        return respond(self.world.reader, question, self.world.store.revision, tcp)
 
     def authenticate(self, authorization: str, certificate: Certificate | None) -> User | None:
+        """Return the user of a request; None if it has no credentials. Raises InvalidTokenError."""
         user = self._authenticator.authenticate(authorization, certificate)
         # As in kube-apiserver, anonymous users exist only where roles say what they may do.
-        return ANONYMOUS if user is None and self._world.server.authorizer.authorization == "rbac" else user
+        return ANONYMOUS if user is None and self.world.server.authorizer.authorization == "rbac" else user
 
-    def authorization_error(self, method: str, path: str, headers: dict[str, str], user: User) -> HttpResponse | None:
-        try:
-            self._world.server.authorizer.authorize(HttpRequest(method, path, {}, headers, user=user))
-        except StatusError as status:
-            return error_response(status)
-        return None
-
-    def handle(
-        self,
-        method: str,
-        path: str,
-        query: dict[str, str],
-        headers: dict[str, str],
-        body: bytes,
-        user: User,
-        responses: WebhookResponses,
-    ) -> Response:
-        request, server = HttpRequest(method, path, query, headers, body, user), self._world.server
-        if method in READS or not server.dynamic_admission.configurations.has_webhooks:
+    def handle(self, request: HttpRequest, responses: WebhookResponses) -> Response:
+        """Raises WebhookPending while webhooks still have to be called; nothing has been changed then."""
+        server = self.world.server
+        if request.method in READS or not server.dynamic_admission.configurations.has_webhooks:
             return self._front.handle(request)
         if responses.rng is None:
             responses.rng = RandomStreams(server.rng.stream("requests").getrandbits(62))
@@ -113,16 +85,6 @@ class WorldApi:
                 return self._front.handle(request)
         finally:
             server.rng = server_rng
-
-    def is_stream(self, response: Any) -> bool:
-        return not isinstance(response, HttpResponse)
-
-    def open_stream(self, request: WatchRequest | LogRequest, send: Callable[[bytes], None]) -> Any:
-        """Return the opened watch or log, or the response with the error."""
-        try:
-            return request.open(self._world.store, send)
-        except StatusError as status:
-            return error_response(status)
 
 
 def _count_changes(world: World) -> ChangeMetrics:

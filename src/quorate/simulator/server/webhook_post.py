@@ -5,13 +5,13 @@
 
 import asyncio
 import contextlib
-import errno
+import os
 import socket
 import ssl
-from dataclasses import dataclass, field
+from typing import Any
 from urllib.parse import urlsplit
 
-import httptools
+import aiohttp
 import orjson
 
 from quorate.kube import Obj
@@ -32,31 +32,6 @@ CODES = {
     504: "the server was unable to return a response in the time allotted, but may still be processing the request",
 }
 CODES_WITH_BODY = (403, 406, 415)
-ERRNO = {
-    errno.ECONNREFUSED: "connect: connection refused",
-    errno.EHOSTUNREACH: "connect: no route to host",
-    errno.ENETUNREACH: "connect: network is unreachable",
-    errno.ETIMEDOUT: "connect: connection timed out",
-}
-
-
-@dataclass(slots=True)
-class _Response:
-    """The response so far; the parser calls its methods."""
-
-    body: bytearray = field(default_factory=bytearray)
-    is_complete: bool = False
-    content_type: str = ""
-
-    def on_header(self, name: bytes, value: bytes) -> None:
-        if name.lower() == b"content-type":
-            self.content_type = value.decode("latin-1")
-
-    def on_body(self, body: bytes) -> None:
-        self.body += body
-
-    def on_message_complete(self) -> None:
-        self.is_complete = True
 
 
 async def post(call: WebhookCall, at: str) -> Obj | WebhookCallError:
@@ -73,17 +48,16 @@ async def post(call: WebhookCall, at: str) -> Obj | WebhookCallError:
 async def _post(call: WebhookCall, at: str) -> Obj:
     body = orjson.dumps(call.review)
     try:
-        code, response = await _exchange(call, at, body)
+        code, content_type, text = await _exchange(call, at, body)
     except WebhookCallError as error:
         raise WebhookCallError(f'Post "{call.url}": {error}') from None
-    text = bytes(response.body)
     review: object = None
     with contextlib.suppress(orjson.JSONDecodeError):
         review = orjson.loads(text)
     if code >= 300:
         raise WebhookCallError(_error_message(code, review, text.decode("utf-8", "replace").strip()))
     if not text:
-        kind = response.content_type or "application/json"
+        kind = content_type or "application/json"
         raise WebhookCallError(f"0-length response with status code: {code} and content type: {kind}")
     if not isinstance(review, dict):
         raise WebhookCallError("couldn't get version/kind; json parse error: the answer is no JSON object")
@@ -104,92 +78,82 @@ def _error_message(code: int, status: object, text: str) -> str:
     return f"the server responded with the status code {code} but did not return more information"
 
 
-async def _exchange(call: WebhookCall, at: str, body: bytes) -> tuple[int, _Response]:
+async def _exchange(call: WebhookCall, at: str, body: bytes) -> tuple[int, str, bytes]:
+    """Return the code, Content-Type and body of the response. Raises WebhookCallError."""
     url, override = urlsplit(call.url), urlsplit(at)
-    service_host = url.hostname or ""
-    if at:
-        host, port, tls = (
-            override.hostname or "",
-            override.port or (443 if override.scheme == "https" else 80),
-            override.scheme != "http",
-        )
-    elif call.address:
-        host, _, port_text = call.address.rpartition(":")
-        port, tls = int(port_text), True
-    else:
-        host, port, tls = service_host, url.port or 443, True
-    context = trust(call.ca_bundle) if tls else None
-    reader, writer = await _connect(host, port, context, service_host)
+    scheme = "http" if override.scheme == "http" else "https"
+    address = override.netloc or call.address or url.netloc
+    names = (url.hostname or "", *([override.hostname or ""] if at else []))
+    headers = {
+        "Host": url.netloc,
+        "User-Agent": "kube-apiserver-admission",
+        "Accept": "application/json, */*",
+        "Content-Type": "application/json",
+    }
+    connector = _Connector(names, trust(call.ca_bundle) if scheme == "https" else None)
     try:
-        if context is not None:
-            check_name(writer.get_extra_info("peercert") or {}, (service_host, host) if at else (service_host,))
-        path = f"{url.path or '/'}?{url.query}"
-        head = (
-            f"POST {path} HTTP/1.1\r\nHost: {url.netloc}\r\nUser-Agent: kube-apiserver-admission\r\n"
-            f"Accept: application/json, */*\r\nContent-Type: application/json\r\nContent-Length: {len(body)}\r\n"
-            "Connection: close\r\n\r\n"
-        )
-        writer.write(head.encode("latin-1") + body)
-        return await _read_response(reader)
-    except (ConnectionError, ssl.SSLError):
+        async with (
+            aiohttp.ClientSession(
+                connector=connector, auto_decompress=False, skip_auto_headers=["Accept-Encoding"]
+            ) as session,
+            session.post(
+                f"{scheme}://{address}{url.path or '/'}?{url.query}",
+                data=body,
+                headers=headers,
+                allow_redirects=False,
+                server_hostname=names[0] if scheme == "https" else None,
+            ) as response,
+        ):
+            text = bytearray()
+            async for part in response.content.iter_any():
+                text += part
+                if len(text) > MAX_RESPONSE_BYTES:
+                    raise WebhookCallError("http: response body too large")
+            return response.status, response.headers.get("Content-Type", ""), bytes(text)
+    except aiohttp.ClientConnectorError as error:
+        raise WebhookCallError(_dial_error(error.__cause__ or error.os_error, error.host, error.port)) from None
+    except aiohttp.ClientResponseError:
+        raise WebhookCallError("net/http: HTTP/1.x transport connection broken: malformed HTTP response") from None
+    except aiohttp.ClientError:
         raise WebhookCallError("EOF") from None
     finally:
-        writer.transport.abort()  # close() would wait for the peer, and the event loop may end before that
+        if connector.transport is not None:
+            connector.transport.abort()  # close() waits for the peer, and the event loop may end before that
 
 
-async def _connect(
-    host: str, port: int, context: ssl.SSLContext | None, service_host: str
-) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
-    """Raises WebhookCallError."""
-    loop = asyncio.get_running_loop()
-    try:
-        addresses = await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM)
-    except OSError:
-        raise WebhookCallError(f"dial tcp: lookup {host}: no such host") from None
-    first_error = ""
-    for *_, address in addresses:
-        ip = address[0]
-        target = f"[{ip}]:{port}" if ":" in str(ip) else f"{ip}:{port}"
-        try:
-            return await asyncio.open_connection(
-                str(ip), port, ssl=context, server_hostname=service_host if context is not None else None
-            )
-        except ssl.SSLCertVerificationError as error:
-            raise WebhookCallError(verification_error(error)) from None
-        except ssl.SSLError as error:
-            wrong_scheme = "http: server gave HTTP response to HTTPS client"
-            reason = (error.reason or "handshake failure").lower().replace("_", " ")
-            raise WebhookCallError(
-                wrong_scheme if error.reason in ("WRONG_VERSION_NUMBER", "HTTP_REQUEST") else f"tls: {reason}"
-            ) from None
-        except ConnectionResetError:
-            first_error = first_error or f"read tcp {target}: read: connection reset by peer"
-        except OSError as error:
-            reason = ERRNO.get(error.errno or 0, f"connect: {(error.strerror or 'failed').lower()}")
-            first_error = first_error or f"dial tcp {target}: {reason}"
-    raise WebhookCallError(first_error or f"dial tcp: lookup {host}: no such host")
+class _Connector(aiohttp.TCPConnector):
+    """Makes one connection, and checks before anything is sent that the server's certificate has one of these names."""
+
+    def __init__(self, names: tuple[str, ...], tls: ssl.SSLContext | None) -> None:
+        super().__init__(ssl=tls or False)
+        self._names = names if tls is not None else ()
+        self.transport: asyncio.Transport | None = None
+
+    async def connect(self, *arguments: Any, **named: Any) -> aiohttp.connector.Connection:
+        connection = await super().connect(*arguments, **named)
+        self.transport = connection.transport
+        if self._names and self.transport is not None:
+            try:
+                check_name(self.transport.get_extra_info("peercert") or {}, self._names)
+            except WebhookCallError:
+                connection.close()
+                raise
+        return connection
 
 
-async def _read_response(reader: asyncio.StreamReader) -> tuple[int, _Response]:
-    response = _Response()
-    parser = httptools.HttpResponseParser(response)
-    while not response.is_complete:
-        part = await reader.read(65536)
-        if not part:
-            break
-        try:
-            parser.feed_data(part)
-        except httptools.HttpParserError:
-            raise WebhookCallError(
-                f"net/http: HTTP/1.x transport connection broken: malformed HTTP response {_quote(part)}"
-            ) from None
-        if len(response.body) > MAX_RESPONSE_BYTES:
-            raise WebhookCallError("http: response body too large")
-    code: int = parser.get_status_code()
-    if not code:
-        raise WebhookCallError("EOF")
-    return code, response
-
-
-def _quote(part: bytes) -> str:
-    return orjson.dumps(part[:40].decode("latin-1")).decode()
+def _dial_error(error: BaseException, host: str, port: int | None) -> str:
+    target = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+    match error:
+        case ssl.SSLCertVerificationError():
+            return verification_error(error)
+        case ssl.SSLError(reason="WRONG_VERSION_NUMBER" | "HTTP_REQUEST"):
+            return "http: server gave HTTP response to HTTPS client"
+        case ssl.SSLError():
+            return f"tls: {(error.reason or 'handshake failure').lower().replace('_', ' ')}"
+        case socket.gaierror():
+            return f"dial tcp: lookup {host}: no such host"
+        case ConnectionResetError():
+            return f"read tcp {target}: read: connection reset by peer"
+        case OSError(errno=int(number)):
+            return f"dial tcp {target}: connect: {os.strerror(number).lower()}"
+    return f"dial tcp {target}: connect: failed"
