@@ -19,7 +19,7 @@ from quorate.sources.cluster import user_credentials
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connect import connect
-from quorate.sources.cluster.proxy import proxy_from_environment
+from quorate.system.http_client import proxy_from_environment
 
 Obj = dict[str, Any]
 AUTHORITY = CertificateAuthority()

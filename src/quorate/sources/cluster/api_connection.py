@@ -15,7 +15,7 @@ from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant, wall_microseconds
 from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.credentials import Credentials
-from quorate.sources.cluster.proxy import proxy_from_environment
+from quorate.system.http_client import proxy_from_environment
 
 if TYPE_CHECKING:
     import ssl
