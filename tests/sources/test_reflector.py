@@ -1,29 +1,27 @@
 """A reflector lists and watches a live cluster; the exporter serves its metrics."""
 
-from click.testing import CliRunner
-from collections.abc import Callable
-from collections.abc import Iterator
+import time
+import urllib.error
+import urllib.request
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
+
+import pytest
+from click.testing import CliRunner
 from prometheus_client.parser import text_string_to_metric_families
+
 from quorate.cli.main import app
 from quorate.kube.clock import MILLISECOND
 from quorate.monitoring.metrics import CONTENT_TYPE
 from quorate.simulator.backoff import Backoff
 from quorate.sources.cluster import reflector
-from quorate.sources.cluster.api_connection import ClusterError
-from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.listwatch import ListWatch
 from quorate.system.listening import ListenError
 from quorate.testing.cluster import Cluster
-from quorate.watch.exporting import ClusterMetrics
-from quorate.watch.exporting import ExportOptions
-from quorate.watch.exporting import metrics_server
-from typing import Any
-import pytest
-import time
-import urllib.error
-import urllib.request
+from quorate.watch.exporting import ClusterMetrics, ExportOptions, metrics_server
 
 Lines = list[str]
 

@@ -10,8 +10,8 @@ from quorate.diagnose.target import TargetError
 from quorate.diagnose.telemetry import Telemetry, kinds, query_for, sign_of_metric, signs_of_alerts
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.model.measurements import Sign
-from quorate.sources.monitoring_server import NoResponseError
 from quorate.sources.prometheus import Prometheus
+from quorate.system.http_client import NoResponseError
 
 WINDOW, STEP = 3 * HOUR, 5 * MINUTE
 """How far back metrics are read, to know what is usual, and the time between two values."""

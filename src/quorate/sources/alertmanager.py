@@ -11,7 +11,8 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import time_text
 from quorate.sources.alerts import InputError
-from quorate.sources.monitoring_server import MonitoringServer, NoResponseError, json_of
+from quorate.sources.monitoring_server import MonitoringServer
+from quorate.system.http_client import NoResponseError, json_of
 
 SILENCES, ALERTS = "/api/v2/silences", "/api/v2/alerts"
 _SILENCE_KEYS = frozenset({"id", "status", "matchers", "createdBy", "startsAt"})

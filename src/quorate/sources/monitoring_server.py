@@ -6,18 +6,13 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-import orjson
 import urllib3
 
 from quorate.monitoring.routing.receivers import is_url
 from quorate.sources.alerts import InputError
-from quorate.sources.cluster.api_connection import USER_AGENT, pool_manager
+from quorate.system.http_client import NoResponseError, json_of, pool_manager, request
 
 TIMEOUT = urllib3.Timeout(connect=5.0, read=15.0)
-
-
-class NoResponseError(Exception):
-    """The server does not respond, or not in time."""
 
 
 class MonitoringServer:
@@ -37,8 +32,8 @@ class MonitoringServer:
             raise InputError(f"--{self.NAME.lower()}: write the address with http:// or https://, not {host!r}")
         if not is_url(self.url):
             raise InputError(f"{self.label}: this address has no valid host or port")
-        self._headers = {"User-Agent": USER_AGENT, "Accept": "application/json", **_login(self.prefix, environment)}
-        self._pool = pool_manager(self.url, "")
+        self._headers = {"Accept": "application/json", **_login(self.prefix, environment)}
+        self._pool = pool_manager(self.url)
 
     def _get(self, path: str, fields: Mapping[str, str]) -> Any:
         """Return the JSON of a response; also of one that refuses a query."""
@@ -51,11 +46,8 @@ class MonitoringServer:
     def _request(self, method: str, path: str, **content: Any) -> urllib3.BaseHTTPResponse:
         """`content`: urllib3's `fields` or `json`. Raises NoResponseError, and InputError if the login is refused."""
         try:
-            response = self._pool.request(
-                method, self.url + path, headers=self._headers, timeout=TIMEOUT, retries=False, **content
-            )
-        except urllib3.exceptions.HTTPError as error:
-            reason = " ".join(str(error).split()).rpartition(": ")[2][:160]
+            response = request(self._pool, method, self.url + path, headers=self._headers, timeout=TIMEOUT, **content)
+        except NoResponseError as reason:
             raise NoResponseError(f"{self.label}: no response: {reason}") from None
         if response.status in (401, 403):
             raise InputError(
@@ -67,14 +59,6 @@ class MonitoringServer:
     def _other_api(self, response: urllib3.BaseHTTPResponse, path: str) -> InputError:
         whose = f"{self.NAME}'{'' if self.NAME.endswith('s') else 's'}"
         return InputError(f"{self.label}: this is not {whose} API ({response.status} at {path}): is a path missing?")
-
-
-def json_of(response: urllib3.BaseHTTPResponse) -> Any:
-    """Return None if the body is no JSON."""
-    try:
-        return orjson.loads(response.data)
-    except orjson.JSONDecodeError:
-        return None
 
 
 def _login(prefix: str, environment: Mapping[str, str]) -> dict[str, str]:

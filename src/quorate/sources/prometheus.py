@@ -10,7 +10,8 @@ from quorate.model.measurements import ClaimKey, Monitoring, VolumeStats
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.alerts import InputError
 from quorate.sources.cluster.reader import nodes_with_claims
-from quorate.sources.monitoring_server import MonitoringServer, NoResponseError
+from quorate.sources.monitoring_server import MonitoringServer
+from quorate.system.http_client import NoResponseError
 
 MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
 """What the reading of a response of another form raises."""

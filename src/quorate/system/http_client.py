@@ -1,12 +1,89 @@
-"""The proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY set for a server. The rules are Go's (x/net/http/httpproxy)."""
+"""What all blocking HTTP clients share: connection pools, proxies, and the reason why a request got no response.
+
+urllib3 and ssl are imported when they are used: most commands that may make requests read files.
+"""
 
 import ipaddress
 import os
-from urllib.parse import urlsplit
+from typing import TYPE_CHECKING, Any
+from urllib.parse import unquote, urlsplit
+
+import orjson
+
+from quorate import __version__
+
+if TYPE_CHECKING:
+    import urllib3
+
+KEPT_CONNECTIONS = 32
+"""Idle connections that are kept: a reflector has one for each resource."""
+USER_AGENT = f"quorate/{__version__}"
+
+
+class NoResponseError(Exception):
+    """The server does not respond, or not in time."""
+
+
+def pool_manager(server: str, proxy: str = "", **options: Any) -> "urllib3.PoolManager":
+    """Create the connection pool for a server. `proxy` "" takes that of the environment."""
+    import urllib3
+
+    options = {"maxsize": KEPT_CONNECTIONS, **{k: v for k, v in options.items() if v is not None}}
+    proxy = proxy or proxy_from_environment(server)
+    if not proxy:
+        return urllib3.PoolManager(**options)
+    if proxy.startswith("socks5"):
+        from urllib3.contrib.socks import SOCKSProxyManager
+
+        # The proxy resolves the server's name, as in Go.
+        return SOCKSProxyManager(proxy.replace("socks5://", "socks5h://", 1), **options)
+    user = urllib3.util.parse_url(proxy).auth
+    headers = urllib3.make_headers(proxy_basic_auth=unquote(user)) if user else None
+    return urllib3.ProxyManager(proxy, proxy_headers=headers, **options)
+
+
+def request(pool: "urllib3.PoolManager", method: str, url: str, **options: Any) -> "urllib3.BaseHTTPResponse":
+    """Send one request, without retries or redirects. `options` are urllib3's.
+
+    Raises NoResponseError, whose message never contains the URL, which may be a secret.
+    """
+    import urllib3
+
+    headers = {"User-Agent": USER_AGENT, **options.pop("headers", {})}
+    try:
+        return pool.request(method, url, headers=headers, retries=False, redirect=False, **options)
+    except (urllib3.exceptions.HTTPError, OSError) as error:
+        raise NoResponseError(failure_reason(error)) from None
+
+
+def json_of(response: "urllib3.BaseHTTPResponse") -> Any:
+    """Return None if the body is no JSON."""
+    try:
+        return orjson.loads(response.data)
+    except orjson.JSONDecodeError:
+        return None
+
+
+def failure_reason(error: BaseException) -> str:
+    """Name the innermost error of a connection: the texts of urllib3 contain the URL."""
+    import ssl
+
+    cause: BaseException | None = error
+    while cause is not None:
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            return f"its certificate is not trusted ({cause.verify_message}); SSL_CERT_FILE can name another authority"
+        if isinstance(cause, ssl.SSLError):
+            return f"TLS fails ({cause.reason})"
+        if isinstance(cause, TimeoutError):
+            return "timed out"
+        if isinstance(cause, OSError) and cause.strerror:
+            return cause.strerror.lower()
+        cause = cause.__cause__ or cause.__context__
+    return f"the connection failed ({type(error).__name__})"
 
 
 def proxy_from_environment(server: str) -> str:
-    """Return the URL of the proxy, "" for none."""
+    """Return the proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY set, "" for none. The rules are Go's (x/net/http/httpproxy)."""
     address = urlsplit(server)
     host, port = (address.hostname or "").rstrip("."), address.port or (443 if address.scheme == "https" else 80)
     proxy = _variable(f"{address.scheme.upper()}_PROXY")

@@ -1,22 +1,20 @@
 """Serve the metrics of a live cluster: `quorate metrics`."""
 
+import time
 from collections.abc import Callable
 from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
+from typing import TYPE_CHECKING
+
 from quorate.kube import Obj
-from quorate.monitoring.change_metrics import ChangeMetrics
-from quorate.monitoring.change_metrics import ends_attaching
-from quorate.monitoring.metrics import CONTENT_TYPE
-from quorate.monitoring.metrics import Exposition
+from quorate.monitoring.change_metrics import ChangeMetrics, ends_attaching
+from quorate.monitoring.metrics import CONTENT_TYPE, Exposition
 from quorate.monitoring.metrics import all_metrics as shown_kinds
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.connect import connect
-from quorate.sources.cluster.reflector import Reflector
-from quorate.sources.cluster.reflector import kind_of
+from quorate.sources.cluster.reflector import Reflector, kind_of
 from quorate.system.listening import ListenError
-from typing import TYPE_CHECKING
-import time
 
 if TYPE_CHECKING:
     from quorate.system.http_server import RouteServer

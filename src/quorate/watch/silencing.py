@@ -10,7 +10,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration, Instant, wall_microseconds
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.alerts import InputError
-from quorate.sources.monitoring_server import NoResponseError
+from quorate.system.http_client import NoResponseError
 from quorate.watch.silences import LENGTH, RENEWAL, RETRY, SetKey, alert_labels, matchers, open_page, own_silences
 
 CLUSTER_VARIABLE = "QUORATE_CLUSTER_LABEL"

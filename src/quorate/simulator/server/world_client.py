@@ -1,18 +1,18 @@
-"""Client of the control endpoints of a running world: clock, faults and snapshots (see edge.control_api)."""
+"""Client of the control endpoints of a running world: clock, faults and snapshots (see `control_api`)."""
 
-import json
-import ssl
-import urllib.error
-import urllib.request
 from functools import cached_property
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from quorate.errors import QuorateError
 from quorate.simulator.server.kubeconfig import KubeconfigError, read_endpoint
 from quorate.simulator.server.kubeconfig_merge import current_world
 from quorate.simulator.server.running import RunningWorldError, choose_world, kubeconfig_variable, running_worlds
+from quorate.system.http_client import NoResponseError, json_of, pool_manager, request
+
+if TYPE_CHECKING:
+    import urllib3
 
 MAX_WAIT = 600.0
 """Seconds. The response to an advance comes after the world has run through it."""
@@ -74,8 +74,8 @@ class WorldClient:
         return items
 
     def snapshot(self) -> bytes:
-        """Return a snapshot of the world, as edge.snapshot packs it."""
-        return self._request("GET", "snapshot", None)
+        """Return a snapshot of the world, as `snapshots.pack` packs it."""
+        return self._request("GET", "snapshot", None).data
 
     @cached_property
     def _endpoint(self) -> tuple[str, str, bytes | None]:
@@ -86,34 +86,22 @@ class WorldClient:
             raise WorldError(str(error)) from None
 
     def _call(self, method: str, path: str, body: Json | None = None) -> Json:
-        try:
-            content: Json = json.loads(self._request(method, path, body))
-        except ValueError:
-            raise WorldError(
-                f"the server of {self.kubeconfig} is not a quorate world: unexpected response to {path}"
-            ) from None
+        content = json_of(self._request(method, path, body))
+        if not isinstance(content, dict):
+            raise WorldError(f"the server of {self.kubeconfig} is not a quorate world: unexpected response to {path}")
         return content
 
-    def _request(self, method: str, path: str, body: Json | None) -> bytes:
+    def _request(self, method: str, path: str, body: Json | None) -> "urllib3.BaseHTTPResponse":
         server, token, authority = self._endpoint
-        data = json.dumps(body).encode() if body is not None else None
-        request = urllib.request.Request(f"{server}/quorate/{path}", data=data, method=method)
-        request.add_header("Authorization", f"Bearer {token}")
+        headers = {"Authorization": f"Bearer {token}"}
         try:
-            context = ssl.create_default_context(cadata=authority.decode()) if authority else None
-            with urllib.request.urlopen(request, timeout=self.wait, context=context) as response:
-                content: bytes = response.read()
-                return content
-        except urllib.error.HTTPError as error:
-            raise WorldError(_error_message(error)) from None
-        except (urllib.error.URLError, OSError, ValueError) as error:
-            raise WorldError(
-                f"no world responds at {server} (from {self.kubeconfig}): {getattr(error, 'reason', error)}"
-            ) from None
-
-
-def _error_message(error: urllib.error.HTTPError) -> str:
-    try:
-        return str(json.load(error)["message"])
-    except (ValueError, KeyError, TypeError):
-        return str(error.reason)
+            with pool_manager(server, ca_cert_data=authority and authority.decode()) as pool:
+                response = request(
+                    pool, method, f"{server}/quorate/{path}", json=body, headers=headers, timeout=self.wait
+                )
+        except (NoResponseError, ValueError) as error:
+            raise WorldError(f"no world responds at {server} (from {self.kubeconfig}): {error}") from None
+        if response.status >= 300:
+            status = json_of(response)
+            raise WorldError(status["message"] if isinstance(status, dict) and "message" in status else response.reason)
+        return response

@@ -6,16 +6,15 @@ urllib3 and ssl are imported when they are used: most commands that may read a c
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
-from urllib.parse import unquote, urlencode
+from urllib.parse import urlencode
 
 import orjson
 
-from quorate import __version__
 from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant, wall_microseconds
 from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.credentials import Credentials
-from quorate.system.http_client import proxy_from_environment
+from quorate.system.http_client import USER_AGENT, pool_manager
 
 if TYPE_CHECKING:
     import ssl
@@ -24,9 +23,6 @@ if TYPE_CHECKING:
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 5.0, 30.0
 """Seconds to wait for a connection, and for a response."""
-KEPT_CONNECTIONS = 32
-"""Idle connections that are kept: a reflector has one for each resource."""
-USER_AGENT = f"quorate/{__version__}"
 
 
 UNAUTHORIZED = (
@@ -192,24 +188,6 @@ def tls_context(
             except (ssl.SSLError, ValueError):
                 raise ClusterError("the client certificate or its key is invalid: fetch a new kubeconfig") from None
     return context
-
-
-def pool_manager(server: str, proxy: str, **options: Any) -> "urllib3.PoolManager":
-    """Create the connection pool for a server. `proxy` "" takes that of the environment."""
-    import urllib3
-
-    options = {"maxsize": KEPT_CONNECTIONS, **{k: v for k, v in options.items() if v is not None}}
-    proxy = proxy or proxy_from_environment(server)
-    if not proxy:
-        return urllib3.PoolManager(**options)
-    if proxy.startswith("socks5"):
-        from urllib3.contrib.socks import SOCKSProxyManager
-
-        # The proxy resolves the server's name, as in Go.
-        return SOCKSProxyManager(proxy.replace("socks5://", "socks5h://", 1), **options)
-    user = urllib3.util.parse_url(proxy).auth
-    headers = urllib3.make_headers(proxy_basic_auth=unquote(user)) if user else None
-    return urllib3.ProxyManager(proxy, proxy_headers=headers, **options)
 
 
 EXPLANATIONS = (

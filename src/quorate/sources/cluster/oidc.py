@@ -11,10 +11,11 @@ from urllib.parse import quote_plus, urlencode
 
 import urllib3
 
-from quorate.sources.cluster.api_connection import describe_failure, pool_manager, tls_context
+from quorate.sources.cluster.api_connection import describe_failure, tls_context
 from quorate.sources.cluster.credentials import Credential
 from quorate.sources.cluster.kubeconfig_loader import Entry
 from quorate.system.atomic_file import replace_file
+from quorate.system.http_client import pool_manager
 
 FORM = "application/x-www-form-urlencoded"
 

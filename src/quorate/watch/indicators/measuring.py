@@ -9,8 +9,8 @@ from quorate.model.evidence import ListRequest, UnreadResource
 from quorate.sources.alerts import InputError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import UnreadError
-from quorate.sources.monitoring_server import NoResponseError
 from quorate.sources.prometheus import Prometheus
+from quorate.system.http_client import NoResponseError
 from quorate.watch.indicators.from_objects import MORE_RESOURCES, measure_objects
 from quorate.watch.indicators.from_series import QueryError, Series, measure_series
 from quorate.watch.indicators.measurement import Measurement

@@ -7,11 +7,10 @@ from collections.abc import Mapping
 from email.message import EmailMessage
 from email.utils import formatdate
 from urllib.parse import unquote, urlsplit
-from urllib.request import getproxies, proxy_bypass
 
 import urllib3
 
-from quorate import __version__
+from quorate.system.http_client import NoResponseError, failure_reason, pool_manager, request
 from quorate.watch.notify.destinations import Destination
 
 TIMEOUT = 10.0
@@ -34,27 +33,20 @@ class DeliveryError(Exception):
 def post(address: str, body: bytes, key: str) -> None:
     """POST JSON. `key` is the same in each attempt. Redirects are not followed. Raises DeliveryError."""
     url = urlsplit(address)
-    headers = {"Content-Type": "application/json", "User-Agent": f"quorate/{__version__}", "Idempotency-Key": key}
+    headers = {"Content-Type": "application/json", "Idempotency-Key": key}
     if url.username:
         headers |= urllib3.make_headers(
             basic_auth=unquote(f"{url.username}:{url.password or ''}"), basic_auth_encoding="utf-8"
         )
-    bare = url._replace(netloc=url.netloc.rpartition("@")[2])
+    bare = url._replace(netloc=url.netloc.rpartition("@")[2]).geturl()
     try:
-        with _pool(bare.scheme, bare.netloc) as pool:
-            response = pool.request(
-                "POST",
-                bare.geturl(),
-                body=body,
-                headers=headers,
-                timeout=TIMEOUT,
-                retries=False,
-                redirect=False,
-                preload_content=False,
-            )
+        with pool_manager(bare) as pool:
+            response = request(pool, "POST", bare, body=body, headers=headers, timeout=TIMEOUT, preload_content=False)
             response.close()
-    except (urllib3.exceptions.HTTPError, OSError) as error:
-        raise DeliveryError(_reason(error)) from None
+    except NoResponseError as error:
+        raise DeliveryError(str(error)) from None
+    except urllib3.exceptions.HTTPError:
+        raise DeliveryError("the proxy has no usable address") from None
     if 300 <= response.status < 400:
         raise DeliveryError(f"HTTP {response.status}: redirects are not followed; give the final URL")
     if response.status >= 400:
@@ -62,15 +54,6 @@ def post(address: str, body: bytes, key: str) -> None:
         with contextlib.suppress(urllib3.exceptions.InvalidHeader, ValueError, OverflowError):
             wait = urllib3.Retry().get_retry_after(response) or 0
         raise DeliveryError(f"HTTP {response.status}", wait, response.status in REFUSED_BODY)
-
-
-def _pool(scheme: str, host: str) -> urllib3.PoolManager:
-    proxy = getproxies().get(scheme)
-    if not proxy or proxy_bypass(host) or host.startswith(("localhost", "127.", "[::1]")):
-        return urllib3.PoolManager()
-    url = urllib3.util.parse_url(proxy if "://" in proxy else f"http://{proxy}")
-    login = urllib3.make_headers(proxy_basic_auth=unquote(url.auth)) if url.auth else None
-    return urllib3.ProxyManager(url.url, proxy_headers=login)
 
 
 def send_mail(destination: Destination, headers: Mapping[str, str], text: str) -> None:
@@ -109,26 +92,10 @@ def send_mail(destination: Destination, headers: Mapping[str, str], text: str) -
         is_refused = isinstance(error, smtplib.SMTPDataError) and error.smtp_code >= 500
         raise DeliveryError(f"SMTP {error.smtp_code}", is_refused=is_refused) from None
     except OSError as error:
-        raise DeliveryError(_reason(error)) from None
+        raise DeliveryError(failure_reason(error)) from None
     if refused:
         raise PartlyDeliveredError(f"the server refuses {', '.join(refused)}")
 
 
 class PartlyDeliveredError(Exception):
     """Some recipients have the message, so it is not sent again. The text names the others."""
-
-
-def _reason(error: BaseException) -> str:
-    """Name the innermost error: the texts of urllib3 contain the URL."""
-    cause: BaseException | None = error
-    while cause is not None:
-        if isinstance(cause, ssl.SSLCertVerificationError):
-            return f"its certificate is not trusted ({cause.verify_message}); SSL_CERT_FILE can name another authority"
-        if isinstance(cause, ssl.SSLError):
-            return f"TLS fails ({cause.reason})"
-        if isinstance(cause, TimeoutError):
-            return f"no answer within {TIMEOUT:g}s"
-        if isinstance(cause, OSError) and cause.strerror:
-            return cause.strerror.lower()
-        cause = cause.__cause__ or cause.__context__
-    return f"the connection failed ({type(error).__name__})"
