@@ -7,7 +7,7 @@ from contextlib import closing
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.watch.questions.asking import RESOURCES, WhatIf
 from quorate.watch.what_if import Question

@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.faults.injection.injector import FaultInjector
 from quorate.simulator.world import World
 

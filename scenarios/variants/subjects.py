@@ -1,6 +1,6 @@
 """Trouble of other objects than workloads: APIServices, namespaces, CronJobs, claims."""
 
-from quorate.kube.api_services import API_SERVICES
+from quorate.kube.api_resources import API_SERVICES
 from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario

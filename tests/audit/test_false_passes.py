@@ -7,7 +7,7 @@ import pytest
 from tests.audit.auditing import audited, example, manifests
 
 from quorate.kube import Obj
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.finding import Finding
 from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests
 

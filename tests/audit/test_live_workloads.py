@@ -15,7 +15,7 @@ from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 from quorate.model.finding import Simulated
 from quorate.model.fix import Fix, Wait, edit_pod_spec
 

@@ -16,7 +16,7 @@ from quorate.change.replacement import frozen
 from quorate.cli.main import main
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.fix import edit_container, edit_pod_spec
 from quorate.simulator.world import WorldConfig, create_world
 from quorate.sources.manifests.reader import manifests_in

@@ -14,7 +14,7 @@ from quorate.checks.placement.simulations import bare_node
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding

@@ -9,7 +9,7 @@ from tests.audit.auditing import audited, cluster, detected, example, manifests
 
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, HOUR, SECOND
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, collect
 from quorate.model.finding import Finding

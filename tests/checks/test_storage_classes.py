@@ -5,7 +5,7 @@ from tests.audit.auditing import audited, commands
 from tests.checks.storage import Example, live_database
 
 from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, STORAGE_PROVISIONER
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 
 
 def test_a_name_that_pairs_claims_with_volumes_made_by_hand_needs_no_class() -> None:

@@ -10,7 +10,7 @@ from quorate.diagnose.node_fit import meant_nodes
 from quorate.diagnose.unexpanded import unexpanded
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, collect
-from quorate.simulator.scheduler.reasons import UNTOLERATED
+from quorate.simulator.scheduler.framework import UNTOLERATED
 
 Obj = dict[str, Any]
 READ = frozenset({"statefulsets.apps", "pods"})

@@ -5,7 +5,7 @@ from scenarios.cluster import ScenarioCluster
 
 from quorate.diagnose.engine import diagnose
 from quorate.kube.clock import MINUTE
-from quorate.kube.images import registry
+from quorate.kube.names import registry
 from quorate.model.kubectl import shell_lines
 
 

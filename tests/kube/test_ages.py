@@ -1,7 +1,7 @@
 import pytest
 
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND
+from quorate.kube.times import human_duration
 
 
 @pytest.mark.parametrize(

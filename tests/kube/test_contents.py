@@ -2,8 +2,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kube import contents
-from quorate.kube.contents import skipping_unchanged, skipping_valid
+from quorate.kube import caches
+from quorate.kube.caches import skipping_unchanged, skipping_valid
 from quorate.kube.decode import DecodeError, decode_type
 from quorate.kube.schema import type_named
 
@@ -24,10 +24,10 @@ def test_a_valid_content_is_validated_once_and_an_invalid_one_every_time() -> No
 
 
 def test_a_cache_is_bounded() -> None:
-    valid = contents._Contents()
-    for size in (*range(1000, 1500), contents.MAX_BYTES):
+    valid = caches._Contents()
+    for size in (*range(1000, 1500), caches.MAX_BYTES):
         valid.add(b"x" * size, None)
-        assert 0 < sum(map(len, valid.entries)) <= contents.MAX_BYTES
+        assert 0 < sum(map(len, valid.entries)) <= caches.MAX_BYTES
 
 
 def test_an_unchanged_content_is_skipped_and_returned_itself() -> None:

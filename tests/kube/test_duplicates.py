@@ -1,6 +1,6 @@
 import pytest
 
-from quorate.kube.duplicates import json_duplicates, yaml_duplicates
+from quorate.kube.decode import json_duplicates, yaml_duplicates
 
 
 @pytest.mark.parametrize(

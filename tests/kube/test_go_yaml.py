@@ -7,8 +7,7 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.go_yaml import YamlError, dump, load, load_document
-from quorate.kube.yaml_documents import decode, documents
+from quorate.kube.go_yaml import YamlError, decode, documents, dump, load, load_document
 
 SCALARS: dict[str, Any] = {
     "y": True,

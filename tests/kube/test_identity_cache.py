@@ -2,7 +2,7 @@
 
 import weakref
 
-from quorate.kube.identity_cache import IdentityCache, by_identity
+from quorate.kube.caches import IdentityCache, by_identity
 
 
 def test_an_equal_object_is_another_one() -> None:

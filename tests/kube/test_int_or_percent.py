@@ -1,6 +1,6 @@
 import pytest
 
-from quorate.kube.int_or_percent import scaled_value
+from quorate.kube.quantity import scaled_value
 
 
 @pytest.mark.parametrize(

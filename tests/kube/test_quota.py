@@ -8,10 +8,9 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import totals
 from quorate.kube.quantity import parse
-from quorate.kube.quota import is_best_effort, matching_resources, unspecified_resources, usage
-from quorate.kube.quota_usage import QuotaUsage
+from quorate.kube.quota import QuotaUsage, is_best_effort, matching_resources, unspecified_resources, usage
 from quorate.kube.times import time_text
 
 Obj = dict[str, Any]

@@ -5,8 +5,7 @@ from typing import Any
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.selector_index import SelectorIndex
-from quorate.kube.selectors import selector
+from quorate.kube.selectors import SelectorIndex, selector
 
 KEYS, VALUES = st.sampled_from("abc"), st.sampled_from("xy")
 LABELS = st.dictionaries(KEYS, VALUES)

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import MINUTE
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 
 Obj = dict[str, Any]
 LOCAL = {

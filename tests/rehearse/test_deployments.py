@@ -11,8 +11,7 @@ from quorate.drills.cluster_options import ClusterOptions
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.trial import Recording
 from quorate.kube.api_resources import by_kind
-from quorate.kube.patch.difference import strategic_difference
-from quorate.kube.patch.strategic import apply_strategic_patch
+from quorate.kube.patch.strategic import apply_strategic_patch, strategic_difference
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED, is_rehearsed
 from quorate.rehearse.fixes import storage

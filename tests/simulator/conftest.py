@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 import pytest
 
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 
 KEPT = 500
 """An object is compared with its JSON after so many later commits, or at the end of the test."""

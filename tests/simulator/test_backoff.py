@@ -1,6 +1,6 @@
 """Delays between retries."""
 
-from quorate.simulator.backoff import Backoff
+from quorate.simulator.loop import Backoff
 
 
 def test_delays_grow_up_to_the_maximum() -> None:

@@ -3,7 +3,7 @@
 import re
 import uuid
 
-from quorate.simulator.random_streams import ALPHANUMERIC, RandomStreams
+from quorate.simulator.loop import ALPHANUMERIC, RandomStreams
 
 
 def test_same_seed_same_numbers() -> None:

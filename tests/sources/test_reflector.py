@@ -14,7 +14,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from quorate.cli.main import app
 from quorate.kube.clock import MILLISECOND
 from quorate.monitoring.metrics import CONTENT_TYPE
-from quorate.simulator.backoff import Backoff
+from quorate.simulator.loop import Backoff
 from quorate.sources.cluster import reflector
 from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.connect import connect

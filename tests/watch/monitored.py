@@ -4,7 +4,7 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 
 from quorate.kube.clock import MINUTE, Duration
 from quorate.monitoring.slo.objective import Objective
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.watch import monitor
 from quorate.watch.monitor import Monitor
 from quorate.watch.overview import Entry

@@ -15,7 +15,7 @@ from quorate.checks.trial import Simulator
 from quorate.drills.ports import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, mildest, undecided
 from quorate.model.fix import Create, Edit, ObjectRef, Patch

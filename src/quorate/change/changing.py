@@ -21,7 +21,7 @@ from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.leaders import Leaders
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
 from quorate.simulator.controllers.statefulset.names import PODS, parse_pod_name

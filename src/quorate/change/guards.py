@@ -13,7 +13,7 @@ from quorate.diagnose.external_owners import helm_release, owner_of_object
 from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube import go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, requested_storage
-from quorate.kube.images import repository
+from quorate.kube.names import repository
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
 from quorate.model.application import Application

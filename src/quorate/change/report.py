@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import Instant
+from quorate.kube.times import human_duration
 from quorate.report import output
 from quorate.report.document import Span, Style, code
 

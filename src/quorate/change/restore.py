@@ -27,8 +27,7 @@ from quorate.change.velero import RESTORES, missing_data, restore_of, unfinished
 from quorate.change.view import CONFIG_MAPS, SetView
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.config_references import config_references
-from quorate.kube.pod import condition, is_terminating
+from quorate.kube.pod import condition, config_references, is_terminating
 from quorate.kube.pod import is_ready as is_pod_ready
 from quorate.kube.quantity import compare, value
 from quorate.kube.times import parse_time

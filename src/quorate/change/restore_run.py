@@ -11,11 +11,10 @@ from quorate.change.backups import Backup
 from quorate.change.decision import Decision, Do, Done, Stop
 from quorate.change.run import Event, Judge, Show, run
 from quorate.kube import quantity
-from quorate.kube.ages import human_duration
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import is_terminating
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.model.fix import Create, ObjectRef, Patch
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
 from quorate.simulator.controllers.statefulset.names import CLAIMS

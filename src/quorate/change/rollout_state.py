@@ -7,8 +7,8 @@ from typing import Any
 from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.view import SetView, ordinals, revision_of
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, SECOND
+from quorate.kube.times import human_duration
 from quorate.model.fix import Delete, ObjectRef, Patch
 from quorate.simulator.controllers.statefulset.names import pod_name
 

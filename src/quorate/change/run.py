@@ -10,8 +10,8 @@ from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, Which
 from quorate.change.leadership import KnownLeaders, Leads, read_leaders
 from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, read_view
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.times import human_duration
 from quorate.model.fix import Create, Delete
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter

@@ -11,29 +11,25 @@ from quorate.drills.manifest_checks import in_creation_order
 from quorate.drills.ports import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
-from quorate.kube.attachments import CSI_DRIVERS
+from quorate.kube.claims import CSI_DRIVERS
 from quorate.kube.clock import EPOCH, MINUTE, SECOND, Clock, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import Indexer
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.model.manifests import Manifest
 from quorate.model.references import DRIVER
 from quorate.model.workload import RESOURCES, is_rehearsed, namespace_of, title_of
 from quorate.simulator.apiserver.access.user import ADMIN, User
 from quorate.simulator.apiserver.admission import PLUGIN_NAMES
-from quorate.simulator.apiserver.bodies import Body
 from quorate.simulator.apiserver.handler import RequestHandler
 from quorate.simulator.apiserver.http import JSON, HttpRequest, HttpResponse
+from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.store.store import Store
-from quorate.simulator.dns.answer import answer
-from quorate.simulator.dns.indexes import BY_SERVICE, ENDPOINT_SLICES, INDEXES, SERVICES
-from quorate.simulator.dns.records import ZONE
-from quorate.simulator.dns.services import endpoints
-from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.apiserver.store import Store
+from quorate.simulator.dns.answer import BY_SERVICE, ENDPOINT_SLICES, INDEXES, SERVICES, ZONE, answer, endpoints
+from quorate.simulator.loop import RandomStreams, SimulationLoop
 
 # A workload that is created in a new cluster, where nothing is assumed about its first start.
 

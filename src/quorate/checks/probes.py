@@ -17,7 +17,7 @@ from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
 from quorate.drills.steps import conditions
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, grace_period, is_ready
 from quorate.kube.times import duration_text, parse_duration
 from quorate.model.application import MIN_START, who_must_serve
@@ -29,7 +29,7 @@ from quorate.model.wording import join_words, short_duration
 from quorate.model.workload import SETTINGS, is_rehearsed, title_of
 from quorate.rehearse.fixes import readiness, startup
 from quorate.rehearse.fixes.startup import HANDLERS
-from quorate.simulator.nodes.simulated import hooks
+from quorate.simulator.nodes.simulated import sync
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Tells
@@ -530,7 +530,7 @@ def _first_sleep(container: Obj) -> Duration:
     if hook.get("exec"):
         found = re.match(BEGINS_WITH_SLEEP, " ".join(hook["exec"].get("command") or ()))
         hook = {"exec": {"command": [found[0]]}} if found else {}
-    return hooks.duration({"lifecycle": {"preStop": hook}}, "preStop")
+    return sync.duration({"lifecycle": {"preStop": hook}}, "preStop")
 
 
 def _simulate_stop(grace: Duration, trial: Trial) -> Simulated:

@@ -16,9 +16,9 @@ from quorate.diagnose.unfinished_change import change_of_set
 from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.drills.ports import RehearsalError
 from quorate.drills.steps import workload as steps
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
 from quorate.model.events import instant
@@ -26,7 +26,7 @@ from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.leaders import has_leading_label
 from quorate.model.wording import join_words
-from quorate.simulator.controllers.statefulset.rolling import max_unavailable
+from quorate.simulator.controllers.statefulset.decide import max_unavailable
 from quorate.simulator.runtime.plan import Obj
 
 # What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.

@@ -17,7 +17,7 @@ from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.application import Application
 from quorate.model.finding import Proof, Severity, Simulated, refuted
 from quorate.model.fix import Create, Edit, ObjectRef, Patch, apply_actions, edit, edit_pod_spec

@@ -266,7 +266,7 @@ def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
 
 
 def _text(file: Path) -> str:
-    from quorate.kube.yaml_documents import decode
+    from quorate.kube.go_yaml import decode
 
     try:
         return decode(file.read_bytes())

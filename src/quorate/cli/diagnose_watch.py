@@ -9,9 +9,8 @@ from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.report.output import echo
 from quorate.sources.cluster.api_connection import ClusterError
 

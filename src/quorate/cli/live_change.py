@@ -15,7 +15,7 @@ from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
 from quorate.change.view import SetView, ordinals, read_view
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.leaders import Leaders
 from quorate.report.output import progress
 from quorate.sources.cluster.api_connection import ClusterError, RequestError

@@ -114,7 +114,7 @@ def names_of(objects: Iterable[dict[str, Any]]) -> list[str]:
 
 
 def zones(typed: Typed) -> list[str]:
-    from quorate.kube.node_labels import ZONE
+    from quorate.kube.names import ZONE
 
     return sorted((node["metadata"].get("labels") or {}).get(ZONE, "") for node in listed(typed, "nodes"))
 

@@ -20,8 +20,8 @@ from quorate.cli.live_change import place_of
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.times import human_duration
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.report.output import echo, print_data, progress

@@ -308,7 +308,7 @@ def silence(
     """Silence the alerts of StatefulSets while a command runs, such as a drain."""
     import asyncio
 
-    from quorate.kube.ages import human_duration
+    from quorate.kube.times import human_duration
     from quorate.system.command import run_command
     from quorate.system.signals import interrupted_by_signals
     from quorate.watch.silencing import silenced

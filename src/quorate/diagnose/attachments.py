@@ -3,9 +3,9 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep
 from quorate.model.events import instant
 from quorate.model.fix import Fix

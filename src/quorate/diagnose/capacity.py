@@ -6,8 +6,7 @@ from fractions import Fraction
 from typing import Any
 
 from quorate.diagnose.node_states import node_states
-from quorate.kube.pod import is_finished
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import is_finished, totals
 from quorate.kube.quantity import parse
 from quorate.model.evidence import Evidence
 

@@ -1,7 +1,7 @@
 """Registries of clouds, from which the nodes of the same cloud pull with an identity of their own instead of a Secret."""
 
-from quorate.kube.images import full_name
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import full_name
 from quorate.model.command import command, placeholder
 from quorate.model.fix import Fix, Manual
 

@@ -5,8 +5,7 @@ from typing import Any
 
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.pod import is_finished
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import is_finished, totals
 from quorate.model.evidence import Evidence
 
 Obj = dict[str, Any]

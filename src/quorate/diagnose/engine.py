@@ -18,7 +18,7 @@ from quorate.diagnose.symptoms import SYMPTOMS, Symptom, symptoms_of
 from quorate.diagnose.template_changes import recent_update, update_that_began_it
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED

@@ -9,8 +9,8 @@ from typing import Any, Literal
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.connections.missing import is_slip
 from quorate.diagnose.hypothesis import Assessment
-from quorate.kube.images import full_name, repository
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import full_name, repository
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.pod_state import PodState

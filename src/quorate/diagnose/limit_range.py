@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import totals
 from quorate.kube.quantity import compare
 
 Obj = dict[str, Any]

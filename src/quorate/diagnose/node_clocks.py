@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 

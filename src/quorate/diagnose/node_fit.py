@@ -10,15 +10,14 @@ from typing import Any
 
 from quorate.diagnose.capacity import could_hold
 from quorate.diagnose.device_plugins import is_device, offers
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import totals
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.evidence import Evidence
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.cluster import Cluster
+from quorate.simulator.scheduler import framework
 from quorate.simulator.scheduler.filters.node_unschedulable import CORDONED
 from quorate.simulator.scheduler.obstacles import PLACE, VOLUMES, obstacles
 from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.view import ClusterView
+from quorate.simulator.scheduler.view import Cluster, ClusterView
 from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume_claim
 
 Obj = dict[str, Any]
@@ -54,7 +53,7 @@ def meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
 
 def is_decidable(evidence: Evidence, words: Iterable[str]) -> bool:
     """Whether a reason with these words holds if and only if it is computed: no pod that was not read can change it."""
-    known = (reasons.UNSCHEDULABLE, reasons.UNTOLERATED, *PLACE, *(VOLUMES if _has_volumes(evidence) else ()))
+    known = (framework.UNSCHEDULABLE, framework.UNTOLERATED, *PLACE, *(VOLUMES if _has_volumes(evidence) else ()))
     return any(word in reason for word in words for reason in known)
 
 
@@ -70,9 +69,9 @@ def _meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
     for node in evidence.list("nodes"):
         found = by_node.get(node["metadata"]["name"], frozenset())
         if not volumes_read:
-            found -= {*VOLUMES, reasons.VOLUME_MISSING}
+            found -= {*VOLUMES, framework.VOLUME_MISSING}
         if all(t.get("key") == CORDONED["key"] for t in untolerated(node["spec"].get("taints") or (), tolerations)):
-            found -= {reasons.UNTOLERATED}
+            found -= {framework.UNTOLERATED}
         left.append(NodeFit(node, found))
 
     def is_reserved(fit: NodeFit) -> bool:
@@ -92,7 +91,7 @@ def _meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
         ((), is_control_plane),
         # Nodes with GPUs mostly have a taint, and are nevertheless the ones for a pod that requests a GPU.
         ((), lambda fit: not all(offers(fit.node, d) for d in devices)),
-        ((reasons.UNTOLERATED,), is_reserved),
+        ((framework.UNTOLERATED,), is_reserved),
         ((), lambda fit: not could_hold(fit.node, pod)),
     )
     for names, is_wrong in steps:
@@ -106,7 +105,7 @@ def _meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
 
 def _to_repair(fit: NodeFit) -> frozenset[str]:
     """Return what has to change before the pod can run on the node. A cordon matters only if nothing else is in the way."""
-    return fit.reasons - {reasons.UNSCHEDULABLE} or fit.reasons
+    return fit.reasons - {framework.UNSCHEDULABLE} or fit.reasons
 
 
 def _cluster(evidence: Evidence) -> Cluster:

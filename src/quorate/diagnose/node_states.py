@@ -4,10 +4,9 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY, MINUTE, Duration
 from quorate.kube.pod import condition
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 

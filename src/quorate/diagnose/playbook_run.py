@@ -12,8 +12,8 @@ from quorate.diagnose.observation import Observation, Signal
 from quorate.diagnose.playbook import Playbook, Rule
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.rollback import reason_against_update
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.times import human_duration
 from quorate.model.events import EVENT_TTL
 
 Correlation = Literal["correlated", "not correlated", "no evidence"]

@@ -3,8 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from quorate.kube.selector_index import SelectorIndex
-from quorate.kube.selectors import Selector, of_labels
+from quorate.kube.selectors import Selector, SelectorIndex, of_labels
 from quorate.model.evidence import Evidence
 
 Obj = dict[str, Any]

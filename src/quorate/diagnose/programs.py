@@ -11,8 +11,8 @@ from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.fixing.revisions import template_of
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.target import workloads
-from quorate.kube.images import repository
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import repository
 from quorate.model.logs.lines import KNOWN_LINES, searcher
 from quorate.model.redaction import redact
 

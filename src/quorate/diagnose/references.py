@@ -12,9 +12,9 @@ from quorate.diagnose.kind_names import built_in_resource, find_custom, kinds_of
 from quorate.diagnose.pods_with_labels import with_labels
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import strings_in
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.selectors import of_labels
-from quorate.kube.strings import strings_in
 from quorate.model.evidence import Evidence
 from quorate.model.operator_status import complaints
 

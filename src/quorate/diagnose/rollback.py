@@ -5,7 +5,7 @@ from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_
 from quorate.diagnose.steps import corrects_template, is_complete
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.fix import Fix, Manual, Patch, Step
 from quorate.model.pod_state import SETTLED
 

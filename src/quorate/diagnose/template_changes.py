@@ -8,8 +8,8 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.revisions import newest, template_of, unhealthy_pods
 from quorate.diagnose.rollback import reason_against_update
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.redaction import may_be_secret
 

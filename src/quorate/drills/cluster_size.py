@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.drills.ports import RehearsalError
 from quorate.kube import Obj, quantity
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
 

@@ -8,7 +8,7 @@ from quorate.drills.cluster_size import replicas_of
 from quorate.drills.pod_data import NO_PROVISIONER
 from quorate.kube import Obj
 from quorate.kube.claims import has_class, requested_storage, storage_class_name
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 
 EVERY_ZONE = "standard"
 """A storage class of the simulated cluster whose volumes are available in every zone."""

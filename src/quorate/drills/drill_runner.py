@@ -14,7 +14,7 @@ from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.drills.steps.nodes import zone_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import parse_duration
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.server_fields import SERVER_FIELDS
+from quorate.kube.names import SERVER_FIELDS
 from quorate.model.evidence import as_stored
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of

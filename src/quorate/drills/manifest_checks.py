@@ -7,7 +7,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.decode import DecodeError, decode
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.strings import strings_in
+from quorate.kube.names import strings_in
 from quorate.model.manifests import Manifest, name_of
 
 AUTOSCALERS = frozenset({"HorizontalPodAutoscaler"})

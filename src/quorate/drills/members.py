@@ -6,8 +6,8 @@ from quorate.drills.conditions import has_power, is_hung
 from quorate.drills.pod_data import data_identity, hosts_of_volume
 from quorate.drills.ports import World
 from quorate.kube import Obj
+from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
-from quorate.kube.identity_cache import by_identity
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time

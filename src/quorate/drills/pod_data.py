@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 from quorate.model.workload import keeps_data
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"

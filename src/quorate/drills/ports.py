@@ -7,8 +7,7 @@ from quorate.errors import QuorateError
 from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.ports import Reader, Writer
-from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams, SimulationLoop
 
 if TYPE_CHECKING:
     from quorate.model.manifests import Manifest

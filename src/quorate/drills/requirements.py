@@ -18,7 +18,7 @@ from quorate.drills.disks import (
 )
 from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
 from quorate.kube import Obj
-from quorate.kube.node_labels import HOSTNAME, REGION, ZONE
+from quorate.kube.names import HOSTNAME, REGION, ZONE
 from quorate.model.manifests import Manifest
 from quorate.model.references import DRIVER, EXISTS, identity_namespace, merge_keys, referenced_objects
 

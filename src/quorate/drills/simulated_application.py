@@ -20,7 +20,7 @@ from quorate.drills.unavailability import Unavailability, UnavailableMember
 from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.application import Application
 from quorate.model.replication import Member

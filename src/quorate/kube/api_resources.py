@@ -4,10 +4,14 @@ The functions of this module know the built-in resources. A `RESTMapper` also kn
 """
 
 import json
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
+
+from quorate.kube import Obj
+from quorate.kube.conditions import find_condition
 
 VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 
@@ -184,3 +188,24 @@ def _resource(group: str, version: str, row: dict[str, object]) -> APIResource:
     kind = str(facts["kind"])
     resource = APIResource(group, version, kind, f"{kind.lower()}s", kind.lower(), True, "")
     return replace(resource, **facts)  # type: ignore[arg-type]
+
+
+# APIServices: which server serves which group and version.
+
+API_SERVICES = "apiservices.apiregistration.k8s.io"
+
+
+def is_remote(api_service: Obj) -> bool:
+    """Whether a server behind a Service serves it, not the API server itself."""
+    return bool(api_service["spec"].get("service"))
+
+
+def is_available(api_service: Obj) -> bool:
+    found = find_condition((api_service.get("status") or {}).get("conditions") or (), "Available")
+    return found is not None and found["status"] == "True"
+
+
+def stale_versions(api_services: Iterable[Obj]) -> tuple[str, ...]:
+    """Return the versions, e.g. "metrics.k8s.io/v1beta1", whose server does not answer, sorted."""
+    stale = (a["spec"] for a in api_services if is_remote(a) and not is_available(a))
+    return tuple(sorted(f"{spec['group']}/{spec['version']}" for spec in stale))

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.int_or_percent import scaled_value
 from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.quantity import scaled_value
 from quorate.kube.selectors import matches
 
 BUDGETS = "poddisruptionbudgets.policy"

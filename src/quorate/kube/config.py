@@ -12,7 +12,7 @@ from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
 import msgspec
 
 from quorate.errors import ConfigError
-from quorate.kube import go_yaml, yaml_documents
+from quorate.kube import go_yaml
 from quorate.kube.clock import Duration
 from quorate.kube.times import parse_duration
 
@@ -192,9 +192,9 @@ def _description(kind: Any) -> str:
 
 def documents(text: str | bytes, file: str) -> list[Field]:
     """Return the documents of a YAML or JSON file that are not empty. Raises ConfigError, also for a key that is written twice."""
-    text = yaml_documents.decode(text) if isinstance(text, bytes) else text
+    text = go_yaml.decode(text) if isinstance(text, bytes) else text
     try:
-        read = list(yaml_documents.documents(text))
+        read = list(go_yaml.documents(text))
     except go_yaml.YamlError as error:
         raise ConfigError(f"{file}{f':{error.line}' if error.line else ''}: not YAML: {error}") from None
     for line, key in (duplicate for document in read for duplicate in document.duplicates):

@@ -3,7 +3,9 @@
 Each function returns the errors, and () for a valid text.
 """
 
+from collections.abc import Iterator
 from functools import lru_cache
+from typing import Any
 
 from quorate.kube.lazy_regex import lazy_regex
 
@@ -121,3 +123,71 @@ def whole_number(text: str) -> int | None:
         return None
     number = int(text)
     return number if -(1 << 63) <= number < 1 << 63 else None
+
+
+# Names of images and of their registries.
+
+
+@lru_cache(maxsize=4096)
+def full_name(image: str) -> str:
+    """Return the name as containerd reports it: "app:1" -> "docker.io/library/app:1", "quay.io/a/b" -> "quay.io/a/b:latest"."""
+    first, slash, _ = image.partition("/")
+    if not slash:
+        image = f"docker.io/library/{image}"
+    elif "." not in first and ":" not in first and first != "localhost":
+        image = f"docker.io/{image}"
+    last = image.rpartition("/")[2]
+    return image if ":" in last or "@" in last else f"{image}:latest"
+
+
+@lru_cache(maxsize=4096)
+def repository(image: str) -> str:
+    """Return the full name without tag and digest."""
+    name = full_name(image).partition("@")[0]
+    head, colon, tag = name.rpartition(":")
+    return head if colon and "/" not in tag else name
+
+
+@lru_cache(maxsize=4096)
+def registry(image: str) -> str:
+    """Return the host of the registry: "docker.io", "quay.io"."""
+    return full_name(image).partition("/")[0]
+
+
+def registry_host(image: str) -> str:
+    """Return the host, and the port if there is one, to which the container runtime connects to pull the image."""
+    name = registry(image)
+    return "registry-1.docker.io" if name == "docker.io" else name
+
+
+# The well-known labels of nodes that tell where they are.
+
+HOSTNAME = "kubernetes.io/hostname"
+ZONE, REGION = "topology.kubernetes.io/zone", "topology.kubernetes.io/region"
+
+
+# Fields that the API server sets.
+
+SERVER_FIELDS = (
+    "uid",
+    "resourceVersion",
+    "generation",
+    "creationTimestamp",
+    "selfLink",
+    "managedFields",
+    "deletionTimestamp",
+    "deletionGracePeriodSeconds",
+)
+"""Those of the metadata. A create request leaves them out."""
+
+
+# The strings within an object.
+
+
+def strings_in(value: Any) -> Iterator[str]:
+    """Yield every string in a nested value, without the keys of mappings."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, dict | list):
+        for item in value.values() if isinstance(value, dict) else value:
+            yield from strings_in(item)

@@ -9,8 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Literal
 
 from quorate.kube import Obj
-from quorate.kube.selector_index import SelectorIndex
-from quorate.kube.selectors import Selector, matches, selector
+from quorate.kube.selectors import Selector, SelectorIndex, matches, selector
 
 NamespaceLabels = Callable[[str], Mapping[str, str] | None]
 """The labels of the namespace with this name; None if they are not known."""

@@ -8,10 +8,9 @@ from typing import TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, is_healthy, refusal
-from quorate.kube.config_references import config_references
 from quorate.kube.owners import controller_of
-from quorate.kube.selector_index import SelectorIndex
-from quorate.kube.selectors import Selector, matches, of_labels, selector
+from quorate.kube.pod import config_references
+from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, selector
 from quorate.model.application import Application, Decision, applications_of
 from quorate.model.evidence import Evidence
 from quorate.model.leaders import leaders_of, lock_holders

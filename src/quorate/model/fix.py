@@ -16,8 +16,8 @@ from quorate.kube import api_resources, go_yaml
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.patch import apply_patch, apply_plain_patch
-from quorate.kube.patch.difference import strategic_difference
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.kube.patch.strategic import strategic_difference
 from quorate.model.command import Command, placeholder
 
 Obj = dict[str, Any]

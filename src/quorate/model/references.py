@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
-from quorate.kube.config_references import config_references
+from quorate.kube.pod import config_references
 from quorate.model.workload import is_rehearsed, namespace_of
 
 DRIVER = "csi.sim.quorate.dev"

@@ -9,10 +9,9 @@ from functools import cached_property
 from quorate.kube import Obj
 from quorate.kube.budgets import budgets_selecting
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.config_references import config_references
-from quorate.kube.pod import is_finished
+from quorate.kube.names import strings_in
+from quorate.kube.pod import config_references, is_finished
 from quorate.kube.selectors import matches
-from quorate.kube.strings import strings_in
 from quorate.kube.times import parse_duration
 from quorate.model.leaders import NO_LEADERS, Leaders
 from quorate.software.configuration import SET_NAME, configuration_of, names_server

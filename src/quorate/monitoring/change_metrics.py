@@ -3,7 +3,7 @@
 from collections import Counter
 
 from quorate.kube import Obj
-from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
+from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.monitoring.family import seconds, text

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.names import strings_in
 from quorate.kube.selectors import matches
-from quorate.kube.strings import strings_in
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.wording import join_words
 from quorate.model.workload import Workload, budgets_for, is_rehearsed, named_claims, namespace_of

@@ -9,7 +9,7 @@ from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill, drills, in_order
 from quorate.drills.drill_file import parse_drill
 from quorate.errors import ConfigError, QuorateError
-from quorate.kube import Obj, yaml_documents
+from quorate.kube import Obj, go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.model.manifests import Manifest
 from quorate.model.workload import is_rehearsed
@@ -66,7 +66,7 @@ def _workloads(manifests: Sequence[Manifest]) -> list[Obj]:
 def _experiments(file: Path, text: str) -> list[Document]:
     """Return the experiments in a file, none if it is a drill or not YAML."""
     try:
-        found = [Document(f"{file}:{d.line}", file.stem, d.value) for d in yaml_documents.documents(text)]
+        found = [Document(f"{file}:{d.line}", file.stem, d.value) for d in go_yaml.documents(text)]
     except YamlError:
         return []  # the reader of drills reports it
     return [d for d in found if is_experiment(d.value)]

@@ -12,9 +12,8 @@ from quorate.drills.live_objects import to_manifests
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
 from quorate.drills.trial import NO_RECORDING, Recording
-from quorate.kube.attachments import CSI_DRIVERS
-from quorate.kube.claims import DEFAULT_CLASS
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.model.manifests import Manifest, latest
 from quorate.model.operator_sets import with_equivalent_sets
 from quorate.model.references import DRIVER

@@ -6,9 +6,9 @@ from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Writer
-from quorate.simulator.apiserver.access.bootstrap import bootstrap
+from quorate.simulator.apiserver.access.rbac import bootstrap
 from quorate.simulator.nodes.csi import snapshotter
-from quorate.simulator.nodes.csi.classes import csi_driver, storage_classes
+from quorate.simulator.nodes.csi.driver import csi_driver, storage_classes
 from quorate.simulator.nodes.simulated.node import node
 from quorate.simulator.world_config import WorldConfig
 

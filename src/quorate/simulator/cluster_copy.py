@@ -13,7 +13,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.times import without_null_times
 from quorate.model.evidence import Evidence, as_stored
 from quorate.model.references import referenced_objects
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS

@@ -1,15 +1,19 @@
-"""The simulation loop: one queue of calls, ordered by (due, sequence). Everything in a world runs from it.
+"""The simulation loop, and the delays and random numbers of what runs in it."""
 
-Calls are bound methods or module functions with plain arguments, never closures, so that a world can be pickled.
-A rehearsal forks its world that way.
-"""
-
+import hashlib
+import random
 from collections import deque
 from collections.abc import Callable
+from dataclasses import dataclass
 from heapq import heapify, heappop, heappush
 from typing import Any
 
-from quorate.kube.clock import Clock, Duration, Instant
+from quorate.kube.clock import MILLISECOND, SECOND, Clock, Duration, Instant
+
+# The simulation loop: one queue of calls, ordered by (due, sequence). Everything in a world runs from it.
+#
+# Calls are bound methods or module functions with plain arguments, never closures, so that a world can be pickled.
+# A rehearsal forks its world that way.
 
 
 class TimerHandle:
@@ -125,3 +129,66 @@ class SimulationLoop:
                 return False
             self._run_first()
         return True
+
+
+# Delays between retries.
+
+
+@dataclass(frozen=True, slots=True)
+class Backoff:
+    """The delay before a retry: `first`, then `factor` times as long after each further failure in a row, at most `max`.
+
+    The default is that of client-go's work queues (DefaultTypedControllerRateLimiter).
+    """
+
+    first: Duration = 5 * MILLISECOND
+    max: Duration = 1000 * SECOND
+    factor: int = 2
+
+    def delay(self, failures: int) -> Duration:
+        """Return the delay after a failure that followed `failures` others in a row."""
+        return min(self.first * self.factor ** min(failures, 40), self.max)
+
+    def next_delay(self, delay: Duration) -> Duration:
+        """Return the delay that follows `delay`. 0 means none so far."""
+        return min(max(self.factor * delay, self.first), self.max)
+
+
+# Seeded random numbers. Each purpose draws from its own stream, so a new use never shifts the others.
+
+ALPHANUMERIC = "bcdfghjklmnpqrstvwxz2456789"
+"""The characters of generated names. Kubernetes leaves out vowels and similar characters, so that no words appear."""
+
+_UUID_RANDOM = (1 << 128) - 1 & ~(0xF << 76 | 0x3 << 62)
+_UUID_VERSION = 4 << 76 | 2 << 62
+"""The bits of a UUID that are random, and the others: its version and variant."""
+
+
+class RandomStreams:
+    """Named streams of random numbers, all derived from one seed."""
+
+    def __init__(self, seed: int) -> None:
+        self.seed = seed
+        self._streams: dict[str, random.Random] = {}
+
+    def restart(self) -> "RandomStreams":
+        """Return new streams of the same seed, at their beginning."""
+        return RandomStreams(self.seed)
+
+    def stream(self, name: str) -> random.Random:
+        """Return the stream of this name. The same seed and name give the same numbers in every process."""
+        found = self._streams.get(name)
+        if found is None:
+            digest = hashlib.sha256(f"{self.seed}:{name}".encode()).digest()
+            found = self._streams[name] = random.Random(int.from_bytes(digest[:16], "big"))
+        return found
+
+    def uid(self, stream: str = "uid") -> str:
+        """Draw a version-4 UUID from this stream."""
+        source = self._streams.get(stream) or self.stream(stream)
+        text = (source.getrandbits(128) & _UUID_RANDOM | _UUID_VERSION).to_bytes(16, "big").hex()
+        return f"{text[:8]}-{text[8:12]}-{text[12:16]}-{text[16:20]}-{text[20:]}"
+
+    def suffix(self, length: int = 5) -> str:
+        """Draw a suffix as generateName appends it."""
+        return "".join(self.stream("suffix").choices(ALPHANUMERIC, k=length))

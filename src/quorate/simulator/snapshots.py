@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 from quorate.simulator.server.snapshot import WorldSnapshot
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig

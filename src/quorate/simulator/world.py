@@ -18,18 +18,17 @@ from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.client import LocalClient
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.store.store import Change, Store
+from quorate.simulator.apiserver.store import Change, Store
 from quorate.simulator.bootstrap import create_bootstrap_objects, create_snapshot_class, create_snapshot_crds
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.controllers.registry import all_controllers
 from quorate.simulator.faults.injection.fault import ActiveFault
 from quorate.simulator.faults.injection.injector import FaultInjector
-from quorate.simulator.loop import SimulationLoop
+from quorate.simulator.loop import RandomStreams, SimulationLoop
 from quorate.simulator.nodes.simulated import KUBELET
 from quorate.simulator.nodes.simulated.lifecycle import PodLifecycle
 from quorate.simulator.nodes.simulated.logs import lines as log_lines
 from quorate.simulator.nodes.simulated.pages import page as pod_response
-from quorate.simulator.random_streams import RandomStreams
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.runtime.informer import SharedInformer
 from quorate.simulator.runtime.manager import Manager

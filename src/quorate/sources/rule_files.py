@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import Obj, yaml_documents
+from quorate.kube import Obj, go_yaml
 from quorate.kube.go_yaml import YamlError
 
 SUFFIXES = (".yaml", ".yml", ".json", ".rules")
@@ -47,7 +47,7 @@ def _files(path: str) -> list[str]:
 def _documents(file: str) -> Iterator[RuleDocument]:
     try:
         raw = sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes()
-        for document in yaml_documents.documents(yaml_documents.decode(raw)):
+        for document in go_yaml.documents(go_yaml.decode(raw)):
             yield from _rules_of(f"{file}:{document.line}", document.value)
     except OSError as error:
         raise RuleFileError(f"{file}: {error.strerror}") from None

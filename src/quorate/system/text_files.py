@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from quorate.kube.yaml_documents import decode
+from quorate.kube.go_yaml import decode
 
 SUFFIXES = (".yaml", ".yml", ".json")
 

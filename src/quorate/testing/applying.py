@@ -9,7 +9,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
-from quorate.simulator.apiserver.bodies import Body
+from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.world import World
 from quorate.sources.manifests.reader import ManifestError, manifests_in, read_manifests
 

@@ -11,7 +11,7 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Duration
 from quorate.kube.pod import condition
 from quorate.simulator.apiserver.columns.jsonpath import first
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.server.driver import Driver
 from quorate.simulator.world import World
 from quorate.testing.rollout import rolled_out

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.kube.indexer import Indexer
 from quorate.simulator.apiserver.client import LocalClient
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 from quorate.simulator.faults.injection.injector import FaultInjector
 from quorate.simulator.world import World
 

@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.model.pod_owner import ordinal_of
 from quorate.watch.groups import CLAIMS, Group, own_claims

@@ -9,13 +9,12 @@ from dataclasses import dataclass, field
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.unfinished_change import LABEL
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.pod import condition, is_ready, is_terminating
-from quorate.kube.selector_index import SelectorIndex
-from quorate.kube.selectors import selector
+from quorate.kube.selectors import SelectorIndex, selector
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
 from quorate.monitoring.slo.windows import LONGEST

@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Iterator
 
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.monitoring.routing.routes import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Objective

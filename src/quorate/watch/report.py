@@ -6,9 +6,8 @@ from typing import Any, get_args
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.report.document import Block, Document, Gap, Paragraph, Section, Text, code, labelled, plain, status, table
 from quorate.report.formats import Formats
 from quorate.watch.overview import Entry

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration, Instant, wall_microseconds
+from quorate.kube.times import human_duration
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.alerts import InputError
 from quorate.system.http_client import NoResponseError

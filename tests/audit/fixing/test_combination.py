@@ -14,7 +14,7 @@ from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.drills.drill import drill_named
 from quorate.kube import Obj
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, Simulated
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, edit, edit_container, merge_three

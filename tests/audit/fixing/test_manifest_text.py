@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.kube import Obj, go_yaml
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.sources.manifests.reader import manifests_in
 
 HEAD = "apiVersion: v1\nkind: Set\nmetadata: {name: db}\n"

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.kube.cel.program import compile_text
 from quorate.kube.cel.types import DYN
-from quorate.simulator.apiserver.custom.rule_types import type_of
+from quorate.simulator.apiserver.custom.rules import type_of
 
 Schema = dict[str, Any]
 STRING: Schema = {"type": "string"}

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.cel.addresses import parse_addr_error
+from quorate.kube.cel.kubernetes import parse_addr_error
 from quorate.kube.cel.program import CelError, CompileError, compile_text
 from quorate.kube.cel.types import DYN
 

@@ -7,9 +7,8 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.kube.patch.apply import apply
-from quorate.kube.patch.errors import ApplyConflictError, PatchError
-from quorate.kube.patch.last_applied import ANNOTATION
+from quorate.kube.patch.apply import ANNOTATION, apply
+from quorate.kube.patch.json_patch import ApplyConflictError, PatchError
 from quorate.kube.patch.managed import track
 from quorate.kube.schema import Field, Type
 

@@ -8,8 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.kube.patch import fieldset as sets
-from quorate.kube.patch.fieldset import EMPTY, Node, Path
-from quorate.kube.patch.shape import Shape, shape_of
+from quorate.kube.patch.fieldset import EMPTY, Node, Path, Shape, shape_of
 
 ELEMENTS = ["f:a", "f:b", 'k:{"name":"x"}', 'v:"y"', "i:0"]
 PATHS = st.lists(st.sampled_from(ELEMENTS), min_size=1, max_size=3).map(tuple)

@@ -8,8 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.patch.errors import PatchError
-from quorate.kube.patch.json_patch import MAX_OPERATIONS, apply_json_patch
+from quorate.kube.patch.json_patch import MAX_OPERATIONS, PatchError, apply_json_patch
 
 OBJ: dict[str, Any] = {
     "metadata": {"labels": {"a": "1"}, "a/b": 1, "m~n": 2},

@@ -7,8 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.patch.errors import PatchError
-from quorate.kube.patch.merge import apply_merge_patch, same
+from quorate.kube.patch.json_patch import PatchError, apply_merge_patch, same
 
 
 @pytest.mark.parametrize(

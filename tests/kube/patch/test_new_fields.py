@@ -7,10 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.kube.patch import fieldset as sets
-from quorate.kube.patch.compare import compare
-from quorate.kube.patch.new_fields import fields_of_new
-from quorate.kube.patch.reset import STRIPPED, reset_fields
-from quorate.kube.patch.shape import shape_of
+from quorate.kube.patch.fieldset import shape_of
+from quorate.kube.patch.managed import STRIPPED, fields_of_new, reset_fields
+from quorate.kube.patch.typed import compare
 
 Obj = dict[str, Any]
 POD = "io.k8s.api.core.v1.Pod"

@@ -8,7 +8,7 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.patch.errors import PatchError
+from quorate.kube.patch.json_patch import PatchError
 from quorate.kube.patch.strategic import apply_strategic_patch
 
 DEPLOYMENT = "io.k8s.api.apps.v1.Deployment"

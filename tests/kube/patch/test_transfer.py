@@ -6,8 +6,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch.fieldset import Node
-from quorate.kube.patch.reset import STRIPPED
-from quorate.kube.patch.transfer import transfer_of
+from quorate.kube.patch.managed import STRIPPED, transfer_of
 
 NAMES = st.sampled_from(["f:status", "f:kind", "f:b", "f:a"])
 SETS = st.dictionaries(NAMES, st.dictionaries(NAMES, st.just({}), max_size=2), max_size=3)

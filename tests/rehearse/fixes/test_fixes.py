@@ -6,8 +6,7 @@ import pytest
 
 from quorate.drills.verdict import Outcome
 from quorate.kube.api_resources import by_kind
-from quorate.kube.patch.difference import strategic_difference
-from quorate.kube.patch.strategic import apply_strategic_patch
+from quorate.kube.patch.strategic import apply_strategic_patch, strategic_difference
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED, is_rehearsed

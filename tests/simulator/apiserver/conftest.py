@@ -10,9 +10,8 @@ from quorate.kube.clock import Clock
 from quorate.simulator.apiserver.handler import RequestHandler
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.store.store import Store
-from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.apiserver.store import Store
+from quorate.simulator.loop import RandomStreams, SimulationLoop
 
 MERGE, STRATEGIC = "application/merge-patch+json", "application/strategic-merge-patch+json"
 JSON_PATCH, APPLY = "application/json-patch+json", "application/apply-patch+yaml"

@@ -8,12 +8,11 @@ import pytest
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import Indexer
-from quorate.simulator.apiserver.allocation import NODE_PORT_RANGE, SERVICE_CIDR, allocate
+from quorate.simulator.apiserver.allocation import NODE_PORT_RANGE, SERVICE_CIDR, ServiceAllocations, allocate
 from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.service_allocations import ServiceAllocations
 from quorate.simulator.apiserver.validation import validate, validate_update
 from quorate.simulator.apiserver.validation.errors import status_error
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 Obj = dict[str, Any]
 CHANCE = RandomStreams(7)

@@ -5,8 +5,15 @@ from hypothesis import strategies as st
 
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
-from quorate.simulator.apiserver.bodies import object_body, parse_json, parse_yaml, patch_body
-from quorate.simulator.apiserver.json_errors import MAX_DEPTH, syntax_error, too_deep
+from quorate.simulator.apiserver.negotiate import (
+    MAX_DEPTH,
+    object_body,
+    parse_json,
+    parse_yaml,
+    patch_body,
+    syntax_error,
+    too_deep,
+)
 
 CONFIG_MAP = by_resource("configmaps")
 assert CONFIG_MAP is not None

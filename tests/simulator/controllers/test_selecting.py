@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.indexer import Indexer
 from quorate.kube.selectors import Selector, selector
-from quorate.simulator.controllers.selecting import PodsByLabel, Selectors, selected_pods
+from quorate.simulator.controllers.adoption import PodsByLabel, Selectors, selected_pods
 
 Obj = dict[str, Any]
 

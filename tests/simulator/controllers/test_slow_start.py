@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.slowstart import batches
+from quorate.simulator.controllers.pod_control import batches
 from quorate.simulator.world import World, WorldConfig, create_world
 
 Obj = dict[str, Any]

@@ -5,9 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.indexer import Indexer
-from quorate.simulator.dns.answer import answer
-from quorate.simulator.dns.indexes import INDEXES
-from quorate.simulator.dns.records import Answer
+from quorate.simulator.dns.answer import INDEXES, Answer, answer
 
 Obj = dict[str, Any]
 SERIAL = 7

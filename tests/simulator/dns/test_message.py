@@ -14,7 +14,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.kube.indexer import Indexer
-from quorate.simulator.dns.indexes import INDEXES
+from quorate.simulator.dns.answer import INDEXES
 from quorate.simulator.dns.message import respond
 
 NAME = "db.default.svc.cluster.local."

@@ -15,9 +15,8 @@ from quorate.simulator.runtime.controller import Controller, Watch, own_key
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
 from quorate.simulator.runtime.plan import Key, Patch, Plan, Ref
-from quorate.simulator.runtime.rate_limiter import MAX_SYNCS, RATE_WINDOW
 from quorate.simulator.runtime.recorder import EventRecorder
-from quorate.simulator.runtime.runner import ControllerWarning, Runner
+from quorate.simulator.runtime.runner import MAX_SYNCS, RATE_WINDOW, ControllerWarning, Runner
 
 Syncs = list[tuple[int, Key, Any]]
 ODD, FAILS, WRITES = -1, -2, -3

@@ -11,10 +11,9 @@ from quorate.kube.clock import EPOCH
 from quorate.kube.indexer import Indexer
 from quorate.simulator.runtime.plan import Bind, Delete, Patch, Plan, RecordEvent, Update
 from quorate.simulator.scheduler import CONTROLLERS
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.cycle import Cycle
 from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.view import ClusterView
+from quorate.simulator.scheduler.view import Cluster, ClusterView
 
 Obj = dict[str, Any]
 SCHEDULER = CONTROLLERS[0]

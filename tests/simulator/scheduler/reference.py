@@ -5,16 +5,16 @@ from zlib import crc32
 
 from quorate.kube.selectors import node_term_matches
 from quorate.kube.taints import tolerated
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.cycle import NOT_NAMED, Cycle, add_pod, feasible_nodes_to_find
-from quorate.simulator.scheduler.filter_status import FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.filters import NODE_PLUGINS, node_affinity
+from quorate.simulator.scheduler.framework import FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PREFERRED, PodInfo, nominated_node
 from quorate.simulator.scheduler.scores.balanced_allocation import balance
 from quorate.simulator.scheduler.scores.normalize import normalized
 from quorate.simulator.scheduler.spread import HOSTNAME, constraints, counts, default_constraints
 from quorate.simulator.scheduler.terms import Term
+from quorate.simulator.scheduler.view import Cluster
 
 SOFT = "PreferNoSchedule"
 

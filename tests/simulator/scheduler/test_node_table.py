@@ -12,11 +12,10 @@ from tests.simulator.scheduler import reference
 from tests.simulator.scheduler.random_cluster import RandomCluster
 
 from quorate.simulator.scheduler import cycle, node_table
-from quorate.simulator.scheduler.cycle import Cycle
+from quorate.simulator.scheduler.cycle import Cycle, select_host
 from quorate.simulator.scheduler.node_table import node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.scores import SCORES
-from quorate.simulator.scheduler.select_host import select_host
 
 
 def compare(stage: Any, pod: PodInfo) -> None:

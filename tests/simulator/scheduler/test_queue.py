@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.scheduler import reasons
+from quorate.simulator.scheduler import framework
 from quorate.simulator.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
 
 APP = [("ns", "app")]
@@ -202,21 +202,25 @@ def test_a_claim_that_is_free_again(stage: Any) -> None:
     [
         (
             "Unschedulable",
-            f"0/3 nodes are available: 1 {reasons.UNSCHEDULABLE}, 2 {reasons.ANTI_AFFINITY}. no new claims to deallocate, "
-            f"preemption: 0/3 nodes are available: 3 {reasons.NO_VICTIMS}.",
-            {reasons.NODE_UNSCHEDULABLE, reasons.INTER_POD_AFFINITY},
+            f"0/3 nodes are available: 1 {framework.UNSCHEDULABLE}, 2 {framework.ANTI_AFFINITY}. no new claims to deallocate, "
+            f"preemption: 0/3 nodes are available: 3 {framework.NO_VICTIMS}.",
+            {framework.NODE_UNSCHEDULABLE, framework.INTER_POD_AFFINITY},
         ),
         (
             "Unschedulable",
             "0/3 nodes are available: 3 Insufficient cpu. no new claims to deallocate, "
             "preemption: 0/3 nodes are available: 3 node(s) had untolerated taint(s).",
-            {reasons.NODE_RESOURCES_FIT},
+            {framework.NODE_RESOURCES_FIT},
         ),
-        ("Unschedulable", f"0/3 nodes are available: {reasons.UNBOUND}. not found", {CLAIMS}),
-        ("Unschedulable", f"0/3 nodes are available: {reasons.claim_missing('x')}. not found", {CLAIMS}),
-        ("Unschedulable", f"0/3 nodes are available: {reasons.volume_gone('x')}. not found", {reasons.VOLUME_ZONE}),
-        ("Unschedulable", f"0/3 nodes are available: 3 {reasons.VOLUME_ELSEWHERE}. no new", {reasons.VOLUME_BINDING}),
-        ("Unschedulable", reasons.NO_NODES, {ANY}),
+        ("Unschedulable", f"0/3 nodes are available: {framework.UNBOUND}. not found", {CLAIMS}),
+        ("Unschedulable", f"0/3 nodes are available: {framework.claim_missing('x')}. not found", {CLAIMS}),
+        ("Unschedulable", f"0/3 nodes are available: {framework.volume_gone('x')}. not found", {framework.VOLUME_ZONE}),
+        (
+            "Unschedulable",
+            f"0/3 nodes are available: 3 {framework.VOLUME_ELSEWHERE}. no new",
+            {framework.VOLUME_BINDING},
+        ),
+        ("Unschedulable", framework.NO_NODES, {ANY}),
         ("SchedulerError", "whatever", {ANY}),
         ("SchedulingGated", "Scheduling is blocked", set()),
     ],

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from quorate.simulator.scheduler.cycle import select_host
 from quorate.simulator.scheduler.scores import (
     SCORES,
     balanced_allocation,
@@ -14,7 +15,6 @@ from quorate.simulator.scheduler.scores import (
     taint_toleration,
 )
 from quorate.simulator.scheduler.scores.normalize import normalized
-from quorate.simulator.scheduler.select_host import select_host
 
 ZONE, HOST = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"

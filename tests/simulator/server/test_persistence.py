@@ -14,7 +14,7 @@ from random import Random
 import orjson
 import pytest
 
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 from quorate.simulator.server.persistence import COMPACT_EVERY, Persistence
 from quorate.simulator.server.persistence_file import DataError, Version, read
 

@@ -32,7 +32,7 @@ from quorate.drills.trial import Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.data import report_data
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.sources.manifests.reader import read_manifests
 from quorate.system.memory import collect_seldom

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import MILLISECOND, MINUTE
 from quorate.kube.errors import StatusError
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world
 
 Obj = dict[str, Any]

@@ -11,7 +11,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_finished
 from quorate.kube.quantity import milli
 from quorate.kube.times import parse_time
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world
 
 Obj = dict[str, Any]

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from quorate.kube.clock import MILLISECOND, MINUTE
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_ready, is_terminating
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world
 
 DEPLOYMENTS = "deployments.apps"

@@ -11,7 +11,7 @@ from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.client import LocalClient
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World
 
 Obj = dict[str, Any]

@@ -13,7 +13,7 @@ from tests.e2e import troubles
 
 from quorate.audit.reading import read_cluster
 from quorate.cli.main import app
-from quorate.kube.attachments import VOLUME_ATTACHMENTS
+from quorate.kube.claims import VOLUME_ATTACHMENTS
 from quorate.model.evidence import UnreadResource
 from quorate.model.measurements import VolumeStats
 from quorate.monitoring.indicators import INDICATORS

@@ -14,8 +14,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose_case
 from quorate.kube import selectors
-from quorate.kube.ages import human_duration
 from quorate.kube.pod import claim_names, is_ready, is_terminating
+from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, describe, get, grep, kubectl, quorate
 from quorate.model.evidence import Evidence

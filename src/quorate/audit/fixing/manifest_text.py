@@ -8,8 +8,7 @@ from quorate.audit.fixing.yaml_edits import Editor, canonical
 from quorate.audit.fixing.yaml_nodes import EditError, document_spans, parse
 from quorate.audit.fixing.yaml_style import Style, style_of
 from quorate.kube import Obj
-from quorate.kube.go_yaml import YamlError
-from quorate.kube.yaml_documents import documents
+from quorate.kube.go_yaml import YamlError, documents
 
 MOST_PASSES = 100
 DIFFERS = "after the edit kubectl would read something else than intended"

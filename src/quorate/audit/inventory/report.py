@@ -8,9 +8,8 @@ from typing import Any
 from quorate.audit.inventory.days import PlanDay
 from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
 from quorate.checks.backups.status import BackupStatus
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.model.wording import plural, some
 from quorate.report.document import Document, Gap, Paragraph, Section, Span, code, optional, table
 from quorate.report.formats import Formats

@@ -30,9 +30,9 @@ from quorate.checks.resources import CLAIMS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.claims import member_volumes
 from quorate.checks.trial import Trial
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.selectors import matches
+from quorate.kube.times import human_duration
 from quorate.model.command import command
 from quorate.model.finding import Finding, Observed, Simulated, Unknown, refuted, undecided
 from quorate.model.fix import Create, Fix, Manual, ObjectRef, Patch

@@ -11,8 +11,8 @@ from quorate.checks.resources import CRON_JOBS, DUMP_AGAIN, NOT_IN_DUMP
 from quorate.checks.scope import AuditedWorkload
 from quorate.checks.storage.claims import member_volumes
 from quorate.kube import cron
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY, HOUR, Duration, Instant
+from quorate.kube.times import human_duration
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.events import instant
 from quorate.model.finding import NO_FIX, Finding, undecided

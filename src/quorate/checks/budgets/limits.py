@@ -17,9 +17,9 @@ from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
+from quorate.kube.schema import minor_version
 from quorate.kube.selectors import matches
 from quorate.kube.times import parse_time
-from quorate.kube.versions import minor_version
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Edit, Fix, Patch, edit

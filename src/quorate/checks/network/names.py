@@ -9,8 +9,8 @@ from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import strings_in
 from quorate.kube.selectors import of_labels
-from quorate.kube.strings import strings_in
 from quorate.model.finding import SEVERITIES, Finding
 from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels

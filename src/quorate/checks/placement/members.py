@@ -26,7 +26,7 @@ from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import Application, who_must_serve
 from quorate.model.command import Command, Syntax, get, grep

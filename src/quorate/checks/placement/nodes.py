@@ -13,12 +13,10 @@ from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions
 from quorate.model.workload import is_folder_of_node
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.cycle import Cycle
+from quorate.simulator.scheduler.cycle import Cycle, select_host
 from quorate.simulator.scheduler.node_table import node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.select_host import select_host
-from quorate.simulator.scheduler.view import ClusterView
+from quorate.simulator.scheduler.view import Cluster, ClusterView
 
 SCHEDULING = ("affinity", "nodeSelector", CONSTRAINTS)
 """The fields of a pod that fixes of placement change."""

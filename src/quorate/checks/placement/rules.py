@@ -10,7 +10,7 @@ from quorate.checks.resources import DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube import Obj
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.fix import Edit, edit_pod_spec

@@ -28,9 +28,8 @@ from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj, quantity
 from quorate.kube.clock import EPOCH, SECOND
-from quorate.kube.node_labels import HOSTNAME, ZONE
-from quorate.kube.pod import condition
-from quorate.kube.pod_resources import totals
+from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.pod import condition, totals
 from quorate.kube.times import time_text
 from quorate.model.application import Application
 from quorate.model.finding import Simulated, refuted

@@ -48,7 +48,7 @@ from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, NODES, PODS, 
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, proposed_changes, separate_servers, third_voter
 from quorate.kube.claims import storage_class_name
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.model.application import who_must_serve
 from quorate.model.command import get
 from quorate.model.finding import Finding, Severity, Simulated, refuted

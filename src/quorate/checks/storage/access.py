@@ -12,23 +12,23 @@ from quorate.checks.trial import Trial
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.strings import strings_in
+from quorate.kube.names import strings_in
 from quorate.model.command import kubectl
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Fix, ObjectRef
 from quorate.model.wording import join_words
 from quorate.model.workload import named_claims
 from quorate.simulator.apiserver.access.attributes import Attributes
-from quorate.simulator.apiserver.access.bootstrap import bootstrap
 from quorate.simulator.apiserver.access.rbac import (
     CLUSTER_ROLE_BINDINGS,
     CLUSTER_ROLES,
     ROLE_BINDINGS,
     ROLES,
+    bootstrap,
     matching_subject,
+    rule_allows,
 )
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
-from quorate.simulator.apiserver.access.rules import rule_allows
 from quorate.simulator.apiserver.access.user import User, user_named
 from quorate.simulator.controllers.statefulset.names import claim_name
 

@@ -38,14 +38,13 @@ from quorate.diagnose.case import plural
 from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
 from quorate.drills.ports import RehearsalError, World
 from quorate.kube import quantity
-from quorate.kube.ages import human_duration
-from quorate.kube.attachments import driver_of, unique_volume_name
-from quorate.kube.claims import requested_storage, storage_class_name, volume_mode
+from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
 from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import claim_names, is_finished, is_ready, phase
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import untolerated
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
 from quorate.model.fix import Fix, ObjectRef, Patch
@@ -54,7 +53,7 @@ from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.runtime.plan import Obj
-from quorate.simulator.scheduler.reasons import TOO_MANY_VOLUMES
+from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES
 
 # How many more volumes the nodes of a cluster can attach, and the loss of a node as a play.
 

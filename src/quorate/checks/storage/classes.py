@@ -36,9 +36,9 @@ from quorate.checks.storage.simulations import (
 )
 from quorate.checks.trial import Trial
 from quorate.drills.ports import RehearsalError
-from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.claims import (
     BETA_DEFAULT_CLASS,
+    CSI_DRIVERS,
     DEFAULT_CLASS,
     PROVISIONED_BY,
     STORAGE_PROVISIONER,
@@ -51,7 +51,7 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, get
 from quorate.model.events import instant

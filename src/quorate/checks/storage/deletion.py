@@ -40,12 +40,12 @@ from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.drills.pod_data import NO_PROVISIONER
 from quorate.drills.ports import RehearsalError
 from quorate.kube import quantity
-from quorate.kube.ages import human_duration
 from quorate.kube.claims import CLAIM_PROTECTION, capacity, storage_class_name
 from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
+from quorate.kube.times import human_duration
 from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted

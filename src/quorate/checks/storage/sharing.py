@@ -15,10 +15,9 @@ from quorate.drills.drill import drill_named
 from quorate.drills.pod_data import hosts_of_volume
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
-from quorate.kube.attachments import CSI_DRIVERS, driver_of
-from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.names import HOSTNAME
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, Simulated, refuted

@@ -5,8 +5,8 @@ Kubernetes replaces no pod, not even that one, before it is ready (kubernetes/ku
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, Remedy
 from quorate.model.pod_state import PodState

@@ -3,7 +3,7 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.unfinished_change import unfinished_change
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.command import command
 from quorate.model.fix import Fix
 

@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.claims import list_names, pending_claims, waits_for_node
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import scheduling_failure
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix, ObjectRef
 

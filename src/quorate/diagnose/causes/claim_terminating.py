@@ -3,7 +3,7 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.symptoms import overdue
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch

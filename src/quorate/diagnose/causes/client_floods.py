@@ -15,9 +15,9 @@ from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.template_changes import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch, scale
 

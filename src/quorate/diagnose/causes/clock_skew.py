@@ -6,9 +6,9 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.node_clocks import ClockError, clock_error
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.command import kubectl
 from quorate.model.events import instant
 from quorate.model.fix import Fix

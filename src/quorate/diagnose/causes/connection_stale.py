@@ -5,8 +5,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, log_command, logged
 from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.kube.times import human_duration
 from quorate.model.fix import Fix, restart
 
 ID = "connection-stale"

@@ -16,8 +16,8 @@ from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.server_software import is_named_after
 from quorate.diagnose.workload import desired_pods
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import has_ended
 from quorate.software.log_phrases import GENERAL

@@ -12,8 +12,8 @@ from quorate.diagnose.controllers import (
     unobserved_for,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.kube.times import human_duration
 from quorate.model.command import get, kubectl
 from quorate.model.fix import Fix
 

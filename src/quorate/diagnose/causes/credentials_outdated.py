@@ -15,8 +15,8 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.fix import Fix, restart
 

@@ -6,9 +6,9 @@ from quorate.diagnose.case import Case, plural
 from quorate.diagnose.controllers import MANAGER, leader_of
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix, Patch
 

@@ -15,11 +15,11 @@ from quorate.diagnose.monitor_selection import without_targets
 from quorate.diagnose.operator_logs import OperatorError, operator_error
 from quorate.diagnose.rbac import grant_advice, refused_access
 from quorate.diagnose.references import references
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import compare
+from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, logs
 from quorate.model.events import instant
 from quorate.model.evidence import resource_of

@@ -8,9 +8,9 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.diagnose.volatile_data import volatile_place
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.command import logs
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, restart

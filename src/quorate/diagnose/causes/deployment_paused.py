@@ -2,9 +2,9 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.fix import Fix, Patch, Remedy
 

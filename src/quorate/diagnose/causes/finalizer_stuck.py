@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finalizers import BUILT_IN, Keeper, advice_for, keeper_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.kube.times import human_duration
 from quorate.model.command import Command, get
 from quorate.model.events import instant
 from quorate.model.fix import Fix

@@ -3,9 +3,9 @@
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import grace_period
+from quorate.kube.times import human_duration
 from quorate.model.fix import Fix
 
 ID = "grace-period-running"

@@ -7,7 +7,7 @@ from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.crashes import describe_exit, last_log_lines
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.command import logs
 from quorate.model.fix import ObjectRef
 

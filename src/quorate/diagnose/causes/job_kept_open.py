@@ -5,8 +5,8 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.helper_containers import why_it_never_ends
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.kube.times import human_duration
 from quorate.model.command import kubectl, logs
 from quorate.model.events import instant
 from quorate.model.fix import Fix, Manual

@@ -8,9 +8,9 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.probe_output import meaning_of_output
 from quorate.diagnose.probing import concerns, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
 from quorate.model.pod_state import exit_of
 
 ID = "liveness-probe-wrong"

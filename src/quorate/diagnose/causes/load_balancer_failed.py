@@ -6,8 +6,8 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, grep
 from quorate.model.events import instant
 from quorate.model.fix import Fix

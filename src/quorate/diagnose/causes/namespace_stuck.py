@@ -6,10 +6,10 @@ from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.finalizers import advice_for, keeper_of, remaining_resources
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, grace_period
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep
 from quorate.model.events import Event, instant
 from quorate.model.fix import Fix, ObjectRef

@@ -9,9 +9,9 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.diagnose.node_states import certificate_end, is_same_machine, reported_since, successor
-from quorate.kube.ages import human_duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch

@@ -10,9 +10,9 @@ from quorate.diagnose.probing import TOO_SLOW
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.diagnose.start_work import unfinished_work
 from quorate.diagnose.unready_servers import waiting
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, logs
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import is_probed, log_of

@@ -6,8 +6,8 @@ from quorate.diagnose.fixing.disruption import deletion_blocker
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above
 from quorate.diagnose.unfinished_change import unfinished_change
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Delete, Fix, Remedy
 

@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.revisions import last_healthy
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.unfinished_change import unfinished_change
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.times import human_duration
 from quorate.model.command import describe
 from quorate.model.events import instant
 from quorate.model.fix import Fix, Patch, Remedy

@@ -6,8 +6,7 @@ from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.pod import condition
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import condition, totals
 from quorate.model.command import get
 from quorate.model.events import Event
 from quorate.model.fix import Fix

@@ -16,10 +16,10 @@ from quorate.diagnose.claims import (
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, words_of
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.claims import default_class
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
 from quorate.model.fix import Fix
 

@@ -8,8 +8,7 @@ from quorate.diagnose.case import Case, plural, verb
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.claims import default_class, has_class
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.pod import claim_names
-from quorate.kube.pod_resources import totals
+from quorate.kube.pod import claim_names, totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
 from quorate.model.command import describe, get

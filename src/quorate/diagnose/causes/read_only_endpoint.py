@@ -18,7 +18,7 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.strings import strings_in
+from quorate.kube.names import strings_in
 from quorate.model.command import logs
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 from quorate.model.logs.lines import LogLine

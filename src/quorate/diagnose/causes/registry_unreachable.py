@@ -6,8 +6,8 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.images import assess, failing_pulls, pods_running_image, pull_error
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.kube.images import registry, registry_host
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import registry, registry_host
 from quorate.model.command import kubectl, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef

@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case, names, plural, verb
 from quorate.diagnose.churn import find_churn
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pace import last_progress, time_per_pod
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.kube.times import human_duration
 from quorate.model.command import get, kubectl, logs
 from quorate.model.fix import Fix
 

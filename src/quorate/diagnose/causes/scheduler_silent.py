@@ -5,9 +5,9 @@ from quorate.diagnose.components import component_down, matches
 from quorate.diagnose.controllers import SCHEDULER, leader_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import scheduling_failure
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of

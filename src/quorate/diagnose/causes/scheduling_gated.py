@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Fix
 

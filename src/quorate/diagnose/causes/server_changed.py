@@ -19,10 +19,10 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import TemplateChange, latest_changes
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.images import repository
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import repository
+from quorate.kube.times import human_duration
 from quorate.model.command import get, grep
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container

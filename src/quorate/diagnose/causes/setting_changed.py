@@ -13,9 +13,9 @@ from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import MAX_CHANGES, TemplateChange, latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import PEER_KINDS

@@ -9,10 +9,10 @@ from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.start_work import unfinished_work
 from quorate.diagnose.troubled import signs_about
 from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.kube.times import human_duration
 from quorate.model.fix import Fix, Step, patch_pod_spec
 from quorate.model.logs.messages import log_of
 from quorate.model.logs.recovery_messages import NOT, SERVING

@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import is_person
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.events import instant
 from quorate.model.fix import Fix

@@ -2,8 +2,8 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix
 

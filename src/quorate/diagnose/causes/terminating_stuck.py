@@ -6,9 +6,9 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.symptoms import overdue
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import grace_period
+from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, logs
 from quorate.model.fix import Fix
 

@@ -5,8 +5,8 @@ from typing import Any
 from quorate.diagnose.case import Case, plural, verb
 from quorate.diagnose.controllers import MANAGER, SCHEDULER, leader_of, peers
 from quorate.diagnose.observation import Observation, Signal
-from quorate.kube.ages import human_duration
 from quorate.kube.pod import is_ready, phase
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 
 Obj = dict[str, Any]

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.observation import Observation, Signal
-from quorate.kube.ages import human_duration
+from quorate.kube.times import human_duration
 
 ID = "generation"
 

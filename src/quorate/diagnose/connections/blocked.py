@@ -23,11 +23,11 @@ from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.pod import is_ready
+from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.software.configuration import image_name, names_server

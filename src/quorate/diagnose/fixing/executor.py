@@ -13,10 +13,10 @@ from quorate.diagnose.fixing.drift import find_drift
 from quorate.diagnose.fixing.forbidden import forbidden_reason
 from quorate.diagnose.fixing.steps import Plan, PlanStep
 from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
-from quorate.kube.ages import human_duration
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.pod import is_ready
+from quorate.kube.times import human_duration
 from quorate.model.discovery import can_lose
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait

@@ -10,9 +10,8 @@ from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.shared_causes import SharedCause, by_importance
 from quorate.diagnose.workload import KINDS, OTHERS
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
 from quorate.model.wording import plural, some

@@ -11,7 +11,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting, has_failed_sync
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE

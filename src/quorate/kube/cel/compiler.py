@@ -1,12 +1,13 @@
 """Checks the types of an expression and compiles it to a Python function, in one walk (cel-go: checker, interpreter)."""
 
-from collections.abc import Callable, Mapping, Sequence
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
-from quorate.kube.cel import literals, macros, messages
-from quorate.kube.cel.declarations import Library, Overload
-from quorate.kube.cel.selection import field_run, has_run, unescaped
-from quorate.kube.cel.syntax import (
+from quorate.kube.cel import literals
+from quorate.kube.cel.parser import (
     Call,
     CompileError,
     Const,
@@ -19,7 +20,6 @@ from quorate.kube.cel.syntax import (
     MessageLiteral,
     Select,
 )
-from quorate.kube.cel.typed import CheckedExpr, Run, Scope, fail
 from quorate.kube.cel.types import (
     BOOL,
     BYTES,
@@ -32,8 +32,11 @@ from quorate.kube.cel.types import (
     STRING,
     UINT,
     Binding,
+    Library,
+    Overload,
     Type,
     bound,
+    declare,
     fits,
     has_dyn,
     is_value_of,
@@ -41,7 +44,450 @@ from quorate.kube.cel.types import (
     map_of,
     optional_of,
 )
-from quorate.kube.cel.values import CelError, Optional, TypeValue, UInt, no_overload
+from quorate.kube.cel.values import NONE, CelError, Optional, TypeValue, UInt, no_overload
+from quorate.kube.lazy_regex import lazy_regex
+
+# The result of checking an expression.
+
+Scope = dict[str, Any]
+Run = Callable[[Scope], Any]
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedExpr:
+    """A checked expression: its type, and a function that evaluates it."""
+
+    type: Type
+    run: Run
+    at: int
+
+
+def fail(_: Scope) -> Any:
+    """The function of an expression with errors. It is never called."""
+    raise CelError("expression was not compiled")
+
+
+# Calls that do not evaluate all their arguments: logic, conditions, comprehensions, optionals with alternatives.
+
+LAZY = frozenset({"_&&_", "_||_", "_?_:_", "or", "orValue"})
+
+
+def lazy(name: str, parts: list[CheckedExpr], at: int, member: bool) -> CheckedExpr | None:
+    """Compile a call that evaluates its arguments lazily. None for other functions or wrong argument types."""
+    types, runs = [p.type for p in parts], [p.run for p in parts]
+    if name in ("_&&_", "_||_") and len(parts) == 2 and all(fits(BOOL, t, {}) for t in types):
+        return CheckedExpr(BOOL, _logic(runs[0], runs[1], name == "_||_"), at)
+    if name == "_?_:_" and len(parts) == 3 and fits(BOOL, types[0], {}):
+        binding: dict[str, Type] = {}
+        either = Type("param", name="A")
+        if fits(either, types[1], binding) and fits(either, types[2], binding):
+            return CheckedExpr(bound(either, binding), _condition(*runs), at)
+    if member and name in ("or", "orValue") and len(parts) == 2 and types[0].kind in ("optional", "dyn"):
+        inner = types[0].params[0] if types[0].kind == "optional" else DYN
+        expected = optional_of(inner) if name == "or" else inner
+        if fits(expected, types[1], {}):
+            result = expected if inner.kind not in ("dyn", "param") else types[1]
+            return CheckedExpr(result, _alternative(runs[0], runs[1], name == "orValue"), at)
+    return None
+
+
+def _logic(left: Run, right: Run, decides: bool) -> Run:
+    """&& and || have a value if one side decides it, even if the other side fails."""
+
+    def run(scope: Scope) -> bool:
+        return _any_decides(((left, scope), (right, scope)), decides)
+
+    return run
+
+
+def _any_decides(calls: Iterable[tuple[Run, Scope]], decides: bool) -> bool:
+    """Return `decides` if one of the calls does, even if others fail. Else raise the first error, if there is one."""
+    first_error: CelError | None = None
+    for run, scope in calls:
+        try:
+            value = run(scope)
+        except CelError as error:
+            first_error = first_error or error
+            continue
+        if value is decides:
+            return decides
+        if not isinstance(value, bool):
+            first_error = first_error or no_overload()
+    if first_error is not None:
+        raise first_error
+    return not decides
+
+
+def _condition(test: Run, yes: Run, no: Run) -> Run:
+    def run(scope: Scope) -> Any:
+        value = test(scope)
+        if not isinstance(value, bool):
+            raise no_overload()
+        return yes(scope) if value else no(scope)
+
+    return run
+
+
+def _alternative(first: Run, second: Run, unwrap: bool) -> Run:
+    def run(scope: Scope) -> Any:
+        found = first(scope)
+        if not isinstance(found, Optional):
+            raise no_overload()
+        if found.present:
+            return found.value if unwrap else found
+        return second(scope)
+
+    return run
+
+
+def bound_variable(compiler: Compiler, expr: Call) -> CheckedExpr:
+    """cel.bind(name, value, expression)."""
+    name = expr.args[0]
+    if not isinstance(name, Ident):
+        return compiler.report(name.at, "cel.bind() variable names must be simple identifiers")
+    value = compiler.visit(expr.args[1])
+    body = _visit_with(compiler, {name.name: value.type}, lambda: compiler.visit(expr.args[2]))
+    variable, value_run, body_run = name.name, value.run, body.run
+    return CheckedExpr(body.type, lambda scope: body_run({**scope, variable: value_run(scope)}), expr.at)
+
+
+def _visit_with(compiler: Compiler, variables: dict[str, Type], visit: Callable[[], CheckedExpr]) -> CheckedExpr:
+    """Visit with these variables declared. They shadow others of the same names, and do not count as used."""
+    outer, uses = compiler.variables, set(compiler.uses)
+    compiler.variables = {**outer, **variables}
+    checked = visit()
+    compiler.variables = outer
+    compiler.uses = {name for name in compiler.uses if name not in variables or name in uses}
+    return checked
+
+
+def compile_macro(compiler: Compiler, expr: Macro) -> CheckedExpr:
+    target = compiler.visit(expr.target)
+    if target.type.kind == "!error!":
+        return target
+    if expr.name in ("optMap", "optFlatMap"):
+        return _optional_macro(compiler, expr, target)
+    ranged = _range(target.type, len(expr.variables))
+    if ranged is None:
+        text = f"expression of type '{target.type}' cannot be range of a comprehension (must be list, map, or dynamic)"
+        return compiler.report(target.at, text)
+    declared = dict(zip(expr.variables, ranged, strict=True))
+    bodies = [_visit_with(compiler, declared, lambda part=part: compiler.visit(part)) for part in expr.body]  # type: ignore[misc]
+    if any(body.type.kind == "!error!" for body in bodies):
+        return CheckedExpr(ERROR, fail, expr.at)
+    tests = bodies if expr.name in ("all", "exists", "exists_one", "existsOne", "filter") else bodies[:-1]
+    for test in tests:
+        if not fits(BOOL, test.type, {}):
+            return compiler.report(expr.at, _condition_error(expr.name, test.type, target.type))
+    result = _result(expr.name, target.type, ranged, bodies)
+    return CheckedExpr(result, _comprehension(expr.name, target.run, expr.variables, [b.run for b in bodies]), expr.at)
+
+
+def _condition_error(name: str, found: Type, over: Type) -> str:
+    if name in ("all", "exists"):
+        operator = "_&&_" if name == "all" else "_||_"
+        return f"found no matching overload for '{operator}' applied to '(bool, {found})'"
+    result = "int" if name in ("exists_one", "existsOne") else str(over)
+    return f"found no matching overload for '_?_:_' applied to '({found}, {result}, {result})'"
+
+
+def _range(type: Type, variables: int) -> tuple[Type, ...] | None:
+    match type.kind:
+        case "list":
+            return (type.params[0],) if variables == 1 else (INT, type.params[0])
+        case "map":
+            return (type.params[0],) if variables == 1 else (type.params[0], type.params[1])
+        case "dyn" | "param":
+            return (DYN,) * variables
+        case _:
+            return None
+
+
+def _result(name: str, over: Type, ranged: tuple[Type, ...], bodies: list[CheckedExpr]) -> Type:
+    last = bodies[-1].type
+    match name:
+        case "filter":
+            return list_of(ranged[0])
+        case "map" | "transformList":
+            return list_of(last)
+        case "transformMap":
+            return map_of(ranged[0], last)
+        case "transformMapEntry":
+            return last if last.kind == "map" else map_of(DYN, DYN)
+        case _:
+            return BOOL
+
+
+def _iterations(value: Any, variables: tuple[str, ...]) -> Iterator[dict[str, Any]]:
+    """The values of the variables in each iteration."""
+    if len(variables) == 1:
+        name = variables[0]
+        if not isinstance(value, list | dict):
+            raise no_overload()
+        for item in value:
+            yield {name: item}
+        return
+    first, second = variables
+    if not isinstance(value, list | dict):
+        raise no_overload()
+    for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+        yield {first: key, second: item}
+
+
+def _comprehension(name: str, over: Run, variables: tuple[str, ...], bodies: list[Run]) -> Run:
+    def rows(scope: Scope) -> Iterator[Scope]:
+        inner = dict(scope)
+        for row in _iterations(over(scope), variables):
+            inner.update(row)
+            yield inner
+
+    body, test = bodies[-1], bodies[0] if len(bodies) == 2 else None
+
+    def quantified(scope: Scope) -> bool:
+        return _any_decides(((body, inner) for inner in rows(scope)), name == "exists")
+
+    def once(scope: Scope) -> bool:
+        return sum(_truth(body(inner)) for inner in rows(scope)) == 1
+
+    def filtered(scope: Scope) -> list[Any]:
+        return [inner[variables[0]] for inner in rows(scope) if _truth(body(inner))]
+
+    def mapped(scope: Scope) -> list[Any]:
+        return [body(inner) for inner in rows(scope) if test is None or _truth(test(inner))]
+
+    def mapped_values(scope: Scope) -> dict[Any, Any]:
+        return {inner[variables[0]]: body(inner) for inner in rows(scope) if test is None or _truth(test(inner))}
+
+    def mapped_entries(scope: Scope) -> dict[Any, Any]:
+        out: dict[Any, Any] = {}
+        for inner in rows(scope):
+            if test is not None and not _truth(test(inner)):
+                continue
+            entries = body(inner)
+            for key, value in entries.items():
+                if key in out:
+                    raise CelError(f"insert failed: key {key} already exists")
+                out[key] = value
+        return out
+
+    makers: dict[str, Run] = {
+        "all": quantified,
+        "exists": quantified,
+        "exists_one": once,
+        "existsOne": once,
+        "filter": filtered,
+        "map": mapped,
+        "transformList": mapped,
+        "transformMap": mapped_values,
+        "transformMapEntry": mapped_entries,
+    }
+    return makers[name]
+
+
+def _truth(value: Any) -> bool:
+    if not isinstance(value, bool):
+        raise no_overload()
+    return value
+
+
+def _optional_macro(compiler: Compiler, expr: Macro, target: CheckedExpr) -> CheckedExpr:
+    if target.type.kind not in ("optional", "dyn"):
+        text = f"found no matching overload for 'hasValue' applied to '{target.type}.()'"
+        return compiler.report(expr.at, text)
+    inner = target.type.params[0] if target.type.kind == "optional" else DYN
+    variable = expr.variables[0]
+    body = _visit_with(compiler, {variable: inner}, lambda: compiler.visit(expr.body[0]))
+    flat, over, body_run = expr.name == "optFlatMap", target.run, body.run
+
+    def run(scope: Scope) -> Any:
+        found = over(scope)
+        if not isinstance(found, Optional):
+            raise no_overload()
+        if not found.present:
+            return NONE
+        value = body_run({**scope, variable: found.value})
+        return value if flat else Optional(True, value)
+
+    return CheckedExpr(body.type if flat else optional_of(body.type), run, expr.at)
+
+
+# Fields of objects and maps, and the names under which expressions know them.
+
+KEYWORDS = frozenset(
+    {
+        "true",
+        "false",
+        "null",
+        "in",
+        "as",
+        "break",
+        "const",
+        "continue",
+        "else",
+        "for",
+        "function",
+        "if",
+        "import",
+        "let",
+        "loop",
+        "package",
+        "namespace",
+        "return",
+    }
+)
+_NAMEABLE = lazy_regex(r"[a-zA-Z_./-][a-zA-Z0-9_./-]*")
+_WORDS = {"underscores": "__", "dot": ".", "dash": "-", "slash": "/"}
+_ESCAPED = lazy_regex(r"__(underscores|dot|dash|slash)__")
+
+RunSelection = Callable[[dict[str, Any]], Any]
+
+
+def escaped(name: str) -> str | None:
+    """The name of a property in expressions; None if expressions cannot use it."""
+    if name in KEYWORDS:
+        return f"__{name}__"
+    if not _NAMEABLE.fullmatch(name):
+        return None
+    out = name.replace("__", "__underscores__")
+    return out.replace(".", "__dot__").replace("-", "__dash__").replace("/", "__slash__")
+
+
+def unescaped(name: str) -> str:
+    """The property for a name in an expression."""
+    if name.startswith("__") and name.endswith("__") and name[2:-2] in KEYWORDS:
+        return name[2:-2]
+    return _ESCAPED.sub(lambda found: _WORDS[found[1]], name)
+
+
+def field_run(operand: RunSelection, name: str, raw: str, declared: bool, optional: bool) -> RunSelection:
+    """`declared` fields that are null count as absent."""
+
+    def run(scope: dict[str, Any]) -> Any:
+        value = operand(scope)
+        if value.__class__ is not dict:
+            if isinstance(value, Optional):
+                if not value.present:
+                    return NONE
+                return _optional(value.value, name, raw, declared)
+            if not isinstance(value, dict):
+                raise no_overload()
+        if optional:
+            return _optional(value, name, raw, declared)
+        found = value.get(name if name in value else raw)
+        if found is None and (declared or (name not in value and raw not in value)):
+            raise CelError(f"no such key: {name}")
+        return found
+
+    return run
+
+
+def _optional(value: Any, name: str, raw: str, declared: bool) -> Optional:
+    if not isinstance(value, dict):
+        raise no_overload()
+    key = name if name in value else raw
+    if key not in value or (declared and value[key] is None):
+        return NONE
+    return Optional(True, value[key])
+
+
+def has_run(operand: RunSelection, name: str, raw: str, declared: bool) -> RunSelection:
+    def run(scope: dict[str, Any]) -> bool:
+        value = operand(scope)
+        if isinstance(value, Optional):
+            if not value.present:
+                return False
+            value = value.value
+        if not isinstance(value, dict):
+            raise no_overload()
+        key = name if name in value else raw
+        return key in value and not (declared and value[key] is None)
+
+    return run
+
+
+# Objects that expressions of mutating policies create: Object{...}, Object.spec{...}, JSONPatch{...}.
+#
+# (Kubernetes: apiserver/pkg/cel/mutation.) They are dicts with a type name; `to_json` converts them to JSON.
+
+OBJECT, PATCH = "Object", "JSONPatch"
+PATCH_FIELDS = {"op": STRING, "path": STRING, "from": STRING, "value": DYN}
+
+
+class MessageValue(dict[str, Any]):
+    """An object that an expression has created. `type_name` is e.g. "Object.spec"."""
+
+    def __init__(self, type_name: str, fields: dict[str, Any]) -> None:
+        super().__init__(fields)
+        self.type_name = type_name
+
+
+class TypeMismatchError(Exception):
+    """An object has the wrong type for its field."""
+
+
+def type_of(name: str) -> Type:
+    return Type("object", name=name)
+
+
+def compile_message(compiler: Compiler, expr: MessageLiteral) -> CheckedExpr:
+    name = expr.name
+    root = name.partition(".")[0]
+    if root not in compiler.messages or (root == PATCH and name != PATCH):
+        return compiler.report(expr.at, f"undeclared reference to '{name}' (in container '')")
+    rows: list[tuple[str, Run, bool]] = []
+    for field, value, optional in expr.fields:
+        checked = compiler.visit(value)
+        if name == PATCH:
+            expected = PATCH_FIELDS.get(field)
+            if expected is None:
+                compiler.report(expr.at, f"undefined field '{field}'")
+            elif not fits(expected, checked.type, {}) and checked.type.kind not in ("!error!", "optional"):
+                text = f"expected type of field '{field}' is '{expected}' but provided type is '{checked.type}'"
+                compiler.report(checked.at, text)
+        rows.append((field if name == PATCH else unescaped(field), checked.run, optional))
+    return CheckedExpr(type_of(name), _run(name, rows), expr.at)
+
+
+def _run(name: str, rows: list[tuple[str, Run, bool]]) -> Run:
+    def make(scope: Scope) -> MessageValue:
+        out: dict[str, Any] = {}
+        for field, run, optional in rows:
+            value = run(scope)
+            if optional:
+                if not isinstance(value, Optional):
+                    raise CelError("no such overload")
+                if not value.present:
+                    continue
+                value = value.value
+            out[field] = value
+        return MessageValue(name, out)
+
+    return make
+
+
+def to_json(value: Any, path: str = "") -> Any:
+    """Convert created objects to JSON. With `path`, raises TypeMismatchError if an object has the wrong type for its field."""
+    if isinstance(value, MessageValue):
+        if path and value.type_name != path:
+            raise TypeMismatchError(
+                f'type mismatch: unexpected type name "{value.type_name}", expected "{path}", which matches field name path '
+                f"from root {OBJECT} type"
+            )
+        start = value.type_name
+        return {field: to_json(inner, f"{start}.{field}") for field, inner in value.items()}
+    if isinstance(value, dict):
+        return {str(key): to_json(inner, path) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [to_json(inner, path) for inner in value]
+    return value
+
+
+def _escaped(key: str) -> str:
+    return key.replace("~", "~0").replace("/", "~1")
+
+
+def library() -> Library:
+    return declare([("jsonpatch.escapeKey(string)", "string", _escaped)])
 
 
 class Compiler:
@@ -86,9 +532,9 @@ class Compiler:
             case MapLiteral():
                 return self._entries(expr)
             case Macro():
-                return macros.compile_macro(self, expr)
+                return compile_macro(self, expr)
             case MessageLiteral():
-                return messages.compile_message(self, expr)
+                return compile_message(self, expr)
 
     def _ident(self, expr: Ident) -> CheckedExpr:
         name = expr.name
@@ -183,7 +629,7 @@ class Compiler:
             if path and path.split(".")[0] not in self.variables:
                 qualified = f"{path}.{name}"
                 if qualified == "cel.bind" and len(expr.args) == 3:
-                    return macros.bound_variable(self, expr)
+                    return bound_variable(self, expr)
                 if qualified in self.library:
                     name, target = qualified, None
         parts = [self.visit(arg) for arg in ([target] if target is not None else []) + expr.args]
@@ -196,11 +642,11 @@ class Compiler:
         at = expr.at
         self.calls[id(expr)] = name, ()
         types = [part.type for part in parts]
-        special = macros.lazy(name, parts, at, member)
+        special = lazy(name, parts, at, member)
         if special is not None:
             return special
         overloads = self.library.get(name)
-        if overloads is None and name not in macros.LAZY:
+        if overloads is None and name not in LAZY:
             return self.report(at, f"undeclared reference to '{name}' (in container '')")
         found, results = _candidates(overloads or [], types, member)
         if not found:

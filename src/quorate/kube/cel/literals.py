@@ -2,10 +2,9 @@
 
 from collections.abc import Callable, Mapping
 
-from quorate.kube.cel.declarations import Library
-from quorate.kube.cel.format import ACCEPTED_TYPES, parse_format, type_mismatch
-from quorate.kube.cel.syntax import Call, Const, Expr, ListLiteral, MapLiteral
-from quorate.kube.cel.types import Type
+from quorate.kube.cel.extensions import ACCEPTED_TYPES, parse_format, type_mismatch
+from quorate.kube.cel.parser import Call, Const, Expr, ListLiteral, MapLiteral
+from quorate.kube.cel.types import Library, Type
 from quorate.kube.cel.values import CelError
 
 Report = Callable[[int, str], object]

@@ -1,21 +1,236 @@
 """Tokens to expressions (cel-spec: the grammar), macros included."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
 
-from quorate.kube.cel.lexer import Token, tokens
-from quorate.kube.cel.syntax import (
-    Call,
-    CompileError,
-    Const,
-    Expr,
-    Ident,
-    ListLiteral,
-    LocatedError,
-    Macro,
-    MapLiteral,
-    MessageLiteral,
-    Select,
+from quorate.kube.cel.values import UInt
+from quorate.kube.lazy_regex import lazy_regex
+
+# The syntax tree of expressions. `at` is the position that Kubernetes' CEL reports: the operator of a binary operation, the
+# dot of a selection, the parenthesis of a call.
+
+
+@dataclass(slots=True)
+class Const:
+    value: Any
+    at: int
+
+
+@dataclass(slots=True)
+class Ident:
+    name: str
+    at: int
+
+
+@dataclass(slots=True)
+class Select:
+    """operand.field; `test` for has(operand.field), `optional` for operand.?field."""
+
+    operand: "Expr"
+    field: str
+    at: int
+    test: bool = False
+    optional: bool = False
+
+
+@dataclass(slots=True)
+class Call:
+    """function(args) or target.function(args). Operators are functions: "_+_", "_[_]", "_?_:_", "!_"."""
+
+    function: str
+    target: "Expr | None"
+    args: "list[Expr]"
+    at: int
+
+
+@dataclass(slots=True)
+class ListLiteral:
+    """A list literal; `optional` are the indexes of elements written ?e."""
+
+    items: "list[Expr]"
+    optional: frozenset[int]
+    at: int
+
+
+@dataclass(slots=True)
+class MapLiteral:
+    """A map literal: (key, value, whether it is written ?key: value)."""
+
+    entries: "list[tuple[Expr, Expr, bool]]"
+    at: int
+
+
+@dataclass(slots=True)
+class MessageLiteral:
+    """A message literal: name{field: value}."""
+
+    name: str
+    fields: "list[tuple[str, Expr, bool]]"
+    at: int
+
+
+@dataclass(slots=True)
+class Macro:
+    """A comprehension: target.name(variables..., body...)."""
+
+    name: str
+    target: "Expr"
+    variables: tuple[str, ...]
+    body: "list[Expr]"
+    at: int
+
+
+Expr = Const | Ident | Select | Call | ListLiteral | MapLiteral | MessageLiteral | Macro
+
+
+class LocatedError(Exception):
+    """An error at one position of the source."""
+
+    def __init__(self, at: int, text: str) -> None:
+        super().__init__(text)
+        self.at, self.text = at, text
+
+
+class CompileError(ValueError):
+    """All errors of an expression, formatted as CEL does."""
+
+    def __init__(self, source: str, problems: list[LocatedError]) -> None:
+        super().__init__("\n".join(_format_error(source, p) for p in sorted(problems, key=lambda p: p.at)))
+
+
+def _format_error(source: str, problem: LocatedError) -> str:
+    before = source[: problem.at]
+    line = before.count("\n") + 1
+    column = problem.at - (before.rfind("\n") + 1)
+    lines = source.split("\n")
+    text = lines[line - 1].replace("\t", " ") if line <= len(lines) else ""
+    return f"ERROR: <input>:{line}:{column + 1}: {problem.text}\n | {text}\n | {'.' * column}^"
+
+
+# Text to tokens (cel-spec: the lexis of the language).
+
+_TOKEN = lazy_regex(
+    r"""(?P<space>[ \t\r\n\f]+|//[^\n]*)"""
+    r"""|(?P<text>(?:[rR][bB]?|[bB][rR]?)?(?:\"\"\"|'''|"|'))"""
+    r"""|(?P<float>\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\.\d+(?:[eE][+-]?\d+)?)"""
+    r"""|(?P<uint>(?:0x[0-9a-fA-F]+|\d+)[uU])"""
+    r"""|(?P<int>0x[0-9a-fA-F]+|\d+)"""
+    r"""|(?P<ident>[A-Za-z_][A-Za-z0-9_]*)"""
+    r"""|(?P<quoted>`[A-Za-z0-9_./ -]+`)"""
+    r"""|(?P<op>==|!=|<=|>=|&&|\|\||\[\?|\.\?|[\[\]{}().,?:<>+\-*/%!])"""
 )
+_ESCAPES = {
+    "a": "\a",
+    "b": "\b",
+    "f": "\f",
+    "n": "\n",
+    "r": "\r",
+    "t": "\t",
+    "v": "\v",
+    "\\": "\\",
+    "?": "?",
+    '"': '"',
+    "'": "'",
+    "`": "`",
+}
+_INT_LIMIT, _UINT_LIMIT = 2**63, 2**64
+
+
+@dataclass(frozen=True, slots=True)
+class Token:
+    """`kind` is "const", "ident", "op" or "end"; `text` is as written."""
+
+    kind: str
+    text: str
+    at: int
+    value: Any = None
+
+
+def tokens(source: str) -> list[Token]:
+    """Split an expression into tokens. Raises LocatedError."""
+    out: list[Token] = []
+    at = 0
+    while at < len(source):
+        match = _TOKEN.match(source, at)
+        if match is None:
+            raise LocatedError(at, f"Syntax error: token recognition error at: '{source[at]}'")
+        kind, text = match.lastgroup, match.group()
+        end = match.end()
+        match kind:
+            case "space":
+                pass
+            case "text":
+                value, end = _string(source, at, text, end)
+                out.append(Token("const", source[at:end], at, value))
+            case "float":
+                out.append(Token("const", text, at, float(text)))
+            case "int":
+                number = int(text, 0) if text.lower().startswith("0x") else int(text)
+                # 2**63 itself is allowed, because it may be negated.
+                if number > _INT_LIMIT:
+                    raise LocatedError(at, "invalid int literal")
+                out.append(Token("const", text, at, number))
+            case "uint":
+                number = int(text[:-1], 0) if text.lower().startswith("0x") else int(text[:-1])
+                if number >= _UINT_LIMIT:
+                    raise LocatedError(at, "invalid uint literal")
+                out.append(Token("const", text, at, UInt(number)))
+            case "quoted":
+                out.append(Token("quoted", text[1:-1], at))
+            case _:
+                out.append(Token(str(kind), text, at))
+        at = end
+    out.append(Token("end", "<EOF>", len(source)))
+    return out
+
+
+def _string(source: str, at: int, opening: str, begin: int) -> tuple[str | bytes, int]:
+    quote = opening.lstrip("rRbB")
+    flags = opening[: -len(quote)].lower()
+    out: list[str] = []
+    raw = bytearray()
+    is_bytes, is_raw = "b" in flags, "r" in flags
+    i = begin
+    while True:
+        if i >= len(source) or (len(quote) == 1 and source[i] in "\r\n"):
+            raise LocatedError(at, f"Syntax error: token recognition error at: '{source[at:i]}'")
+        if source.startswith(quote, i):
+            break
+        if source[i] == "\\" and not is_raw:
+            code, is_octet, i = _escape(source, i)
+            if is_bytes:
+                raw += bytes([code]) if is_octet else chr(code).encode()
+            else:
+                out.append(chr(code))
+            continue
+        if source[i] == "\\" and i + 1 < len(source):
+            out.append(source[i])
+            raw += source[i].encode()
+            i += 1
+        out.append(source[i])
+        raw += source[i].encode()
+        i += 1
+    return (bytes(raw) if is_bytes else "".join(out)), i + len(quote)
+
+
+def _escape(source: str, i: int) -> tuple[int, bool, int]:
+    """(character code, whether it is one byte, the position after it)."""
+    letter = source[i + 1] if i + 1 < len(source) else ""
+    if letter in _ESCAPES and letter:
+        return ord(_ESCAPES[letter]), False, i + 2
+    for letters, digits, base in (("xX", 2, 16), ("u", 4, 16), ("U", 8, 16), ("0123", 3, 8)):
+        if letter and letter in letters:
+            start = i + 1 if base == 8 else i + 2
+            text = source[start : start + digits]
+            try:
+                code = int(text, base)
+            except ValueError:
+                break
+            if len(text) == digits and code <= 0x10FFFF:
+                return code, digits in (2, 3), start + digits
+    raise LocatedError(i, f"Syntax error: token recognition error at: '{source[i : i + 2]}'")
+
 
 _RESERVED = frozenset(
     {
@@ -43,7 +258,7 @@ _TWO_VARIABLES = frozenset({"all", "exists", "existsOne", "transformList", "tran
 _EXPRESSION_START = (
     "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}"
 )
-_INT_LIMIT = 2**63
+_SIGNED_LIMIT = 2**63
 _LEVELS: tuple[dict[str, str], ...] = (
     {"||": "_||_"},
     {"&&": "_&&_"},
@@ -197,7 +412,7 @@ class _Parser:
         token = self.current
         if token.kind == "const":
             self._take()
-            if type(token.value) is int and token.value >= _INT_LIMIT:
+            if type(token.value) is int and token.value >= _SIGNED_LIMIT:
                 raise LocatedError(token.at, "invalid int literal")
             return Const(token.value, token.at)
         if token.kind == "ident":

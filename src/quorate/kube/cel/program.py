@@ -12,11 +12,9 @@ from functools import cache
 from typing import Any
 
 from quorate.kube.cel.compiler import Compiler, Lazy
-from quorate.kube.cel.declarations import Library, merged
 from quorate.kube.cel.estimate import CheckedAst, estimate
-from quorate.kube.cel.parser import parse
-from quorate.kube.cel.syntax import CompileError
-from quorate.kube.cel.types import Type
+from quorate.kube.cel.parser import CompileError, parse
+from quorate.kube.cel.types import Library, Type, merged
 from quorate.kube.cel.values import CelError
 
 __all__ = ["CelError", "CompileError", "Lazy", "Program", "compile_text", "library"]
@@ -39,10 +37,17 @@ class Program:
 @cache
 def library() -> Library:
     """All functions of Kubernetes 1.36."""
-    from quorate.kube.cel import authorization, clock, conversions, kubernetes, lists, standard, strings
+    from quorate.kube.cel import extensions, kubernetes, standard
 
-    parts = (standard, conversions, clock, strings, lists, kubernetes, authorization)
-    return merged(*(part.library() for part in parts))
+    return merged(
+        standard.library(),
+        standard.conversion_library(),
+        standard.time_library(),
+        extensions.string_library(),
+        extensions.list_library(),
+        kubernetes.library(),
+        kubernetes.authorizer_library(),
+    )
 
 
 def compile_text(

@@ -6,8 +6,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
-from quorate.kube.patch.errors import ApplyConflictError, PatchError
-from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.patch.json_patch import ApplyConflictError, PatchError, apply_merge_patch
 
 __all__ = ["ApplyConflictError", "PatchError", "apply_patch", "apply_plain_patch"]
 

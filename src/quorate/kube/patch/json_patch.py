@@ -1,16 +1,206 @@
-"""JSON patch (RFC 6902) as Kubernetes applies it.
-
-Not left to a library, because Kubernetes uses evanphx/json-patch v4, which is laxer than the RFC, and clients rely on it: a
-`replace` of a missing member adds it, a `test` for null accepts a missing one, negative indices count from the end. Also,
-the result here shares all unchanged parts with the object.
-"""
+"""JSON Patch and JSON Merge Patch, with the errors of Go's implementation."""
 
 from typing import Any
 
+import orjson
+
 from quorate.kube import Obj
-from quorate.kube.patch.errors import PatchError, bad_request, unprocessable
-from quorate.kube.patch.golang import json_kind
-from quorate.kube.patch.merge import same
+
+# Formats JSON values as Go prints them, for Kubernetes' error messages.
+
+TYPES = {
+    dict: "map[string]interface {}",
+    list: "[]interface {}",
+    str: "string",
+    bool: "bool",
+    int: "int64",
+    float: "float64",
+}
+
+
+def type_name(value: Any) -> str:
+    """reflect.TypeOf: "[]interface {}"; a nil has no type."""
+    return "%!s(<nil>)" if value is None else TYPES[type(value)]
+
+
+def json_kind(value: Any) -> str:
+    """The type of a value in errors of encoding/json: "object", "array", "string", "number", "bool"."""
+    return {dict: "object", list: "array", str: "string", bool: "bool", int: "number", float: "number"}[type(value)]
+
+
+def go_value(value: Any) -> str:
+    """`%v`: map[image:app:2 name:main], [a b], <nil>. Keys are sorted, strings are not quoted."""
+    match value:
+        case None:
+            return "<nil>"
+        case bool():
+            return "true" if value else "false"
+        case dict():
+            return "map[" + " ".join(f"{k}:{go_value(value[k])}" for k in sorted(value)) + "]"
+        case list():
+            return "[" + " ".join(map(go_value, value)) + "]"
+        case float():
+            return _float(value)
+        case _:
+            return str(value)
+
+
+def go_syntax(value: Any) -> str:
+    """`%#v`: strings quoted, maps and lists with their types."""
+    match value:
+        case None:
+            return "interface {}(nil)"
+        case str():
+            return quoted(value)
+        case dict():
+            return (
+                "map[string]interface {}{"
+                + ", ".join(f"{quoted(k)}:{go_syntax(value[k])}" for k in sorted(value))
+                + "}"
+            )
+        case list():
+            return "[]interface {}{" + ", ".join(map(go_syntax, value)) + "}"
+        case _:
+            return go_value(value)
+
+
+def quoted(text: str) -> str:
+    """`%q`."""
+    return orjson.dumps(text).decode()
+
+
+def escape_html(text: str) -> str:
+    """JSON text as encoding/json writes it: &, < and > escaped."""
+    if "&" in text or "<" in text or ">" in text:
+        text = text.replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e")
+    return text
+
+
+def _float(value: float) -> str:
+    """The shortest form; an exponent from 1e+21 on and below 1e-4, as strconv's 'g' has it for %v."""
+    if value.is_integer() and abs(value) < 1e21:
+        return str(int(value))
+    text = repr(value)
+    if "e" in text and 1e-4 <= abs(value) < 1e21:
+        return f"{value:f}".rstrip("0")
+    return text
+
+
+# Errors of patches. They carry what the API server needs for a Status, which `objects` does not know.
+#
+# PatchError
+#     Conflict    server-side apply would change what another manager owns
+
+Cause = dict[str, str]
+"""One metav1.StatusCause: reason, message, field."""
+
+
+class PatchError(ValueError):
+    """A patch that Kubernetes refuses, with its message.
+
+    `reason`, `code` and `details` are those of the Status. `reason` is "" and `details` None if Kubernetes sends none.
+    """
+
+    def __init__(self, message: str, reason: str = "", code: int = 500, details: dict[str, Any] | None = None) -> None:
+        super().__init__(message)
+        self.message, self.reason, self.code, self.details = message, reason, code, details
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return PatchError, (self.message, self.reason, self.code, self.details)
+
+
+class ApplyConflictError(PatchError):
+    """Other managers own fields that server-side apply would change (409). `causes` has each field and its manager."""
+
+    def __init__(self, message: str, causes: list[Cause]) -> None:
+        super().__init__(message, "Conflict", 409, {"causes": causes})
+        self.causes = causes
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return ApplyConflictError, (self.message, self.causes)
+
+
+def bad_request(message: str) -> PatchError:
+    """400: the patch is malformed."""
+    return PatchError(message, "BadRequest", 400)
+
+
+def unprocessable() -> PatchError:
+    """422: the patch is well-formed but does not fit the object. Kubernetes gives no more details."""
+    return PatchError("the server rejected our request due to an error in our request", "Invalid", 422, {})
+
+
+# JSON merge patch (RFC 7386) as Kubernetes applies it.
+
+
+def apply_merge_patch(obj: Obj, patch: Any) -> Obj:
+    """Merge the patch into the object: maps key by key, null removes a key, anything else replaces it.
+
+    Returns `obj` itself if nothing changes, and shares unchanged parts. Raises PatchError if the patch is not an object.
+    """
+    if patch is None:
+        return obj
+    if not isinstance(patch, dict):
+        kind = json_kind(patch)
+        raise bad_request(
+            f"error decoding patch: json: cannot unmarshal {kind} into Go value of type map[string]interface {{}}"
+        )
+    return _merged(obj, patch)
+
+
+def _merged(old: Obj, patch: Obj) -> Obj:
+    new = old
+    for key, value in patch.items():
+        if value is None:
+            if key not in old:
+                continue
+        else:
+            old_value = old.get(key)
+            if isinstance(value, str):
+                if value == old_value:
+                    continue
+            elif isinstance(value, dict) and isinstance(old_value, dict):
+                value = _merged(old_value, value)
+                if value is old_value:
+                    continue
+            elif same(old_value, value):
+                continue
+            else:
+                value = without_nulls(value)
+        if new is old:
+            new = old.copy()
+        if value is None:
+            del new[key]
+        else:
+            new[key] = value
+    return new
+
+
+def same(a: Any, b: Any) -> bool:
+    """Whether two values are equal as JSON. In Python, 1, 1.0 and True are equal too."""
+    if a is b:
+        return True
+    if type(a) is not type(b) or a != b:
+        return False
+    if isinstance(a, dict):
+        return all(same(v, b[k]) for k, v in a.items())
+    return all(map(same, a, b)) if isinstance(a, list) else True
+
+
+def without_nulls(value: Any) -> Any:
+    """Remove nulls from all maps in a new value, as evanphx/json-patch does, also from maps in lists."""
+    if isinstance(value, dict):
+        return {k: v if isinstance(v, str) else without_nulls(v) for k, v in value.items() if v is not None}
+    if isinstance(value, list):
+        return [v if isinstance(v, str) else without_nulls(v) for v in value]
+    return value
+
+
+# JSON patch (RFC 6902) as Kubernetes applies it.
+#
+# Not left to a library, because Kubernetes uses evanphx/json-patch v4, which is laxer than the RFC, and clients rely on it: a
+# `replace` of a missing member adds it, a `test` for null accepts a missing one, negative indices count from the end. Also,
+# the result here shares all unchanged parts with the object.
 
 MAX_OPERATIONS = 10_000
 """kube-apiserver's own limit for one patch."""

@@ -4,21 +4,164 @@
 """
 
 import operator
+from collections.abc import Hashable
 from copy import deepcopy
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+import orjson
+
 from quorate.kube import Obj
+from quorate.kube.caches import IdentityCache
 from quorate.kube.clock import Instant
 from quorate.kube.patch import fieldset as sets
-from quorate.kube.patch.compare import compare
-from quorate.kube.patch.fieldset import Node
-from quorate.kube.patch.new_fields import fields_of_new
-from quorate.kube.patch.reset import reset_fields
-from quorate.kube.patch.shape import Shape, shape_of
-from quorate.kube.patch.transfer import transfer_of
+from quorate.kube.patch.fieldset import EMPTY, Node, Path, Shape, of_path, shape_of, union
+from quorate.kube.patch.typed import by_key, compare
 from quorate.kube.schema import Type
 from quorate.kube.times import parse_time, time_text
+
+# Fields that a write cannot change, so that its manager does not own them (Kubernetes: each strategy's GetResetFields).
+
+STRIPPED: Node = {
+    "f:apiVersion": {},
+    "f:kind": {},
+    "f:metadata": {
+        ".": {},
+        "f:clusterName": {},
+        "f:creationTimestamp": {},
+        "f:generation": {},
+        "f:managedFields": {},
+        "f:name": {},
+        "f:namespace": {},
+        "f:resourceVersion": {},
+        "f:selfLink": {},
+        "f:uid": {},
+    },
+}
+"""Fields that no managedFields entry contains."""
+
+_STATUS_RESET_FIELDS: dict[str, tuple[tuple[str, ...], ...]] = {
+    "io.k8s.api.core.v1.Pod": (("spec",), ("metadata", "deletionTimestamp"), ("metadata", "ownerReferences")),
+    "io.k8s.api.apps.v1.Deployment": (("spec",), ("metadata", "labels")),
+    "io.k8s.api.storage.v1.VolumeAttachment": (("spec",), ("metadata",)),
+    "io.k8s.api.flowcontrol.v1.FlowSchema": (("spec",), ("metadata",)),
+    "io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration": (("spec",), ("metadata",)),
+    "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition": (("spec",), ("metadata",)),
+    "io.k8s.api.certificates.v1.CertificateSigningRequest": (("spec",),),
+}
+"""Fields that a write to the status subresource cannot change, for types where this is not just the spec."""
+
+
+@lru_cache(maxsize=1024)
+def reset_fields(shape: Shape, subresource: str) -> Node:
+    """The fields that a write to the main resource ("") or to a subresource cannot change."""
+    match subresource:
+        case "" | "finalize" | "ephemeralcontainers" | "resize":
+            return _set(("status",)) if shape.has("status") or not shape.name else EMPTY
+        case "status":
+            return _set(*_STATUS_RESET_FIELDS.get(shape.name, (("spec",),)))
+        case _:
+            return EMPTY
+
+
+def _set(*paths: tuple[str, ...]) -> Node:
+    out: Node = EMPTY
+    for path in paths:
+        out = union(out, of_path(tuple(f"f:{name}" for name in path)))
+    return out
+
+
+# What an update does to the fields of its writer and of the other managers.
+#
+# Replicas go through the same updates, so each result is computed once, and their entries share it.
+
+MAX_TRANSFERS, MAX_RESULTS = 256, 16
+
+
+class Transfer:
+    """`own`: the fields that the writer gets, ordered. `lost`: those that other managers lose."""
+
+    __slots__ = ("_of_others", "_of_writer", "_removed", "lost", "own", "reset")
+
+    def __init__(self, changed: Node, removed: Node, reset: Node) -> None:
+        changed, self._removed = sets.recursive_difference(changed, reset), sets.recursive_difference(removed, reset)
+        self.reset = reset
+        self.lost = sets.union(changed, self._removed)
+        self.own = sets.ordered_through(sets.difference(changed, STRIPPED))
+        self._of_writer: IdentityCache[Node] = IdentityCache(MAX_RESULTS)
+        self._of_others: IdentityCache[Node] = IdentityCache(MAX_RESULTS)
+
+    def of_writer(self, fields: Node) -> Node:
+        """Return the writer's fields after the update."""
+        known = self._of_writer.entry(fields)
+        if known is not None:
+            return known[1]
+        return self._of_writer.put(fields, sets.union(sets.difference(fields, self._removed), self.own))
+
+    def of_other(self, fields: Node) -> Node:
+        """Return what another manager keeps; `fields` itself if it loses nothing."""
+        known = self._of_others.entry(fields)
+        return known[1] if known is not None else self._of_others.put(fields, sets.difference(fields, self.lost))
+
+
+_known: dict[str, Transfer] = {}
+
+
+def transfer_of(changed: Node, removed: Node, reset: Node) -> Transfer:
+    """Return the transfer of an update that changes and removes these fields. Those in `reset` do not count."""
+    key = orjson.dumps((changed, removed)).decode()
+    transfer = _known.get(key)
+    if transfer is None or transfer.reset is not reset:
+        if len(_known) >= MAX_TRANSFERS:
+            _known.clear()
+        transfer = _known[key] = Transfer(changed, removed, reset)
+    return transfer
+
+
+# The fields that the creator of an object owns.
+#
+# They depend on its outline, which is quick to find, and not on its values. So objects with the same outline, such as the
+# pods of a template, share one set, which is built once.
+
+MAX_OUTLINES = 512
+_SCALARS = frozenset({str, int, bool})
+
+_known_fields: dict[tuple[Shape, Hashable], tuple[Node, Node]] = {}
+"""(reset fields, owned fields) by (shape, outline)."""
+
+
+def fields_of_new(shape: Shape, obj: Obj, reset: Node) -> Node:
+    """Return the ordered set of the fields of a new object, except those in `reset` and those that nobody owns."""
+    # `compare` looks into the object itself even if its type is atomic.
+    key = shape, _outline(shape, obj, True)
+    known = _known_fields.get(key)
+    if known is None or known[0] is not reset:
+        changed = sets.recursive_difference(compare(shape, {}, obj)[0], reset)
+        if len(_known_fields) >= MAX_OUTLINES:
+            _known_fields.clear()
+        known = _known_fields[key] = reset, sets.ordered_through(sets.difference(changed, STRIPPED))
+    return known[1]
+
+
+def _outline(shape: Shape, value: Any, is_root: bool = False) -> Hashable:
+    """Return what `compare` can see of a value: the keys in it, and whether it is the zero value of some type."""
+    if not value or value == "0":
+        return type(value).__name__, bool(value)
+    if shape.atomic and not is_root:
+        return None
+    element = shape.element
+    if isinstance(value, dict):
+        outline: list[Hashable] = ["map", *value]
+        if shape.kind != "map" or element is None or element.kind != "scalar":
+            for name, item in value.items():
+                if not item or item.__class__ not in _SCALARS or item == "0":
+                    outline.append((name, _outline(shape.field(name), item)))
+        return tuple(outline)
+    if not isinstance(value, list) or shape.kind != "list" or element is None:
+        return None
+    groups = by_key(shape, value).items()
+    return "list", tuple([(key, _outline(element, items[0]) if len(items) == 1 else None) for key, items in groups])
+
 
 MAX_UPDATERS = 10
 ANCIENT_CHANGES = "ancient-changes"
@@ -227,3 +370,51 @@ def with_managed_fields(obj: Obj, entries: list[Obj]) -> Obj:
     if meta.get("managedFields") is entries:
         return obj
     return {**obj, "metadata": {**meta, "managedFields": entries}}
+
+
+# Who owns the replicas, as the scale subresource shows it (Kubernetes: managedfields.ScaleHandler).
+
+SCALE_REPLICAS: Path = ("f:spec", "f:replicas")
+
+
+def to_scale(entries: list[Obj], replicas: Path, scale_version: str) -> list[Obj]:
+    """Return the managedFields of a Scale: the managers that own the replicas of the workload, at the path `replicas`."""
+    return [
+        {**entry, "apiVersion": scale_version, "fieldsV1": sets.of_path(SCALE_REPLICAS)}
+        for entry in entries
+        if sets.contains(entry.get("fieldsV1") or sets.EMPTY, replicas)
+    ]
+
+
+def to_workload(entries: list[Obj], scale_entries: list[Obj], replicas: Path, api_version: str) -> list[Obj]:
+    """Return the workload's managedFields after a write of its Scale.
+
+    `entries` are those before it. An updater that keeps the replicas gets an entry of their own for them, without a time.
+    """
+    owners = {
+        _identity(entry): entry
+        for entry in scale_entries
+        if sets.contains(entry.get("fieldsV1") or sets.EMPTY, SCALE_REPLICAS)
+    }
+    out: list[Obj] = []
+    for entry in entries:
+        fields = entry.get("fieldsV1") or sets.EMPTY
+        if not sets.contains(fields, replicas):
+            out.append(entry)
+            continue
+        if owners.pop(_identity(entry), None) is not None:
+            out.append(entry)
+            continue
+        left = sets.difference(fields, sets.of_path(replicas))
+        if left:
+            out.append({**entry, "fieldsV1": left})
+    for entry in owners.values():
+        timeless = {k: v for k, v in entry.items() if k != "time"}
+        out.append({**timeless, "apiVersion": api_version, "fieldsV1": sets.of_path(replicas)})
+    return sort_entries(out)
+
+
+def _identity(entry: Obj) -> ManagerId:
+    """Return what identifies the manager. The version counts only for updaters, so that they never match across versions."""
+    manager_id = id_of(entry)
+    return manager_id if manager_id.operation == "Update" else manager_id._replace(api_version="")

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from functools import partial
 
 from quorate.kube import Obj
-from quorate.kube.int_or_percent import scaled_value
+from quorate.kube.quantity import scaled_value
 from quorate.monitoring.family import (
     Family,
     ResourceMetrics,

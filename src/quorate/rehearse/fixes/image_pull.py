@@ -1,6 +1,6 @@
 """Use the images that nodes have: with pull policy Always no container restarts while the registry is down."""
 
-from quorate.kube.images import full_name
+from quorate.kube.names import full_name
 from quorate.model.manifests import Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, change_pod_spec, snippet_of

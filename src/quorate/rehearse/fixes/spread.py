@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube import Obj
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
 from quorate.model.workload import pod_labels, title_of

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from quorate.drills.member_sets import main_container
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.images import full_name
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.patch.difference import strategic_difference
+from quorate.kube.names import full_name
+from quorate.kube.patch.strategic import strategic_difference
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload, title_of
 from quorate.rehearse.fixes import (

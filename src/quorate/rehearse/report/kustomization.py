@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import by_kind
-from quorate.kube.patch.difference import strategic_difference
+from quorate.kube.patch.strategic import strategic_difference
 from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.fix_evaluation import ChangedObject, EvaluatedFix

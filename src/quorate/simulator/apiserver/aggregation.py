@@ -6,8 +6,7 @@ The servers behind them are simulated: one that is available serves its groups w
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.api_resources import RESTMapper, version_rank
-from quorate.kube.api_services import API_SERVICES, is_available, is_remote
+from quorate.kube.api_resources import API_SERVICES, RESTMapper, is_available, is_remote, version_rank
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.http import HttpResponse, json_response
 

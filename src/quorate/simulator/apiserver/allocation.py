@@ -1,31 +1,235 @@
-"""Allocates cluster IPs, IP families and node ports to Services.
+"""Services in the API server: their IP families, cluster IPs and node ports."""
 
-(Kubernetes: pkg/registry/core/service/storage/alloc.go, and the ipallocator and portallocator packages.)
-"""
-
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from ipaddress import AddressValueError, IPv4Address, IPv4Network
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
-from quorate.simulator.apiserver import ip_families
-from quorate.simulator.apiserver.service_allocations import ServiceAllocations, node_ports
-from quorate.simulator.apiserver.service_changes import (
-    drop_type_dependent_fields,
-    needs_cluster_ip,
-    needs_node_ports,
-    normalize_cluster_ips,
-    patch_allocated_values,
-)
+from quorate.simulator.apiserver.conversion import get_view
+from quorate.simulator.apiserver.defaults.core import externally_accessible
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
-from quorate.simulator.apiserver.validation.service import needs_health_check
-from quorate.simulator.apiserver.validation.service_addresses import is_headless
-from quorate.simulator.apiserver.views import get_view
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.apiserver.validation.service import address_fields, family_of, is_headless, needs_health_check
+from quorate.simulator.loop import RandomStreams
+
+# Validates and defaults the IP families of a Service.
+#
+# (Kubernetes: pkg/registry/core/service/storage/alloc.go, initIPFamilyFields.) This cluster supports only IPv4.
+
+FAMILY = "IPv4"
+SINGLE, PREFER, REQUIRE = "SingleStack", "PreferDualStack", "RequireDualStack"
+_POLICY = "spec.ipFamilyPolicy"
+
+
+def init_ip_families(spec: Obj, old: Obj | None) -> list[FieldError]:
+    """Set ipFamilyPolicy and ipFamilies in place on a copied spec. Returns errors."""
+    if spec.get("type") == "ExternalName" or _is_unchanged_preference(spec, old):
+        return []
+    headless = is_headless(spec)
+    without_selector = headless and not spec.get("selector")
+    if spec.get("ipFamilyPolicy") is None:
+        old_policy = (old or {}).get("ipFamilyPolicy")
+        # The endpoints of a headless Service without selector are created manually, and can be of both families.
+        spec["ipFamilyPolicy"] = old_policy or (REQUIRE if without_selector else SINGLE)
+    policy = spec["ipFamilyPolicy"]
+    errors = address_fields(spec) or _policy_errors(spec, old, policy) or _infer_from_addresses(spec)
+    if errors:
+        return errors
+    families: list[str] = spec.get("ipFamilies") or []
+    if without_selector:
+        families = families or [FAMILY]
+        if len(families) < 2 and policy != SINGLE:
+            families = [*families, "IPv6" if families[0] == FAMILY else FAMILY]
+        spec["ipFamilies"] = families
+        return []
+    if policy == REQUIRE:
+        errors.append(invalid(_POLICY, policy, "this cluster is not configured for dual-stack services"))
+    for i, family in enumerate(families):
+        if family != FAMILY:
+            errors.append(invalid(f"spec.ipFamilies[{i}]", family, "not configured on this cluster"))
+    if not errors:
+        spec["ipFamilies"] = families or [FAMILY]
+    return errors
+
+
+def _is_unchanged_preference(spec: Obj, old: Obj | None) -> bool:
+    """Whether an update leaves the families of a PreferDualStack Service unchanged."""
+    if old is None or not spec.get("ipFamilyPolicy") == old.get("ipFamilyPolicy") == PREFER:
+        return False
+    return all(_values(spec, f) == _values(old, f) for f in ("clusterIPs", "ipFamilies"))
+
+
+def _values(spec: Obj, field: str) -> list[Any]:
+    return spec.get(field) or []
+
+
+def _policy_errors(spec: Obj, old: Obj | None, policy: str) -> list[FieldError]:
+    errors: list[FieldError] = []
+    for field, one, many in (("clusterIPs", "cluster IP", "cluster IPs"), ("ipFamilies", "IP family", "IP families")):
+        values, old_values = _values(spec, field), _values(old or {}, field)
+        if policy == SINGLE:
+            if len(values) > 1 and values == old_values:
+                spec[field] = values = values[:1]
+            if len(values) > 1:
+                message = f"must be 'RequireDualStack' or 'PreferDualStack' when multiple {many} are specified"
+                errors.append(invalid(_POLICY, policy, message))
+        elif len(old_values) > 1 and values == old_values[:1]:
+            errors.append(invalid(_POLICY, policy, f"must be 'SingleStack' to release the secondary {one}"))
+    return errors
+
+
+def _infer_from_addresses(spec: Obj) -> list[FieldError]:
+    """Derive the families from the requested addresses."""
+    ips, families = _values(spec, "clusterIPs"), _values(spec, "ipFamilies")
+    for i, ip in enumerate(ips):
+        if ip == "None":
+            break
+        if i < len(families):
+            continue
+        family = family_of(ip)
+        if family != FAMILY:
+            return [invalid(f"spec.clusterIPs[{i}]", ips, f"{family} is not configured on this cluster")]
+        families = [*families, family]
+    if families:
+        spec["ipFamilies"] = families
+    return []
+
+
+# Cluster IPs and node ports in use, computed from the existing Services.
+
+
+def node_ports(spec: Obj) -> Iterable[int]:
+    """Yield the node ports of a Service, including its healthCheckNodePort."""
+    for port in spec.get("ports") or ():
+        if port.get("nodePort"):
+            yield port["nodePort"]
+    if spec.get("healthCheckNodePort"):
+        yield spec["healthCheckNodePort"]
+
+
+class ServiceAllocations:
+    """The uid of the Service for each cluster IP and node port in use. Implements `View`."""
+
+    resources: tuple[str, ...] = ("services",)
+
+    def __init__(self) -> None:
+        self.addresses: dict[str, str] = {}
+        self.ports: dict[int, str] = {}
+
+    def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if old is not None:
+            uid, spec = old["metadata"]["uid"], old.get("spec") or {}
+            for ip in spec.get("clusterIPs") or ():
+                if self.addresses.get(ip) == uid:
+                    del self.addresses[ip]
+            for port in node_ports(spec):
+                if self.ports.get(port) == uid:
+                    del self.ports[port]
+        if new is not None:
+            uid, spec = new["metadata"]["uid"], new.get("spec") or {}
+            self.addresses.update((ip, uid) for ip in spec.get("clusterIPs") or () if ip != "None")
+            self.ports.update((port, uid) for port in node_ports(spec))
+
+
+# Adjusts the spec of a written Service: keeps allocated fields, drops those that its type does not have.
+#
+# (Kubernetes: pkg/registry/core/service, patchAllocatedValues, normalizeClusterIPs and dropTypeDependentFields.)
+# The functions change copied specs in place.
+
+INTERNAL = frozenset({"ClusterIP", "NodePort", "LoadBalancer"})
+
+
+def needs_cluster_ip(spec: Obj) -> bool:
+    return spec.get("type") != "ExternalName"
+
+
+def needs_node_ports(spec: Obj) -> bool:
+    return spec.get("type") in ("NodePort", "LoadBalancer")
+
+
+def patch_allocated_values(spec: Obj, old: Obj) -> None:
+    """Keep allocated fields that the client leaves out."""
+    if needs_cluster_ip(spec) and needs_cluster_ip(old):
+        if not spec.get("clusterIP") and old.get("clusterIP"):
+            spec["clusterIP"] = old["clusterIP"]
+        if not spec.get("clusterIPs") and old.get("clusterIPs") and spec.get("clusterIP") == old.get("clusterIP"):
+            spec["clusterIPs"] = old["clusterIPs"]
+    if needs_node_ports(spec) and needs_node_ports(old):
+        used = {p["nodePort"] for p in spec.get("ports") or () if p.get("nodePort")}
+        old_ports = {
+            p.get("name") or "": p.get("nodePort") for p in old.get("ports") or () if p.get("nodePort") not in used
+        }
+        ports = []
+        for port in spec.get("ports") or ():
+            old_port = old_ports.get(port.get("name") or "")
+            if not port.get("nodePort") and old_port and old_port not in used:
+                used.add(old_port)
+                port = {**port, "nodePort": old_port}
+            ports.append(port)
+        spec["ports"] = ports
+    if needs_health_check(spec) and needs_health_check(old) and not spec.get("healthCheckNodePort"):
+        spec["healthCheckNodePort"] = old.get("healthCheckNodePort")
+
+
+def normalize_cluster_ips(spec: Obj, old: Obj | None) -> None:
+    """Make clusterIP and clusterIPs consistent. The field that the client has changed wins."""
+    ip, ips = spec.get("clusterIP") or "", spec.get("clusterIPs") or []
+    if old is None:
+        if ip and not ips:
+            spec["clusterIPs"] = [ip]
+        return
+    old_ip, old_ips = old.get("clusterIP") or "", old.get("clusterIPs") or []
+    if ip != old_ip and ips == old_ips:
+        if ip:
+            spec["clusterIPs"] = [ip, *ips[1:]]
+        else:
+            spec.pop("clusterIPs", None)
+    elif ip == old_ip and ips != old_ips and not ips:
+        spec.pop("clusterIP", None)
+
+
+def drop_type_dependent_fields(spec: Obj, old: Obj) -> None:
+    """After a change of type, drop the fields that the new type does not have, unless the client has changed them, too."""
+    dropped: list[str] = []
+    if needs_cluster_ip(old) and not needs_cluster_ip(spec):
+        if (spec.get("clusterIP") or "") in ("", old.get("clusterIP")):
+            dropped += ["clusterIP", "clusterIPs"]
+        dropped += [f for f in ("ipFamilies", "ipFamilyPolicy") if spec.get(f) == old.get(f)]
+    if old.get("type") in INTERNAL and spec.get("type") not in INTERNAL:
+        dropped += (
+            ["internalTrafficPolicy"] if spec.get("internalTrafficPolicy") == old.get("internalTrafficPolicy") else []
+        )
+    if needs_node_ports(old) and not needs_node_ports(spec):
+        old_ports = {p.get("nodePort") for p in old.get("ports") or ()}
+        spec["ports"] = [
+            _without_node_port(p) if p.get("nodePort") in old_ports else p for p in spec.get("ports") or ()
+        ]
+    if needs_health_check(old) and not needs_health_check(spec):
+        dropped += _unchanged("healthCheckNodePort", spec, old)
+    if externally_accessible(old) and not externally_accessible(spec):
+        dropped += _unchanged("externalTrafficPolicy", spec, old)
+    if old.get("type") == "LoadBalancer" != spec.get("type"):
+        dropped += _unchanged("loadBalancerClass", spec, old) + _unchanged("allocateLoadBalancerNodePorts", spec, old)
+    if old.get("type") == "ExternalName" != spec.get("type"):
+        dropped += _unchanged("externalName", spec, old)
+    for field in dropped:
+        spec.pop(field, None)
+
+
+def _unchanged(field: str, spec: Obj, old: Obj) -> list[str]:
+    return [field] if spec.get(field) == old.get(field) else []
+
+
+def _without_node_port(port: Obj) -> Obj:
+    return {k: v for k, v in port.items() if k != "nodePort"}
+
+
+# Allocates cluster IPs, IP families and node ports to Services.
+#
+# (Kubernetes: pkg/registry/core/service/storage/alloc.go, and the ipallocator and portallocator packages.)
 
 T = TypeVar("T")
 
@@ -54,7 +258,7 @@ def allocate(obj: Obj, reader: Reader, rng: RandomStreams) -> Obj:
     if old_spec is not None:
         patch_allocated_values(spec, old_spec)
     normalize_cluster_ips(spec, old_spec)
-    _raise_if(meta["name"], ip_families.init_ip_families(spec, old_spec))
+    _raise_if(meta["name"], init_ip_families(spec, old_spec))
     allocations = get_view(reader, ServiceAllocations)
     if needs_cluster_ip(spec) and not is_headless(spec) and (old_spec is None or not needs_cluster_ip(old_spec)):
         _address(spec, meta, allocations, rng, service_range(reader))

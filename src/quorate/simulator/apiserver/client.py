@@ -6,17 +6,17 @@ from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
-from quorate.kube.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.kube.errors import not_found
 from quorate.kube.ports import Subresource
 from quorate.kube.selectors import parse
+from quorate.kube.string_formats import RESOURCE as SIGNING_REQUESTS
 from quorate.simulator.apiserver.access.user import user_named
-from quorate.simulator.apiserver.bodies import Body
-from quorate.simulator.apiserver.field_selectors import field_filter, field_terms
 from quorate.simulator.apiserver.http import not_served
+from quorate.simulator.apiserver.listing import field_filter, field_terms
+from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.subresources import binding, eviction_request
+from quorate.simulator.apiserver.subresources import binding, eviction
 
 
 class LocalClient:
@@ -103,7 +103,7 @@ class LocalClient:
         body: Obj = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name, "namespace": namespace}}
         if grace_seconds is not None:
             body["deleteOptions"] = {"gracePeriodSeconds": grace_seconds}
-        return eviction_request.evict(self.server, namespace, name, body, self.options)
+        return eviction.evict(self.server, namespace, name, body, self.options)
 
     def bind(self, namespace: str, name: str, uid: str, node: str) -> Obj:
         return binding.bind(self.server, namespace, name, (uid, ""), node, {}, self.options)

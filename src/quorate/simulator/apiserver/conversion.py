@@ -4,13 +4,15 @@ events.k8s.io/v1 Events are stored as core/v1 Events, autoscaling/v1 HorizontalP
 other built-in kinds are stored as they are served. (Kubernetes: pkg/apis/events/v1, pkg/apis/autoscaling/v1.)
 """
 
-from typing import Any
+from typing import Any, TypeVar, cast
 
 import orjson
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import zero_value
+from quorate.kube.indexer import Indexer, View
+from quorate.kube.ports import Reader
 
 METRICS, CURRENT, CONDITIONS, BEHAVIOR = (
     f"autoscaling.alpha.kubernetes.io/{name}" for name in ("metrics", "current-metrics", "conditions", "behavior")
@@ -213,3 +215,15 @@ def _behavior(behavior: Obj, *, upper: bool) -> Obj:
 
     found: Obj = renamed(behavior)
     return found
+
+
+# Access to the views (incremental summaries) of the store.
+
+V = TypeVar("V", bound=View)
+
+
+def get_view(reader: Reader, kind: type[V]) -> V:
+    """Return the store's instance of a view. It is created at the first use, so unused views cost nothing."""
+    store = cast(Indexer, reader)
+    store.add_view(kind)
+    return cast(V, store.view(kind))

@@ -103,3 +103,13 @@ def _without_stop_signal(container: Obj) -> Obj:
     rest = {field: value for field, value in lifecycle.items() if field != "stopSignal"}
     container = {field: value for field, value in container.items() if field != "lifecycle"}
     return {**container, "lifecycle": rest} if rest else container
+
+
+# Copies one field between objects.
+
+
+def copy_field(into: Obj, field: str, source: Obj) -> None:
+    """Make a field of an object under construction the same as in `source`, or missing as there."""
+    into.pop(field, None)
+    if field in source:
+        into[field] = source[field]

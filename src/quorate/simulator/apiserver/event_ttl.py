@@ -4,7 +4,7 @@ from collections import deque
 
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.simulator.apiserver.store.store import Change, Store
+from quorate.simulator.apiserver.store import Change, Store
 from quorate.simulator.loop import SimulationLoop, TimerHandle
 
 TTL = HOUR

@@ -5,13 +5,12 @@ from collections.abc import Callable
 from quorate.kube.errors import StatusError, not_found
 from quorate.simulator.apiserver import non_resource, reading, respond, writing
 from quorate.simulator.apiserver.custom.strategy import check_version
-from quorate.simulator.apiserver.deprecated import DEPRECATION_WARNINGS
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed, warning_headers
-from quorate.simulator.apiserver.route import Route, parse_route
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed, parse_route, warning_headers
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.subresources import reviews, serve
 from quorate.simulator.apiserver.subresources.connect import ReadPage
 from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog
+from quorate.simulator.apiserver.warnings import DEPRECATION_WARNINGS
 from quorate.simulator.apiserver.watching import Watcher, WatchRequest
 
 Response = HttpResponse | WatchRequest | LogRequest

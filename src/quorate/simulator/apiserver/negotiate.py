@@ -1,14 +1,23 @@
-"""Content negotiation by the Accept header.
+"""The media types of requests and responses, and the parsing of bodies with Go's errors."""
 
-(Kubernetes: apiserver/pkg/endpoints/handlers/negotiation.) Responses are JSON or YAML, and can be
-Tables or metadata only. Protobuf responses are not supported: clients that accept it also accept JSON.
-"""
-
+import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import lru_cache
+from typing import Any
 
-from quorate.kube.errors import StatusError
+import orjson
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.decode import json_duplicates, yaml_duplicates
+from quorate.kube.errors import StatusError, bad_request
+from quorate.kube.schema import type_of
+from quorate.simulator.apiserver.request import FieldValidation
+
+# Content negotiation by the Accept header.
+#
+# (Kubernetes: apiserver/pkg/endpoints/handlers/negotiation.) Responses are JSON or YAML, and can be
+# Tables or metadata only. Protobuf responses are not supported: clients that accept it also accept JSON.
 
 JSON, YAML, PROTOBUF = "application/json", "application/yaml", "application/vnd.kubernetes.protobuf"
 SERVED = (JSON, YAML)
@@ -122,3 +131,328 @@ def not_acceptable() -> StatusError:
 def unsupported_media_type(known: Iterable[str]) -> StatusError:
     what = "the body of the request was in an unknown format - accepted media types include"
     return StatusError("UnsupportedMediaType", f"{what}: {', '.join(known)}")
+
+
+# Finds JSON syntax errors with the messages of Go's decoder, which clients see for a malformed body.
+
+_SPACE = " \t\r\n"
+_DIGITS = "0123456789"
+_ESCAPES = '"\\/bfnrtu'
+_CONTROL = re.compile(r"[\x00-\x1f]")
+MAX_DEPTH = 200
+"""Maximum nesting depth of a body. (Go's decoder allows 10,000; no API object comes near either.)"""
+
+
+class _SyntaxError(Exception):
+    """The first syntax error, with Go's message."""
+
+
+def syntax_error(text: str) -> str:
+    """Return Go's message, e.g. "unexpected end of JSON input"; "" for valid JSON."""
+    scanner = _Scanner(text)
+    try:
+        scanner.value(0)
+        scanner.space()
+        if scanner.position < len(text):
+            raise scanner.error("after top-level value")
+    except _SyntaxError as error:
+        return str(error)
+    return ""
+
+
+def too_deep(raw: bytes) -> bool:
+    """Whether a body exceeds MAX_DEPTH. Fast for bodies with few brackets."""
+    if raw.count(b"{") + raw.count(b"[") <= MAX_DEPTH:
+        return False
+    depth = 0
+    in_string = escaped = False
+    for byte in raw:
+        if in_string:
+            if escaped:
+                escaped = False
+            elif byte == 0x5C:
+                escaped = True
+            elif byte == 0x22:
+                in_string = False
+        elif byte == 0x22:
+            in_string = True
+        elif byte in b"{[":
+            depth += 1
+            if depth > MAX_DEPTH:
+                return True
+        elif byte in b"}]":
+            depth -= 1
+    return False
+
+
+class _Scanner:
+    def __init__(self, text: str) -> None:
+        self.text, self.position = text, 0
+
+    def error(self, where: str) -> _SyntaxError:
+        """Return the error for an unexpected next character."""
+        if self.position >= len(self.text):
+            return _SyntaxError("unexpected end of JSON input")
+        return _SyntaxError(f"invalid character {_quoted(self.text[self.position])} {where}")
+
+    def space(self) -> None:
+        while self.position < len(self.text) and self.text[self.position] in _SPACE:
+            self.position += 1
+
+    def peek(self) -> str:
+        return self.text[self.position : self.position + 1]
+
+    def value(self, depth: int) -> None:
+        if depth > MAX_DEPTH:
+            raise _SyntaxError("exceeded max depth")
+        self.space()
+        letter = self.peek()
+        if letter == "{":
+            self.object(depth)
+        elif letter == "[":
+            self.array(depth)
+        elif letter == '"':
+            self.string()
+        elif letter == "-" or (letter and letter in _DIGITS):
+            self.number()
+        elif letter in ("t", "f", "n"):
+            self.literal({"t": "true", "f": "false", "n": "null"}[letter])
+        else:
+            raise self.error("looking for beginning of value")
+
+    def object(self, depth: int) -> None:
+        self.position += 1
+        self.space()
+        if self.peek() == "}":
+            self.position += 1
+            return
+        while True:
+            self.space()
+            if self.peek() != '"':
+                raise self.error("looking for beginning of object key string")
+            self.string()
+            self.space()
+            if self.peek() != ":":
+                raise self.error("after object key")
+            self.position += 1
+            self.value(depth + 1)
+            if self._ends("}", "after object key:value pair"):
+                return
+
+    def array(self, depth: int) -> None:
+        self.position += 1
+        self.space()
+        if self.peek() == "]":
+            self.position += 1
+            return
+        while True:
+            self.value(depth + 1)
+            if self._ends("]", "after array element"):
+                return
+
+    def _ends(self, end: str, where: str) -> bool:
+        self.space()
+        letter = self.peek()
+        if letter not in (end, ","):
+            raise self.error(where)
+        self.position += 1
+        return letter == end
+
+    def string(self) -> None:
+        self.position += 1
+        while True:
+            letter = self.peek()
+            if letter == '"':
+                self.position += 1
+                return
+            if letter == "\\":
+                self.position += 1
+                self._escape()
+            elif not letter or _CONTROL.match(letter):
+                raise self.error("in string literal")
+            else:
+                self.position += 1
+
+    def _escape(self) -> None:
+        letter = self.peek()
+        if not letter or letter not in _ESCAPES:
+            raise self.error("in string escape code")
+        self.position += 1
+        if letter == "u":
+            for _ in range(4):
+                if not self.peek() or self.peek() not in "0123456789abcdefABCDEF":
+                    raise self.error("in \\u hexadecimal character escape")
+                self.position += 1
+
+    def number(self) -> None:
+        if self.peek() == "-":
+            self.position += 1
+        if self.peek() == "0":
+            self.position += 1
+        else:
+            self._digits("in numeric literal")
+        if self.peek() == ".":
+            self.position += 1
+            self._digits("after decimal point in numeric literal")
+        if self.peek() in ("e", "E"):
+            self.position += 1
+            if self.peek() in ("+", "-"):
+                self.position += 1
+            self._digits("in exponent of numeric literal")
+
+    def _digits(self, where: str) -> None:
+        if not self.peek() or self.peek() not in _DIGITS:
+            raise self.error(where)
+        while self.peek() and self.peek() in _DIGITS:
+            self.position += 1
+
+    def literal(self, word: str) -> None:
+        for letter in word:
+            if self.peek() != letter:
+                raise self.error(f"in literal {word} (expecting {_quoted(letter)})")
+            self.position += 1
+
+
+def _quoted(letter: str) -> str:
+    """Quote a character like Go's quoteChar."""
+    special = {"'": "'\\''", '"': "'\"'", "\n": "'\\n'", "\t": "'\\t'", "\r": "'\\r'", "\\": "'\\\\'"}
+    if letter in special:
+        return special[letter]
+    return f"'{letter}'" if letter.isprintable() else f"'\\x{ord(letter):02x}'"
+
+
+# Parses request bodies and finds duplicate keys for strict field validation.
+
+_SUMMARY = 30
+"""Bytes of an invalid body that the error quotes."""
+
+
+@dataclass(slots=True)
+class Body:
+    """A parsed body.
+
+    tree         the JSON value
+    duplicates   messages about duplicate keys
+    raw          the original bytes, for error messages
+    """
+
+    tree: Any
+    duplicates: tuple[str, ...] = ()
+    raw: bytes = field(default=b"", repr=False)
+
+
+def object_body(raw: bytes, content_type: str, resource: APIResource, validation: FieldValidation) -> Body:
+    """Parse the body of a create or update of this kind. Raises StatusError (400, 415)."""
+    media = JSON if content_type == JSON else media_type(content_type)
+    if media == JSON:
+        try:
+            tree = parse_json(raw)
+        except ValueError as error:
+            raise unrecognized(resource.kind, f"couldn't get version/kind; json parse error: {error}", raw) from None
+        return Body(tree, _json_duplicates(raw, tree, validation), raw)
+    if media == YAML:
+        try:
+            tree = parse_yaml(raw)
+        except StatusError as error:
+            raise unrecognized(resource.kind, f"yaml: {error.message}", raw) from None
+        return Body(tree, () if validation == "Ignore" else yaml_duplicates(raw), raw)
+    if media == PROTOBUF:
+        return _from_protobuf(raw, resource)
+    raise unsupported_media_type((JSON, YAML, PROTOBUF))
+
+
+def _from_protobuf(raw: bytes, resource: APIResource) -> Body:
+    """Parse a protobuf body, as Go clients send. A body of another kind is not parsed, because decoding rejects it."""
+    from quorate.kube.protobuf import ProtobufError, can_read, envelope, read_message
+
+    type = type_of(resource)
+    if type is None or not can_read(type):
+        raise unsupported_media_type((JSON, YAML))
+    try:
+        message = envelope(raw)
+        is_same_kind = (message.api_version or resource.api_version, message.kind or resource.kind) == (
+            resource.api_version,
+            resource.kind,
+        )
+        tree = read_message(type, message.raw) if is_same_kind else {}
+    except ProtobufError as error:
+        raise unrecognized(resource.kind, str(error), raw) from None
+    return Body({"kind": message.kind, "apiVersion": message.api_version, **tree}, (), raw)
+
+
+def patch_body(raw: bytes, type: str, validation: FieldValidation) -> Body:
+    """Parse the body of a patch. Raises StatusError (400)."""
+    if type == "apply":
+        try:
+            tree = parse_json(raw)  # fast path: most clients send JSON with the YAML media type
+            may_have_duplicates = _may_have_duplicates(raw, tree)
+        except ValueError:
+            may_have_duplicates = True
+            try:
+                tree = parse_yaml(raw)
+            except StatusError as error:
+                raise bad_request(f"error decoding YAML: {error.message}") from None
+        return Body(tree, yaml_duplicates(raw) if may_have_duplicates and validation != "Ignore" else (), raw)
+    try:
+        tree = parse_json(raw)
+    except ValueError as error:
+        prefix = "" if type == "strategic" else "error decoding patch: "
+        raise bad_request(f"{prefix}{error}") from None
+    duplicates = _json_duplicates(raw, tree, validation)
+    if type == "json":
+        duplicates = tuple(f"json patch {duplicate}" for duplicate in duplicates)
+    return Body(tree, duplicates)
+
+
+def parse_json(raw: bytes) -> Any:
+    """Parse JSON. Raises ValueError with the message of Go's decoder."""
+    if too_deep(raw):
+        raise ValueError("exceeded max depth")
+    try:
+        return orjson.loads(raw)
+    except orjson.JSONDecodeError:
+        text = raw.decode("utf-8", "replace")
+        error = syntax_error(text)
+        if error:
+            raise ValueError(error) from None
+        # Go accepts lone surrogates and replaces them with U+FFFD.
+        try:
+            return orjson.loads(re.sub(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}", "\ufffd", text))
+        except orjson.JSONDecodeError as error:
+            raise ValueError(str(error)) from None
+
+
+def parse_yaml(raw: bytes) -> Any:
+    """Return the first document as a JSON value. Raises StatusError (400) with the message of Go's decoder."""
+    from quorate.kube import go_yaml
+
+    try:
+        return go_yaml.load(raw)
+    except go_yaml.YamlError as error:
+        raise bad_request(f"error converting YAML to JSON: yaml: {error.go_message}") from None
+
+
+def media_type(content_type: str) -> str:
+    """Return the media type without parameters; by default JSON."""
+    return content_type.partition(";")[0].strip().lower() or JSON
+
+
+def unrecognized(kind: str, message: str, raw: bytes) -> StatusError:
+    """Return the 400 for a body whose kind cannot be read."""
+    return bad_request(f"the object provided is unrecognized (must be of type {kind}): {message} ({_summary(raw)})")
+
+
+def _summary(raw: bytes) -> str:
+    if not raw:
+        return "<empty>"
+    text = raw[:_SUMMARY].decode("utf-8", "replace") if raw[:1] == b"{" else raw[:_SUMMARY].hex()
+    return f"{text} ..." if len(raw) > _SUMMARY else text
+
+
+def _json_duplicates(raw: bytes, tree: Any, validation: FieldValidation) -> tuple[str, ...]:
+    return json_duplicates(raw) if validation != "Ignore" and _may_have_duplicates(raw, tree) else ()
+
+
+def _may_have_duplicates(raw: bytes, tree: Any) -> bool:
+    """Whether there may be duplicate keys: parsing drops them, so fewer colons remain. (Escapes can hide a colon.)"""
+    return raw.count(b":") != orjson.dumps(tree).count(b":") or b"\\u00" in raw

@@ -8,13 +8,20 @@ from typing import Any
 
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, bad_request
-from quorate.kube.patch.golang import quoted
+from quorate.kube.patch.json_patch import quoted
 from quorate.simulator.apiserver.access.user import User
-from quorate.simulator.apiserver.bodies import media_type, parse_json, parse_yaml
 from quorate.simulator.apiserver.decoding import decode_options, no_type_meta
 from quorate.simulator.apiserver.http import HttpRequest
 from quorate.simulator.apiserver.listing import ListQuery
-from quorate.simulator.apiserver.negotiate import JSON, PROTOBUF, YAML, unsupported_media_type
+from quorate.simulator.apiserver.negotiate import (
+    JSON,
+    PROTOBUF,
+    YAML,
+    media_type,
+    parse_json,
+    parse_yaml,
+    unsupported_media_type,
+)
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,

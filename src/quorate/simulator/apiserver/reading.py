@@ -5,7 +5,7 @@ from dataclasses import replace
 from quorate.kube.errors import StatusError, bad_request, not_found
 from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.conversion import is_converted
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route
 from quorate.simulator.apiserver.listing import (
     ListQuery,
     list_objects,
@@ -13,10 +13,9 @@ from quorate.simulator.apiserver.listing import (
     selection_predicate,
     too_large_version,
 )
-from quorate.simulator.apiserver.naming import check_path_segment
 from quorate.simulator.apiserver.negotiate import JSON, PROTOBUF, YAML, MediaTypeOptions, negotiate_media_type
 from quorate.simulator.apiserver.options import list_query
-from quorate.simulator.apiserver.route import Route
+from quorate.simulator.apiserver.prepare import check_path_segment
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.watching import WatchRequest, encode_event
 

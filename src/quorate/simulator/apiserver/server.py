@@ -4,35 +4,349 @@ A body is decoded, converted to the kind as which its objects are stored (see `c
 `write_steps.STEPS`. A `StatusError` leaves the store unchanged.
 """
 
-from typing import Literal
+from collections.abc import Callable
+from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
-from quorate.kube.errors import StatusError, not_found
-from quorate.kube.patch.managed import track
+from quorate.kube.decode import DecodeError
+from quorate.kube.errors import StatusError, already_exists, bad_request, conflict, not_found
+from quorate.kube.patch import PatchError, apply_patch
+from quorate.kube.patch.apply import apply
+from quorate.kube.patch.managed import same_managers, track
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver import deletion, patching, prepare, write_steps
+from quorate.simulator.apiserver import deletion, prepare
+from quorate.simulator.apiserver.access import escalation_check
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode, Authorizer
+from quorate.simulator.apiserver.access.rbac import GROUP as RBAC_GROUP
 from quorate.simulator.apiserver.admission import MUTATING, POSTED, RBAC_PLUGINS, VALIDATING, webhook_rules
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain, without
 from quorate.simulator.apiserver.admission.dynamic.configurations import RESOURCES as CONFIGURATIONS
 from quorate.simulator.apiserver.admission.dynamic.configurations import AdmissionConfigurations
-from quorate.simulator.apiserver.admission.dynamic.functions import WebhookFunctions
+from quorate.simulator.apiserver.admission.dynamic.expressions import WebhookFunctions
 from quorate.simulator.apiserver.admission.dynamic.phases import DynamicAdmission, MutatingPhase, ValidatingPhase
 from quorate.simulator.apiserver.admission.simulated_webhooks import WebhookRule
-from quorate.simulator.apiserver.bodies import Body
-from quorate.simulator.apiserver.compaction import Compaction
 from quorate.simulator.apiserver.conversion import is_converted, stored_kind, to_served
 from quorate.simulator.apiserver.custom.registry import CustomResources, Registry
-from quorate.simulator.apiserver.decoding import convert_to_stored, decode_body, decode_patched
+from quorate.simulator.apiserver.decoding import convert_to_stored, decode_body, decode_patched, duplicate_warnings
 from quorate.simulator.apiserver.event_ttl import EventTTL
-from quorate.simulator.apiserver.naming import check_name, check_namespace, check_path_segment, uid_conflict
+from quorate.simulator.apiserver.listing import Compaction
+from quorate.simulator.apiserver.negotiate import Body
+from quorate.simulator.apiserver.prepare import (
+    MODIFIED,
+    check_name,
+    check_namespace,
+    check_path_segment,
+    dedup_owner_references,
+    missing_resource_version,
+    parse_resource_version,
+    uid_conflict,
+)
 from quorate.simulator.apiserver.request import Options, WriteResult
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.apiserver.validation import validate_as
+from quorate.simulator.apiserver.validation.errors import status_error
+from quorate.simulator.loop import RandomStreams, SimulationLoop
+
+# Applies patches and server-side apply. (Kubernetes: endpoints/handlers/patch.go.)
+
+
+def patch_object(resource: APIResource, current: Obj, body: Body, type: str) -> Any:
+    """Return what a patch makes of an object of the served kind, not yet decoded. Raises StatusError."""
+    try:
+        return apply_patch(resource, current, body.tree, type)
+    except PatchError as error:
+        raise patch_status_error(error) from None
+
+
+def server_side_apply(
+    server: "ApiServer",
+    resource: APIResource,
+    namespace: str,
+    name: str,
+    body: Body,
+    options: Options,
+    subresource: str,
+    old: Obj | None,
+) -> WriteResult:
+    """Apply a configuration, creating the object if it does not exist. Raises StatusError."""
+    config: Any = body.tree
+    if not isinstance(config, dict):
+        raise bad_request("error decoding YAML: json: cannot unmarshal into Go value of type map[string]interface {}")
+    if old is None and subresource:
+        raise not_found(resource.plural, resource.group, name)
+    current = to_served(resource, old) if old is not None and is_converted(resource) else old
+    now, strategy = time_text(server.loop.now()), strategy_of(resource)
+    try:
+        type, reset = strategy.field_ownership(resource)
+        merged = apply(
+            type,
+            current,
+            config,
+            options.field_manager,
+            options.force,
+            now,
+            resource.api_version,
+            subresource,
+            kind=resource.kind,
+            reset=reset,
+        )
+    except PatchError as error:
+        raise patch_status_error(error) from None
+    except ValueError as error:
+        # The stored object does not match the current schema of its CRD.
+        object_text = f"{namespace}/{name}; {resource.api_version}, Kind={resource.kind}"
+        raise StatusError("", f"failed to create typed live object ({object_text}): {error}", code=500) from None
+    if body.duplicates and options.field_validation == "Strict":
+        raise bad_request(f"error strict decoding YAML: error converting YAML to JSON: {', '.join(body.duplicates)}")
+    warnings = () if options.field_validation == "Ignore" else duplicate_warnings(body.duplicates)
+    meta = config.get("metadata") or {}
+    if old is None:
+        _check_new(resource, name, meta)
+    check_namespace(resource, namespace, merged)
+    check_name(name, merged)
+    if old is not None and merged is current:
+        return WriteResult(200, old, warnings)
+    try:
+        obj = strategy.decode(resource, merged).obj
+    except DecodeError as error:
+        raise StatusError("", str(error), code=500) from None
+    return server.write(resource, namespace, subresource, obj, old, options, warnings, applied=True)
+
+
+def _check_new(resource: APIResource, name: str, meta: Obj) -> None:
+    """Raise StatusError (409) if the configuration of a new object has a uid."""
+    uid = meta.get("uid")
+    if uid:
+        message = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
+        raise conflict(resource.plural, resource.group, name, message)
+
+
+def patch_status_error(error: PatchError) -> StatusError:
+    """Convert a PatchError to a StatusError."""
+    return StatusError(error.reason, error.message, error.details, code=error.code)
+
+
+# The steps of every create and update, in order. Each takes the request and the object, and returns the object.
+#
+# A `StatusError` at any step leaves the store unchanged.
+
+MAX_NAME_ATTEMPTS = 8
+"""Attempts to generate a free name (maxNameGenerationCreateAttempts)."""
+
+
+class WriteRequest(AdmissionAttributes):
+    """A create or update. Admission reads it as its attributes; `name` and `obj` are set for that by `mutate`.
+
+    request_kind   the kind that the request names
+    resource       the kind as which the object is stored
+    old            the committed object; None for a create
+    applied        whether a server-side apply has already set the managed fields
+    warnings       API warnings of the steps so far
+    """
+
+    __slots__ = ("applied", "server")
+
+    request_kind: APIResource
+    options: Options
+
+    def __init__(
+        self,
+        server: "ApiServer",
+        request_kind: APIResource,
+        namespace: str,
+        subresource: str,
+        old: Obj | None,
+        options: Options,
+        applied: bool,
+        warnings: tuple[str, ...],
+    ) -> None:
+        super().__init__(
+            "CREATE" if old is None else "UPDATE",
+            stored_kind(server.rest_mapper, request_kind),
+            namespace,
+            "",
+            subresource,
+            None,
+            old,
+            options.user,
+            server.loop.now(),
+            server.rng,
+            options.dry_run,
+            request_kind,
+            options,
+            warnings,
+            authorizer=server.authorizer,
+        )
+        self.server, self.applied = server, applied
+
+
+Step = Callable[[WriteRequest, Obj], Obj]
+
+
+def check_resource_version(request: WriteRequest, obj: Obj) -> Obj:
+    """Raise StatusError if the client has changed an older version of the object (409) or must name one (422).
+
+    Mutating admission comes before this, as in Kubernetes.
+    """
+    old, given = request.old, obj["metadata"].get("resourceVersion") or ""
+    if old is None or given == old["metadata"]["resourceVersion"]:
+        return obj
+    resource, name = request.request_kind, old["metadata"]["name"]
+    if parse_resource_version(given):
+        raise conflict(resource.plural, resource.group, name, MODIFIED)
+    if not (strategy_of(request.resource).allow_unconditional_update or request.options.internal):
+        raise missing_resource_version(resource, name)
+    return obj
+
+
+def deduplicate_owners(request: WriteRequest, obj: Obj) -> Obj:
+    meta = obj.get("metadata")
+    if meta and len(meta.get("ownerReferences") or ()) > 1:
+        obj, warnings = dedup_owner_references(obj)
+        request.warnings += warnings
+    return obj
+
+
+def set_identity(request: WriteRequest, obj: Obj) -> Obj:
+    """Give a new object its name, uid and time of creation."""
+    if request.old is not None:
+        return obj
+    resource = request.resource
+    meta = prepare.new_metadata(resource, request.namespace, obj, request.now, request.rng)
+    if strategy_of(request.resource).has_generation:
+        meta["generation"] = 1
+    return {"apiVersion": resource.api_version, "kind": resource.kind, **obj, "metadata": meta}
+
+
+def track_managers(request: WriteRequest, obj: Obj) -> Obj:
+    """Update metadata.managedFields. This comes before admission, so that fields added by plugins have no manager."""
+    if request.applied or not request.server.managed_fields:
+        return obj
+    return request.server.update_managed_fields(
+        request.request_kind, request.old, obj, request.options, request.subresource
+    )
+
+
+def find_free_name(request: WriteRequest, obj: Obj) -> Obj:
+    """Generate another name if the generated one exists. A name that the client chose stays."""
+    meta, server = obj["metadata"], request.server
+    if request.old is not None or not meta.get("generateName"):
+        return obj
+    for _ in range(MAX_NAME_ATTEMPTS - 1):
+        existing = server.store.objects.get(request.group_resource, request.namespace, obj["metadata"]["name"])
+        if existing is None or not prepare.has_generated_name(obj, obj["metadata"]["name"]):
+            break
+        name = meta["generateName"][: prepare.MAX_PREFIX] + server.rng.suffix()
+        obj = {**obj, "metadata": {**meta, "name": name}}
+    return obj
+
+
+def check_create(request: WriteRequest, obj: Obj) -> Obj:
+    """Raise StatusError if no objects of the kind can be created now."""
+    if request.old is None:
+        name = obj["metadata"]["name"]
+        strategy_of(request.resource).check_create(
+            request.resource, "" if prepare.has_generated_name(obj, name) else name
+        )
+    return obj
+
+
+def mutate(request: WriteRequest, obj: Obj) -> Obj:
+    """Run mutating admission."""
+    request.name, request.obj = obj["metadata"]["name"], obj
+    mutated = request.server.mutating.run(request, request.server.store.objects)
+    request.obj, request.warnings = mutated.obj, mutated.warnings
+    return mutated.obj or obj
+
+
+def check_escalation(request: WriteRequest, obj: Obj) -> Obj:
+    """Raise StatusError (403) if a role or binding grants more than its writer may."""
+    if request.resource.group == RBAC_GROUP and not request.options.internal:
+        escalation_check.check(request.server.authorizer, request)
+    return obj
+
+
+def complete(request: WriteRequest, obj: Obj) -> Obj:
+    """Set the allocated and generated fields of the kind."""
+    if request.subresource == "status" and not strategy_of(request.resource).completes_status:
+        return obj
+    return strategy_of(request.resource).complete(request, obj, request.server.store.objects)
+
+
+def validate(request: WriteRequest, obj: Obj) -> Obj:
+    """Raise StatusError (422) if the object is invalid, and warn about questionable settings."""
+    resource, old = request.resource, request.old
+    errors, warnings = strategy_of(request.resource).validate(resource, request.subresource, obj, old)
+    if request.request_kind is not resource:
+        errors = [*errors, *validate_as(request.request_kind.group_resource, request.resource.group_resource, obj, old)]
+    if errors:
+        raise status_error(resource, obj["metadata"]["name"], errors)
+    if not (request.subresource or request.options.internal):  # clients in this process get no warnings
+        warnings = warnings + strategy_of(request.resource).warnings(obj, old)
+    if warnings:
+        request.warnings += tuple(warnings)
+    return obj
+
+
+def admit(request: WriteRequest, obj: Obj) -> Obj:
+    """Run validating admission."""
+    request.obj = obj
+    request.warnings = request.server.validating.run(request, request.server.store.objects).warnings
+    return obj
+
+
+STEPS: tuple[Step, ...] = (
+    deduplicate_owners,
+    set_identity,
+    *prepare.PREPARE,
+    track_managers,
+    find_free_name,
+    check_create,
+    mutate,
+    check_resource_version,
+    check_escalation,
+    complete,
+    validate,
+    admit,
+)
+
+
+def run(request: WriteRequest, obj: Obj) -> WriteResult:
+    """Take the object through the steps and commit it. Raises StatusError."""
+    for step in STEPS:
+        obj = step(request, obj)
+    return _commit_new(request, obj) if request.old is None else _commit_update(request, obj, request.old)
+
+
+def _commit_new(request: WriteRequest, obj: Obj) -> WriteResult:
+    """Commit a new object. Raises StatusError (409) if it exists."""
+    server, kind, name = request.server, request.request_kind, obj["metadata"]["name"]
+    existing = server.store.objects.get(request.group_resource, request.namespace, name)
+    if existing is not None:
+        error = already_exists(kind.plural, kind.group, name)
+        if existing["metadata"].get("deletionTimestamp"):
+            error = StatusError(error.reason, f"object is being deleted: {error.message}", error.details)
+        raise error
+    if not request.dry_run:
+        obj = server.put(request.resource, obj)
+    return WriteResult(201, obj, request.warnings)
+
+
+def _commit_update(request: WriteRequest, obj: Obj, old: Obj) -> WriteResult:
+    """Commit an update, unless it changes nothing. Removes the object if the update completes its deletion."""
+    server, warnings, meta = request.server, request.warnings, obj["metadata"]
+    if prepare.is_unchanged(obj, old) and same_managers(obj, old):
+        return WriteResult(200, old, warnings)
+    if request.dry_run:
+        return WriteResult(200, obj, warnings)
+    is_terminating = meta.get("deletionTimestamp") and not meta.get("deletionGracePeriodSeconds")
+    if is_terminating and strategy_of(request.resource).is_finalized(obj):
+        server.store.remove(request.group_resource, request.namespace, meta["name"])
+        return WriteResult(200, obj, warnings)
+    return WriteResult(200, server.put(request.resource, obj), warnings)
 
 
 class ApiServer:
@@ -117,11 +431,11 @@ class ApiServer:
         if old is not None and resource.custom is not None:
             old = strategy_of(resource).from_storage(resource, old)
         if type == "apply":
-            return patching.server_side_apply(self, resource, namespace, name, body, options, subresource, old)
+            return server_side_apply(self, resource, namespace, name, body, options, subresource, old)
         if old is None:
             raise not_found(resource.plural, resource.group, name)
         current = to_served(resource, old) if is_converted(resource) else old
-        changed = patching.patch_object(resource, current, body, type)
+        changed = patch_object(resource, current, body, type)
         obj, warnings = decode_patched(
             self.rest_mapper, resource, current, changed, body, type, options.field_validation
         )
@@ -146,8 +460,8 @@ class ApiServer:
         `applied`: a server-side apply has already set its managed fields.
         """
         obj = convert_to_stored(self.rest_mapper, resource, obj)
-        request = write_steps.WriteRequest(self, resource, namespace, subresource, old, options, applied, warnings)
-        return write_steps.run(request, obj)
+        request = WriteRequest(self, resource, namespace, subresource, old, options, applied, warnings)
+        return run(request, obj)
 
     def delete(self, resource: APIResource, namespace: str, name: str, options: Options) -> WriteResult:
         request_kind, resource = resource, stored_kind(self.rest_mapper, resource)

@@ -8,14 +8,19 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookPending
-from quorate.simulator.apiserver.bodies import media_type, object_body, patch_body
 from quorate.simulator.apiserver.deletion import precondition_error
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed
 from quorate.simulator.apiserver.listing import list_objects
-from quorate.simulator.apiserver.negotiate import MediaTypeOptions, negotiate_media_type, unsupported_media_type
+from quorate.simulator.apiserver.negotiate import (
+    MediaTypeOptions,
+    media_type,
+    negotiate_media_type,
+    object_body,
+    patch_body,
+    unsupported_media_type,
+)
 from quorate.simulator.apiserver.options import delete_options, list_query, write_options
 from quorate.simulator.apiserver.request import Options
-from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
 
 PATCH_TYPES = {

@@ -3,13 +3,14 @@
 The uid in a patch makes it fail on another object of the same name.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 
 from quorate.kube import Obj
+from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of, controller_reference
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import Selector
+from quorate.kube.selectors import Requirement, Selector
 from quorate.simulator.runtime.controller import Index
 from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Key, Patch, Ref
 
@@ -132,3 +133,163 @@ def orphan_pods(reader: Reader, namespace: str, selector: Selector) -> list[Obj]
     if not candidates:
         return []
     return [pod for pod in candidates if not is_terminating(pod) and selector.matches(pod["metadata"].get("labels"))]
+
+
+# Views to find pods by selector, and selectors by labels, without a full scan. Several controllers share them.
+
+Pair = tuple[str, str, str]
+"""(namespace, label, value)"""
+
+
+class PodsByLabel:
+    """An index from label to pod names. It has only the labels for which a selector has asked in that namespace."""
+
+    resources: tuple[str, ...] = ("pods",)
+
+    def __init__(self) -> None:
+        self._labels: dict[str, list[str]] = {}
+        self._names: dict[Pair, set[str]] = {}
+
+    def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if not self._labels:
+            return
+        old_labels = (old["metadata"].get("labels") or {}) if old is not None else {}
+        new_labels = (new["metadata"].get("labels") or {}) if new is not None else {}
+        if old_labels is new_labels:
+            return
+        obj = new if new is not None else old
+        assert obj is not None
+        namespace, name = key_of(obj)
+        for label in self._labels.get(namespace, ()):
+            old_value, new_value = old_labels.get(label), new_labels.get(label)
+            if old_value is not None and old_value != new_value:
+                _discard(self._names, (namespace, label, old_value), name)
+            if new_value is not None and old_value != new_value:
+                self._names.setdefault((namespace, label, new_value), set()).add(name)
+
+    def names(self, reader: Reader, namespace: str, requirement: Requirement) -> Collection[str] | None:
+        """Return the pods that match an equality or "in" requirement; None for other operators."""
+        if requirement.operator not in ("=", "in"):
+            return None
+        label, values = requirement.key, requirement.values
+        if label not in self._labels.get(namespace, ()):
+            self._add_label(namespace, label, reader.list("pods", namespace))
+        if len(values) == 1:
+            return self._names.get((namespace, label, values[0]), ())
+        return {name for value in values for name in self._names.get((namespace, label, value), ())}
+
+    def _add_label(self, namespace: str, label: str, pods: Iterable[Obj]) -> None:
+        self._labels.setdefault(namespace, []).append(label)
+        for pod in pods:
+            value = (pod["metadata"].get("labels") or {}).get(label)
+            if value is not None:
+                self._names.setdefault((namespace, label, value), set()).add(pod["metadata"]["name"])
+
+
+def _discard(names: dict[Pair, set[str]], pair: Pair, name: str) -> None:
+    existing = names.get(pair)
+    if existing is not None:
+        existing.discard(name)
+        if not existing:
+            del names[pair]
+
+
+def selected_pods(reader: Reader, namespace: str, selector: Selector) -> list[Obj]:
+    """Return the pods of a namespace that match a selector, sorted by name. Needs the view `PodsByLabel`."""
+    if selector.nothing:
+        return []
+    view = reader.view(PodsByLabel)
+    candidates: Collection[str] | None = None
+    for requirement in selector.requirements:
+        names = view.names(reader, namespace, requirement)
+        if names is not None and (candidates is None or len(names) < len(candidates)):
+            candidates = names
+    if candidates is None:
+        return [pod for pod in reader.list("pods", namespace) if selector.matches(pod["metadata"].get("labels"))]
+    pods = [reader.get("pods", namespace, name) for name in sorted(candidates)]
+    if len(selector.requirements) == 1:
+        return [pod for pod in pods if pod is not None]
+    return [pod for pod in pods if pod is not None and selector.matches(pod["metadata"].get("labels"))]
+
+
+class Selectors:
+    """An index from labels to the objects that select them.
+
+    Subclasses define `resources` and `selector_of`, which reads only the spec. `count`: the selectors that can match.
+    """
+
+    resources: tuple[str, ...] = ()
+
+    def __init__(self) -> None:
+        self.count = 0
+        self._selectors: dict[tuple[str, str], Selector] = {}
+        self._by_label: dict[Pair, set[str]] = {}
+        self._without_label: dict[str, set[str]] = {}
+        self._last_match: tuple[str, dict[str, str] | None, list[str]] | None = None
+
+    def selector_of(self, obj: Obj) -> Selector:
+        raise NotImplementedError
+
+    def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if old is not None and new is not None and old.get("spec") is new.get("spec"):
+            return
+        obj = new if new is not None else old
+        assert obj is not None
+        namespace, name = key_of(obj)
+        old_selector = self._selectors.get((namespace, name))
+        new_selector = self.selector_of(new) if new is not None else None
+        if old_selector == new_selector:
+            return
+        self._last_match = None
+        if old_selector is not None:
+            del self._selectors[namespace, name]
+            self.count -= not old_selector.nothing
+            for pair in _pairs(namespace, old_selector):
+                _discard(self._by_label, pair, name)
+            self._without_label.get(namespace, set()).discard(name)
+        if new_selector is not None:
+            self._selectors[namespace, name] = new_selector
+            self.count += not new_selector.nothing
+            pairs = _pairs(namespace, new_selector)
+            for pair in pairs:
+                self._by_label.setdefault(pair, set()).add(name)
+            if not pairs and not new_selector.nothing:
+                self._without_label.setdefault(namespace, set()).add(name)
+
+    def matching_names(self, namespace: str, labels: dict[str, str] | None) -> list[str]:
+        """Return the sorted names of the objects in the namespace whose selector matches these labels. Never change them."""
+        if not self.count:
+            return []
+        # Several watches ask about one pod in turn, and the pods of a template have the same labels.
+        last = self._last_match
+        if last is None or last[0] != namespace or last[1] != labels:
+            last = self._last_match = namespace, labels, self._match(namespace, labels)
+        return last[2]
+
+    def _match(self, namespace: str, labels: dict[str, str] | None) -> list[str]:
+        # An object is indexed by one label, of which `labels` has one value: no name is found twice.
+        candidates = [*self._without_label.get(namespace, ())]
+        for label, value in labels.items() if labels else ():
+            names = self._by_label.get((namespace, label, value))
+            if names is not None:
+                candidates += names
+        if not candidates:
+            return candidates
+        candidates.sort()
+        return [name for name in candidates if self._selectors[namespace, name].matches(labels)]
+
+
+def selecting_keys(selectors: type[Selectors], reader: Reader, obj: Obj) -> list[Key]:
+    """Return the keys of the objects that select `obj`, by a view of this class."""
+    namespace = obj["metadata"]["namespace"]
+    return [(namespace, n) for n in reader.view(selectors).matching_names(namespace, obj["metadata"].get("labels"))]
+
+
+def _pairs(namespace: str, selector: Selector) -> Iterable[Pair]:
+    """Return labels of which every matching object has at least one; () if the selector has no such requirement."""
+    if selector.nothing:
+        return ()
+    for requirement in selector.requirements:
+        if requirement.operator in ("=", "in"):
+            return [(namespace, requirement.key, value) for value in requirement.values]
+    return ()

@@ -11,24 +11,261 @@
 Other names below cluster.local do not exist. Names in other zones are refused, as there is no upstream server.
 """
 
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from ipaddress import AddressValueError, IPv4Address, IPv6Address
+from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
-from quorate.simulator.dns.indexes import SERVICES, cluster_addresses
-from quorate.simulator.dns.records import (
-    REFUSED,
-    REVERSE_ZONES,
-    SCHEMA,
-    SCHEMA_TTL,
-    ZONE,
-    Answer,
-    Record,
-    no_data,
-    nxdomain,
-    soa,
-)
-from quorate.simulator.dns.reverse import address_from_labels, names_of_address
-from quorate.simulator.dns.services import ServiceTarget, address_records, external_name, service_targets, srv_records
+from quorate.simulator.runtime.controller import Index
+
+# Indexes of Services and EndpointSlices, by name and by address.
+
+SERVICES = "services"
+ENDPOINT_SLICES = "endpointslices.discovery.k8s.io"
+SERVICE_NAME_LABEL = "kubernetes.io/service-name"
+
+
+def cluster_addresses(service: Obj) -> Iterable[str]:
+    spec = service.get("spec") or {}
+    if spec.get("type") == "ExternalName":
+        return ()
+    return [ip for ip in spec.get("clusterIPs") or [spec.get("clusterIP")] if ip and ip != "None"]
+
+
+def service_of(endpoint_slice: Obj) -> Iterable[str]:
+    """namespace/name of the Service that a slice belongs to."""
+    meta = endpoint_slice["metadata"]
+    name = (meta.get("labels") or {}).get(SERVICE_NAME_LABEL)
+    return (f"{meta['namespace']}/{name}",) if name else ()
+
+
+def endpoint_addresses(endpoint_slice: Obj) -> Iterable[str]:
+    return {
+        address for endpoint in endpoint_slice.get("endpoints") or () for address in endpoint.get("addresses") or ()
+    }
+
+
+BY_CLUSTER_ADDRESS = Index(SERVICES, "dns-address", cluster_addresses)
+BY_SERVICE = Index(ENDPOINT_SLICES, "dns-service", service_of)
+BY_ENDPOINT_ADDRESS = Index(ENDPOINT_SLICES, "dns-address", endpoint_addresses)
+INDEXES = (BY_CLUSTER_ADDRESS, BY_SERVICE, BY_ENDPOINT_ADDRESS)
+
+
+# The records and answers of cluster DNS.
+
+ZONE = "cluster.local"
+REVERSE_ZONES = ("in-addr.arpa", "ip6.arpa")
+
+TTL = 30
+"""Seconds. The default of CoreDNS' kubernetes plugin is 5, but the Corefiles of kubeadm and most distributions set `ttl 30`
+and `cache 30`. So clients of real clusters see 30, and can learn a pod's new address that late."""
+SCHEMA = "1.1.0"
+SCHEMA_TTL = 28800
+"""As in the specification's example."""
+
+Code = Literal["NOERROR", "NXDOMAIN", "REFUSED"]
+Type = Literal["A", "AAAA", "CNAME", "NS", "PTR", "SOA", "SRV", "TXT"]
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """`data` is as in a zone file: an address, a name, "0 33 5432 db-0.db.default.svc.cluster.local". Names have no final
+    dot."""
+
+    name: str
+    type: Type
+    data: str
+    ttl: int = TTL
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The sections of a response. NOERROR without records is NODATA: the name exists, but nothing of that type."""
+
+    code: Code
+    records: tuple[Record, ...] = ()
+    authority: tuple[Record, ...] = ()
+    additional: tuple[Record, ...] = ()
+
+
+REFUSED = Answer("REFUSED")
+
+
+def soa(zone: str, serial: int) -> Record:
+    """The zone's SOA record. In a negative answer it limits how long clients cache it."""
+    return Record(zone, "SOA", f"ns.dns.{zone} hostmaster.{zone} {serial % (1 << 32)} 7200 1800 86400 {TTL}")
+
+
+def no_data(zone: str, serial: int) -> Answer:
+    return Answer("NOERROR", authority=(soa(zone, serial),))
+
+
+def nxdomain(zone: str, serial: int) -> Answer:
+    return Answer("NXDOMAIN", authority=(soa(zone, serial),))
+
+
+# The addresses and ports behind the names of a Service (specification 2.3 to 2.5; CoreDNS: plugin/kubernetes findServices).
+
+Port = tuple[str, str, int]
+"""(name, protocol in lower case, number)."""
+
+
+@dataclass(frozen=True, slots=True)
+class ServiceTarget:
+    """An address behind a name. `target` is its name in SRV records. `port` is None if the service has no ports."""
+
+    target: str
+    address: str
+    port: int | None
+
+
+@dataclass(frozen=True, slots=True)
+class Endpoint:
+    """A ready endpoint, with the ports of its slice."""
+
+    hostname: str
+    address: str
+    ports: tuple[Port, ...]
+
+
+def service_name(service: Obj) -> str:
+    meta = service["metadata"]
+    return f"{meta['name']}.{meta['namespace']}.svc.{ZONE}"
+
+
+def dashed(address: str) -> str:
+    """The hostname of an endpoint that sets none: "10-244-0-2"."""
+    return address.replace(".", "-").replace(":", "-")
+
+
+def endpoints(slices: Iterable[Obj]) -> Iterator[Endpoint]:
+    """The ready endpoints of these slices. With publishNotReadyAddresses the slices have all endpoints as ready."""
+    for endpoint_slice in slices:
+        if endpoint_slice.get("addressType") == "FQDN":
+            continue
+        ports = tuple(_port(p, p.get("port") or 0) for p in endpoint_slice.get("ports") or () if p.get("port"))
+        for endpoint in endpoint_slice.get("endpoints") or ():
+            if (endpoint.get("conditions") or {}).get("ready") is False:
+                continue
+            for address in endpoint.get("addresses") or ():
+                yield Endpoint(endpoint.get("hostname") or dashed(address), address, ports)
+
+
+def _port(port: Obj, number: int) -> Port:
+    return port.get("name") or "", (port.get("protocol") or "TCP").lower(), number
+
+
+def external_name(service: Obj) -> str:
+    """The name that an ExternalName service points to; "" for other services, and if it is an address."""
+    spec = service["spec"]
+    if spec.get("type") != "ExternalName":
+        return ""
+    name = str(spec.get("externalName") or "").rstrip(".")
+    return "" if name.replace(".", "").isdecimal() or ":" in name else name
+
+
+def is_headless(service: Obj) -> bool:
+    spec = service["spec"]
+    return spec.get("type") != "ExternalName" and not cluster_addresses(service)
+
+
+def service_targets(reader: Reader, namespace: str, name: str, rest: tuple[str, ...]) -> list[ServiceTarget] | None:
+    """The targets of a name; None if the name does not exist. An ExternalName service has no targets.
+
+    `rest` are the labels before the service's name: () for the service itself, (hostname,) for an endpoint,
+    ("_port", "_protocol") for a port.
+    """
+    service = reader.get(SERVICES, namespace, name)
+    if service is None or len(rest) > 2:
+        return None
+    if service["spec"].get("type") == "ExternalName":
+        return [] if external_name(service) and not rest else None
+    hostname = rest[0] if len(rest) == 1 else ""
+    port, protocol = (label.removeprefix("_") for label in rest) if len(rest) == 2 else ("", "")
+    dns_name = service_name(service)
+    if hostname or is_headless(service):
+        slices = reader.indexed(ENDPOINT_SLICES, BY_SERVICE.name, f"{namespace}/{name}")
+        targets = [
+            ServiceTarget(f"{e.hostname}.{dns_name}", e.address, number)
+            for e in endpoints(slices)
+            if not hostname or e.hostname == hostname
+            for number in _port_numbers(e.ports, port, protocol)
+        ]
+    else:
+        ports = tuple(_port(p, p["port"]) for p in service["spec"].get("ports") or ())
+        targets = [
+            ServiceTarget(dns_name, ip, number)
+            for number in _port_numbers(ports, port, protocol)
+            for ip in cluster_addresses(service)
+        ]
+    if targets or not hostname.startswith("_"):
+        return targets or None
+    # _tcp.db.default.svc... has no records, but names below it.
+    return [] if _has_protocol(reader, namespace, name, hostname.removeprefix("_")) else None
+
+
+def _has_protocol(reader: Reader, namespace: str, name: str, protocol: str) -> bool:
+    service = reader.get(SERVICES, namespace, name) or {}
+    named = (p for p in service["spec"].get("ports") or () if p.get("name"))
+    return any((p.get("protocol") or "TCP").lower() == protocol for p in named)
+
+
+def _port_numbers(ports: tuple[Port, ...], name: str, protocol: str) -> list[int | None]:
+    """The numbers of the matching ports. [None] for a service without ports, as its addresses still have records."""
+    if not ports:
+        return [] if name or protocol else [None]
+    return [port[2] for port in ports if (not name or port[0] == name) and (not protocol or port[1] == protocol)]
+
+
+def address_records(name: str, targets: Iterable[ServiceTarget], family: str) -> tuple[Record, ...]:
+    """A or AAAA records, each address once."""
+    ips = dict.fromkeys(p.address for p in targets if (":" in p.address) == (family == "AAAA"))
+    return tuple(Record(name, "AAAA" if family == "AAAA" else "A", ip) for ip in ips)
+
+
+def srv_records(name: str, targets: list[ServiceTarget]) -> tuple[tuple[Record, ...], tuple[Record, ...]]:
+    """(SRV records, the addresses of their targets). All have the same weight, about 100 in total."""
+    weight = max(1, int(100 / (100 * len(targets)) * 100)) if targets else 0
+    with_port = [p for p in targets if p.port is not None]
+    pairs = dict.fromkeys((p.target, p.port) for p in with_port)
+    addresses = dict.fromkeys((p.target, p.address) for p in with_port)
+    records = tuple(Record(name, "SRV", f"0 {weight} {port} {target}") for target, port in pairs)
+    return records, tuple(Record(t, "AAAA" if ":" in ip else "A", ip) for t, ip in addresses)
+
+
+# The names of an address (specification 2.3.3 and 2.4.3; CoreDNS: plugin/kubernetes/reverse.go).
+
+HEXADECIMAL = frozenset("0123456789abcdef")
+
+
+def names_of_address(reader: Reader, address: str) -> list[str]:
+    """The name of the Service with this cluster IP, else of each endpoint with this address, once for each service."""
+    for service in reader.indexed(SERVICES, BY_CLUSTER_ADDRESS.name, address):
+        return [service_name(service)]
+    names = []
+    for endpoint_slice in reader.indexed(ENDPOINT_SLICES, BY_ENDPOINT_ADDRESS.name, address):
+        for service_key in service_of(endpoint_slice):
+            namespace, _, name = service_key.partition("/")
+            dns_name = f"{name}.{namespace}.svc.{ZONE}"
+            names += [f"{e.hostname}.{dns_name}" for e in endpoints((endpoint_slice,)) if e.address == address]
+    return list(dict.fromkeys(names))
+
+
+def address_from_labels(labels: tuple[str, ...], zone: str) -> str | None:
+    """The address in the labels before a reverse zone; "" if it is incomplete, None if it is invalid."""
+    parts = labels[::-1]
+    if zone == "in-addr.arpa":
+        if len(parts) > 4 or not all(
+            p.isdecimal() and p.isascii() and str(int(p)) == p and int(p) < 256 for p in parts
+        ):
+            return None
+        return str(IPv4Address(".".join(parts))) if len(parts) == 4 else ""
+    if len(parts) > 32 or not all(len(p) == 1 and p in HEXADECIMAL for p in parts):
+        return None
+    return str(IPv6Address(int("".join(parts), 16))) if len(parts) == 32 else ""
+
 
 MAX_CNAMES = 8
 """The longest chain of CNAMEs that is followed."""

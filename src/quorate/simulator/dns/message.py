@@ -21,8 +21,7 @@ from dnslib import (
 )
 
 from quorate.kube.ports import Reader
-from quorate.simulator.dns.answer import answer
-from quorate.simulator.dns.records import REFUSED, Answer, Record
+from quorate.simulator.dns.answer import REFUSED, Answer, Record, answer
 
 MIN_UDP_SIZE, MAX_UDP_SIZE = 512, 4096
 """Limits of a UDP response in bytes: without EDNS, and with EDNS, whatever size the client accepts."""

@@ -4,11 +4,11 @@ The APIService becomes unavailable (FailedDiscoveryCheck), requests to its group
 and deleted namespaces stay Terminating. When the fault ends, the API is available again at once.
 """
 
-from quorate.kube.api_services import API_SERVICES, is_remote
+from quorate.kube.api_resources import API_SERVICES, is_remote
 from quorate.simulator.faults.injection.fault import FaultError, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import annotate, annotations_of
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (subject("api_service", "name of the APIService, e.g. v1beta1.metrics.k8s.io"),)
 EXAMPLES = ("quorate fault inject api-service-down v1beta1.metrics.k8s.io --for 1h",)

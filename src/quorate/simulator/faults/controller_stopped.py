@@ -8,7 +8,7 @@ processes all pending changes.
 from quorate.simulator.faults.injection.fault import subject
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import controllers_named
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (subject("controller", "its name, with or without -controller, or a process: kube-scheduler"),)
 EXAMPLES = (

@@ -6,7 +6,7 @@ When the fault ends, the next retry of each claim succeeds, at most five minutes
 from quorate.simulator.faults.injection.fault import subject
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.storage_classes import OldAnnotations, annotate_classes, restore_classes
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (subject("storage_class", "only this StorageClass; default: all", ""),)
 EXAMPLES = ("quorate fault inject expansion-failing standard --for 30m",)

@@ -7,7 +7,7 @@ takes longer. When the fault ends, all pending changes arrive at once.
 from quorate.kube.clock import Duration
 from quorate.simulator.faults.injection.fault import FaultError, duration
 from quorate.simulator.faults.injection.ports import World
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (duration("by", "how late a change arrives", "5s"),)
 EXAMPLES = ("quorate fault inject informer-lag --by 10s --for 5m",)

@@ -12,8 +12,7 @@ from quorate.simulator.apiserver.admission.simulated_webhooks import DenyRule, R
 from quorate.simulator.faults.injection.fault import FaultError, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import add_webhook_rule, controllers_of, remove_webhook_rule
-from quorate.simulator.loop import TimerHandle
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams, TimerHandle
 
 COMPONENTS = ("kube-controller-manager", "kube-scheduler")
 PARAMETERS = (subject("component", "kube-controller-manager or kube-scheduler", "kube-controller-manager"),)

@@ -5,11 +5,11 @@ it cannot know whether they have stopped. With a zone, all nodes in it lose powe
 does.
 """
 
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.simulator.faults.injection.fault import FaultError, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import annotate, annotations_of, nodes_named
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (subject("node", "name of the node", ""), subject("zone", "all nodes in this zone instead", ""))
 EXAMPLES = ("quorate fault inject node-down node-0", "quorate fault inject node-down --zone zone-a --for 10m")

@@ -9,7 +9,7 @@ from quorate.kube.times import duration_text
 from quorate.simulator.faults.injection.fault import FaultError, Parameter, duration, subject
 from quorate.simulator.faults.injection.pod_annotations import AnnotatedPods, annotate_pods, restore_pods
 from quorate.simulator.faults.injection.ports import World
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (
     subject("pod", "name of the pod, or a pattern: 'db-*'"),

@@ -6,7 +6,7 @@ The fault applies to the name: the probe of a new pod with the same name fails t
 from quorate.simulator.faults.injection.fault import FaultError, Parameter, subject, unknown
 from quorate.simulator.faults.injection.pod_annotations import AnnotatedPods, annotate_pods, restore_pods
 from quorate.simulator.faults.injection.ports import World
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (
     subject("pod", "name of the pod, or a pattern: 'db-*'"),

@@ -8,7 +8,7 @@ from quorate.kube.times import duration_text
 from quorate.simulator.faults.injection.fault import duration, subject
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.storage_classes import OldAnnotations, annotate_classes, restore_classes
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (
     subject("storage_class", "only this StorageClass; default: all", ""),

@@ -7,7 +7,7 @@ wait for the end of the current back-off, at most five minutes, before they pull
 from quorate.simulator.faults.injection.fault import FaultError, subject
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import annotate, annotations_of, nodes_named
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (
     subject("registry", "host of the registry, e.g. docker.io or quay.io; default: all registries", "*"),

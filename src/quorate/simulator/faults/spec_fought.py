@@ -9,8 +9,7 @@ from quorate.kube.errors import StatusError
 from quorate.simulator.faults.injection.fault import FaultError, Parameter, duration, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import resource_named
-from quorate.simulator.loop import TimerHandle
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams, TimerHandle
 
 PARAMETERS = (
     subject("name", "name of the workload"),

@@ -6,11 +6,11 @@ volume; new pods cannot mount it. When the fault ends, the volume is created aga
 
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError
-from quorate.kube.server_fields import SERVER_FIELDS
+from quorate.kube.names import SERVER_FIELDS
 from quorate.simulator.faults.injection.fault import FaultError, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import writer
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (
     subject("claim", "name of the PersistentVolumeClaim, e.g. data-db-0"),

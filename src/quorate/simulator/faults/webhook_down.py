@@ -8,7 +8,7 @@ from quorate.simulator.faults.injection.fault import Parameter, subject
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import add_webhook_rule, remove_webhook_rule
 from quorate.simulator.faults.write_denied import scope_of
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 PARAMETERS = (
     subject("resource", "resource whose writes fail, e.g. pods", "pods"),

@@ -9,7 +9,7 @@ from quorate.simulator.apiserver.admission.simulated_webhooks import DenyRule, R
 from quorate.simulator.faults.injection.fault import FaultError, Parameter, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import add_webhook_rule, remove_webhook_rule, resource_named
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 OPERATIONS = ("create", "update", "delete")
 PARAMETERS = (

@@ -7,7 +7,7 @@ from typing import Any, Literal, Protocol
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
-from quorate.simulator.backoff import Backoff
+from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.plan import Key, Plan
 
 Keys = Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]

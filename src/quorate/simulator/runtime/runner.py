@@ -1,22 +1,129 @@
 """Syncs the keys of one controller: snapshot, decision, execution; memory between syncs, expectations, retries."""
 
 import warnings
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable, Iterable
 from functools import partial
+from heapq import heappop, heappush
 from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.clock import Duration, Instant
+from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.simulator.apiserver.admission.webhook_client import WebhookPending
-from quorate.simulator.loop import SimulationLoop
+from quorate.simulator.loop import Backoff, SimulationLoop, TimerHandle
 from quorate.simulator.runtime.controller import Controller, Keys
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
 from quorate.simulator.runtime.plan import NOTHING, Key
-from quorate.simulator.runtime.rate_limiter import RateLimiter
-from quorate.simulator.runtime.work_queue import WorkQueue
+
+# The work queue of one controller: which keys wait for a sync, and in what order (client-go: util/workqueue).
+
+
+class WorkQueue:
+    """Keys that wait for a sync, each at most once. The simulation loop calls `process(key)` for each.
+
+    delay      from when a key is queued until it is processed
+    priority   returns the sort key of a key when it is queued: the smallest is processed first, equal ones in order of
+               arrival; None: all in order of arrival
+
+    keys          those that are queued
+    by_priority   a heap of (sort key, arrival, key). When any key is due, its first one is processed.
+    timers        of the keys that are to be queued later
+    """
+
+    def __init__(
+        self, loop: SimulationLoop, process: Callable[[Key], None], priority: Callable[[Key], Any] | None = None
+    ) -> None:
+        self.delay: Duration = 0
+        self._loop, self._process, self._priority = loop, process, priority
+        self.keys: set[Key] = set()
+        self.by_priority: list[tuple[Any, int, Key]] = []
+        self._arrivals = 0
+        self.timers: dict[Key, TimerHandle] = {}
+
+    def add(self, key: Key) -> None:
+        """Queue a key, unless it is queued already."""
+        self.add_all((key,))
+
+    def add_all(self, keys: Iterable[Key]) -> None:
+        for key in keys:
+            if key in self.keys:
+                continue
+            self.keys.add(key)
+            if self._priority is not None:
+                self._arrivals += 1
+                heappush(self.by_priority, (self._priority(key), self._arrivals, key))
+            if self.delay:
+                self._loop.call_later(self.delay, self._process, key)
+            else:
+                self._loop.call_soon(self._process, key)
+
+    def add_at(self, key: Key, instant: Instant | None) -> None:
+        """Queue a key at this instant, instead of at the one set before. None: never."""
+        if key in self.timers:
+            self.timers.pop(key).cancel()
+        if instant is not None:
+            self.timers[key] = self._loop.call_at(instant, self._add_due, key)
+
+    def _add_due(self, key: Key) -> None:
+        self.timers.pop(key, None)
+        self.add_all((key,))
+
+    def remove(self, key: Key) -> None:
+        """Remove a key: with priorities, the first one."""
+        if self.by_priority:
+            heappop(self.by_priority)
+        self.keys.discard(key)
+
+    def process_all(self) -> None:
+        """Process all queued keys now, whatever the delay."""
+        for key in sorted(self.keys):
+            self._loop.call_soon(self._process, key)
+
+    def cancel_timers(self) -> None:
+        for timer in self.timers.values():
+            timer.cancel()
+        self.timers.clear()
+
+
+# How often the keys of one controller are synced, and when a failed one is retried.
+
+MAX_SYNCS, RATE_WINDOW = 1_000, 50 * SECOND
+"""A key is synced at most this often in each window, i.e. 20 times a second, as client-go limits its requests; then it waits
+for the next window. Otherwise two controllers that undo each other's work at once would stop the virtual clock.
+"""
+
+
+class RateLimiter:
+    """`failures`: how often each failing key has failed in a row."""
+
+    def __init__(self, backoff: Backoff) -> None:
+        self._backoff = backoff
+        self.failures: dict[Key, int] = {}
+        self._window_end: Instant = 0
+        self._syncs: dict[Key, int] = {}
+
+    def count_sync(self, key: Key, now: Instant) -> Instant | None:
+        """Count one more sync of the key. Return None, or until when it has to wait because there were too many."""
+        if now >= self._window_end:
+            self._window_end = (now // RATE_WINDOW + 1) * RATE_WINDOW
+            self._syncs.clear()
+        syncs = self._syncs[key] = self._syncs.get(key, 0) + 1
+        return self._window_end if syncs > MAX_SYNCS else None
+
+    def next_retry(self, key: Key, now: Instant) -> Instant:
+        """Return when to retry a key that has just failed."""
+        failures = self.failures.get(key, 0)
+        self.failures[key] = failures + 1
+        return now + self._backoff.delay(failures)
+
+    def forget(self, key: Key) -> None:
+        """The key no longer fails: its next failure is a first one."""
+        self.failures.pop(key, None)
+
+    def forget_all(self) -> None:
+        self.failures.clear()
 
 
 class ControllerWarning(RuntimeWarning):

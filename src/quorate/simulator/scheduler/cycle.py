@@ -1,17 +1,21 @@
 """The scheduling cycle of one pod: which nodes fit, and if none does, one reason for each node why not."""
 
 from bisect import bisect_left
+from collections import Counter
+from collections.abc import Iterable
+from itertools import repeat
 from typing import NamedTuple
 from zlib import crc32
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.simulator.scheduler import framework as reasons
 from quorate.simulator.scheduler.filters import NODE_PLUGINS, PRE_FILTER_PLUGINS, node_affinity, volume_binding
-from quorate.simulator.scheduler.node_table import NodeSet, node_set, within
+from quorate.simulator.scheduler.framework import Check, FilterStatus, PreFilterStatus
+from quorate.simulator.scheduler.node_table import NodeSet, node_set, pick, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo, nominated_node
+from quorate.simulator.scheduler.scores import SCORES
+from quorate.simulator.scheduler.scores.points import Points, added
+from quorate.simulator.scheduler.view import Cluster
 from quorate.simulator.scheduler.volumes.matching import NO_VOLUMES, PodVolumes
 
 MIN_FEASIBLE_NODES = 100
@@ -174,3 +178,65 @@ def feasible_nodes_to_find(nodes: int) -> int:
     if nodes < MIN_FEASIBLE_NODES:
         return nodes
     return max(MIN_FEASIBLE_NODES, nodes * max(5, 50 - nodes // 125) // 100)
+
+
+# The message for a pod that fits no node: "0/3 nodes are available: ..." (Kubernetes: framework, FitError).
+
+MAX_NOTE_BYTES = 1024
+"""Kubernetes cuts an event's note at this length, but not the condition's message."""
+NO_CLAIMS_TO_DEALLOCATE = "no new claims to deallocate"
+"""PostFilter message of DynamicResources, which runs before preemption, for a pod without resource claims."""
+NO_CYCLE_STATE = "not found"
+"""Its message if a filter rejected the pod before DynamicResources ran; preemption does not run then."""
+
+
+def fit_error(diagnosis: Diagnosis, after: str) -> str:
+    """`after` is the message of the PostFilter plugins (deallocation, preemption)."""
+    cause = diagnosis.pre_filter_message if diagnosis.pre_filter_message else histogram(diagnosis.statuses.values())
+    text = f"0/{diagnosis.nodes} nodes are available:"
+    if cause:
+        text += f" {cause}."
+    return f"{text} {after}" if after else text
+
+
+def histogram(statuses: Iterable[FilterStatus]) -> str:
+    """ "1 Insufficient cpu, 2 node(s) were unschedulable": sorted as text including the counts, as in Kubernetes."""
+    counts = Counter([reason for status in statuses for reason in status.reasons])
+    return ", ".join(sorted(f"{count} {reason}" for reason, count in counts.items()))
+
+
+def note(text: str) -> str:
+    """Cut the text to the length that an event's note allows."""
+    if len(text.encode()) <= MAX_NOTE_BYTES:
+        return text
+    return text.encode()[: MAX_NOTE_BYTES - 4].decode(errors="ignore") + " ..."
+
+
+# Selects the node with the highest weighted score among those that fit (selectHost).
+
+
+def select_host(pod: PodInfo, cluster: Cluster, nodes: NodeSet, first: int = 0) -> NodeInfo:
+    """Return the node with the highest score.
+
+    Kubernetes picks randomly among equal ones. Here a hash of the pod's uid and the node's name decides: it differs from seed
+    to seed, as the uid does, and repeats with the world. Of equal hashes the first from the position `first` on wins.
+    """
+    if nodes.bit_count() > 1:
+        totals = _totals(pod, cluster, nodes)
+        nodes = totals[max(totals)]
+    names = pick(cluster.view.table().encoded_names, nodes)
+    if first:
+        before = (nodes & ((1 << first) - 1)).bit_count()
+        names = names[before:] + names[:before]
+    hashes = list(map(crc32, names, repeat(crc32(f"{pod.uid}/".encode()))))
+    return cluster.view.node_infos[names[hashes.index(max(hashes))].decode()]
+
+
+def _totals(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points:
+    """Return the weighted sums of scores, without the scores that are the same for all nodes."""
+    totals = {0: nodes}
+    for plugin in SCORES:
+        points = plugin.score(pod, cluster, nodes)
+        if points is not None and len(points) > 1:
+            totals = added(totals, points, plugin.WEIGHT)
+    return totals

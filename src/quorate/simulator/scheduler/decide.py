@@ -4,7 +4,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.conditions import new_condition, updated_pod_condition
 from quorate.kube.pod import condition
-from quorate.simulator.backoff import Backoff
+from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.plan import (
     IGNORE_NOT_FOUND,
     NO_EVENTS,
@@ -18,13 +18,19 @@ from quorate.simulator.runtime.plan import (
     RecordEvent,
     Ref,
 )
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.cycle import Cycle, Diagnosis
-from quorate.simulator.scheduler.message import NO_CLAIMS_TO_DEALLOCATE, NO_CYCLE_STATE, fit_error, note
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.cycle import (
+    NO_CLAIMS_TO_DEALLOCATE,
+    NO_CYCLE_STATE,
+    Cycle,
+    Diagnosis,
+    fit_error,
+    note,
+    select_host,
+)
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import SCHEDULER, PodInfo, is_gated, nominated_node
 from quorate.simulator.scheduler.preempt import preempt
-from quorate.simulator.scheduler.select_host import select_host
 from quorate.simulator.scheduler.snapshot import AssumedPod, Snapshot, UnschedulablePod
 from quorate.simulator.scheduler.volumes.binding import (
     BIND_TIMEOUT,
@@ -55,7 +61,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     if isinstance(memory, UnschedulablePod) and memory.version in (None, view.version) and now < memory.retry_at:
         return Plan(requeue_at=memory.retry_at, memory=memory)
     if not view.nodes():
-        return _unschedulable(snapshot, reasons.NO_NODES, "", (), now)
+        return _unschedulable(snapshot, framework.NO_NODES, "", (), now)
     cycle = Cycle(pod, snapshot.cluster)
     nodes = cycle.find_nodes()
     if not nodes:

@@ -1,10 +1,9 @@
 """A node as the scheduler sees it: its allocatable resources and running sums of its pods' requests."""
 
 from quorate.kube import Obj
-from quorate.kube.pod_resources import Amounts, amounts
+from quorate.kube.pod import Amounts, amounts
 from quorate.simulator.runtime.plan import Key
-from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.requests import Port
+from quorate.simulator.scheduler.podinfo import PodInfo, Port
 
 MAX_CACHED_SELECTORS = 512
 """Distinct node selectors cached per node. A full cache is emptied."""

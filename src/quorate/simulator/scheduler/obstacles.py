@@ -1,10 +1,10 @@
 """Every reason against each node. A scheduling cycle stops at the first reason of a node; who asks what to repair needs all."""
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
+from quorate.simulator.scheduler import framework
 from quorate.simulator.scheduler.filters import NODE_PLUGINS, PRE_FILTER_PLUGINS
+from quorate.simulator.scheduler.framework import Check
 from quorate.simulator.scheduler.podinfo import PodInfo
+from quorate.simulator.scheduler.view import Cluster
 
 
 def obstacles(pod: PodInfo, cluster: Cluster) -> dict[str, frozenset[str]]:
@@ -18,7 +18,7 @@ def obstacles(pod: PodInfo, cluster: Cluster) -> dict[str, frozenset[str]]:
     return out
 
 
-PLACE = (reasons.OTHER_SELECTOR, reasons.OTHER_NAME)
+PLACE = (framework.OTHER_SELECTOR, framework.OTHER_NAME)
 """The pod itself names the nodes that it may run on."""
-VOLUMES = (reasons.VOLUME_ELSEWHERE, reasons.OTHER_ZONE, reasons.NO_VOLUME)
+VOLUMES = (framework.VOLUME_ELSEWHERE, framework.OTHER_ZONE, framework.NO_VOLUME)
 """The volumes of the pod cannot be used on the node."""

@@ -7,10 +7,9 @@ from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.cycle import Cycle, Diagnosis, add_pod, remove_pod
-from quorate.simulator.scheduler.filter_status import FilterStatus
-from quorate.simulator.scheduler.message import histogram
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.cycle import Cycle, Diagnosis, add_pod, histogram, remove_pod
+from quorate.simulator.scheduler.framework import FilterStatus
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo, nominated_node
 
@@ -18,8 +17,8 @@ BUDGETS = "poddisruptionbudgets.policy"
 MIN_CANDIDATES = 100
 """Search for at least this many candidate nodes (minCandidateNodesAbsolute), or a tenth of the nodes if that is more."""
 MIN_PRIORITY = -(1 << 31)
-NOT_HELPFUL = FilterStatus((reasons.NOT_HELPFUL,), unresolvable=True)
-NO_VICTIMS = FilterStatus((reasons.NO_VICTIMS,), unresolvable=True)
+NOT_HELPFUL = FilterStatus((framework.NOT_HELPFUL,), unresolvable=True)
+NO_VICTIMS = FilterStatus((framework.NO_VICTIMS,), unresolvable=True)
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,9 +6,8 @@ from typing import Any
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.plan import Key
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.podinfo import PodInfo, is_pending
-from quorate.simulator.scheduler.view import ClusterView
+from quorate.simulator.scheduler.view import Cluster, ClusterView
 
 
 @dataclass(frozen=True, slots=True)

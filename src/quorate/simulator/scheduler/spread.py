@@ -6,8 +6,8 @@ from functools import lru_cache
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.json_bytes import trimmed
-from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.kube.caches import trimmed
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.owners import controller_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import EVERYTHING, Requirement, selector

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from quorate.kube import Obj
 from quorate.kube.pod import condition
-from quorate.simulator.scheduler import reasons
+from quorate.simulator.scheduler import framework
 
 ANY = "*"
 """A pod that no plugin rejected (there were no nodes, or an error occurred): any event may help it."""
@@ -18,29 +18,29 @@ CLAIMS = "VolumeBinding/claims"
 NO_PLUGINS: frozenset[str] = frozenset()
 
 _NAMED = (
-    (reasons.UNSCHEDULABLE, reasons.NODE_UNSCHEDULABLE),
-    (reasons.OTHER_NAME, reasons.NODE_NAME),
-    (reasons.UNTOLERATED, reasons.TAINT_TOLERATION),
-    (reasons.OTHER_SELECTOR, reasons.NODE_AFFINITY),
-    (reasons.NAMES_CONFLICT, reasons.NODE_AFFINITY),
-    (reasons.OTHER_NODES, reasons.NODE_AFFINITY),
-    (reasons.PORTS_TAKEN, reasons.NODE_PORTS),
-    (reasons.TOO_MANY_PODS, reasons.NODE_RESOURCES_FIT),
-    (reasons.INSUFFICIENT, reasons.NODE_RESOURCES_FIT),
-    (reasons.ONE_POD_ONLY, reasons.VOLUME_RESTRICTIONS),
-    (reasons.TOO_MANY_VOLUMES, reasons.NODE_VOLUME_LIMITS),
-    (reasons.UNBOUND, CLAIMS),
+    (framework.UNSCHEDULABLE, framework.NODE_UNSCHEDULABLE),
+    (framework.OTHER_NAME, framework.NODE_NAME),
+    (framework.UNTOLERATED, framework.TAINT_TOLERATION),
+    (framework.OTHER_SELECTOR, framework.NODE_AFFINITY),
+    (framework.NAMES_CONFLICT, framework.NODE_AFFINITY),
+    (framework.OTHER_NODES, framework.NODE_AFFINITY),
+    (framework.PORTS_TAKEN, framework.NODE_PORTS),
+    (framework.TOO_MANY_PODS, framework.NODE_RESOURCES_FIT),
+    (framework.INSUFFICIENT, framework.NODE_RESOURCES_FIT),
+    (framework.ONE_POD_ONLY, framework.VOLUME_RESTRICTIONS),
+    (framework.TOO_MANY_VOLUMES, framework.NODE_VOLUME_LIMITS),
+    (framework.UNBOUND, CLAIMS),
     ("persistentvolumeclaim ", CLAIMS),
     ("PVC ", CLAIMS),
-    (reasons.VOLUME_ELSEWHERE, reasons.VOLUME_BINDING),
-    (reasons.NO_VOLUME, reasons.VOLUME_BINDING),
-    (reasons.VOLUME_MISSING, reasons.VOLUME_BINDING),
-    ('persistentvolume "', reasons.VOLUME_ZONE),
-    (reasons.OTHER_ZONE, reasons.VOLUME_ZONE),
-    (reasons.SPREAD, reasons.POD_TOPOLOGY_SPREAD),
-    (reasons.AFFINITY, reasons.INTER_POD_AFFINITY),
-    (reasons.ANTI_AFFINITY, reasons.INTER_POD_AFFINITY),
-    (reasons.THEIR_ANTI_AFFINITY, reasons.INTER_POD_AFFINITY),
+    (framework.VOLUME_ELSEWHERE, framework.VOLUME_BINDING),
+    (framework.NO_VOLUME, framework.VOLUME_BINDING),
+    (framework.VOLUME_MISSING, framework.VOLUME_BINDING),
+    ('persistentvolume "', framework.VOLUME_ZONE),
+    (framework.OTHER_ZONE, framework.VOLUME_ZONE),
+    (framework.SPREAD, framework.POD_TOPOLOGY_SPREAD),
+    (framework.AFFINITY, framework.INTER_POD_AFFINITY),
+    (framework.ANTI_AFFINITY, framework.INTER_POD_AFFINITY),
+    (framework.THEIR_ANTI_AFFINITY, framework.INTER_POD_AFFINITY),
 )
 
 

@@ -7,16 +7,20 @@ from quorate.kube import Obj
 from quorate.kube.claims import SELECTED_NODE, annotation, is_fully_bound
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_finished
+from quorate.kube.ports import Reader
+from quorate.kube.selectors import node_selector_matches
 from quorate.simulator.runtime.plan import Key
 from quorate.simulator.scheduler.node_table import NodeTable
-from quorate.simulator.scheduler.nodeinfo import NodeInfo
+from quorate.simulator.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo
 from quorate.simulator.scheduler.podinfo import (
     PodInfo,
     is_gated,
     is_ours,
     nominated_node,
     only_deletion_requested,
+    required_node_selector,
     same_for_scheduling,
+    selects_nodes,
     was_unschedulable,
 )
 from quorate.simulator.scheduler.term_counts import AssignedPods, PodCountCache, PodCounts, TermIndex
@@ -267,3 +271,46 @@ def same_node(old: Obj, new: Obj) -> bool:
     if before is not after and before != after:
         return False
     return bool((old.get("status") or {}).get("allocatable") == (new.get("status") or {}).get("allocatable"))
+
+
+# What filters and scores read: the scheduler's running sums, and the cache for claims, volumes and services.
+
+
+class Cluster:
+    __slots__ = ("reader", "view")
+
+    def __init__(self, view: ClusterView, reader: Reader) -> None:
+        self.view, self.reader = view, reader
+
+    def by_value(self, pod_counts: PodCounts | dict[str, int], key: str) -> dict[str, int]:
+        """Sum up counts per node by the value of the node label `key`."""
+        counts = pod_counts.counts if isinstance(pod_counts, PodCounts) else pod_counts
+        node_infos = self.view.node_infos
+        out: dict[str, int] = {}
+        for name, count in counts.items():
+            entry = node_infos.get(name)
+            value = entry.labels.get(key) if entry is not None else None
+            if value is not None:
+                out[value] = out.get(value, 0) + count
+        return out
+
+
+def fits_selector(pod: PodInfo, node: NodeInfo) -> bool:
+    """Whether the node matches spec.nodeSelector and the required node affinity; cached per node."""
+    if not selects_nodes(pod.pod["spec"]):
+        return True
+    known = node.selector_cache.get(pod.signature())
+    if known is None:
+        known = _fits_selector(pod, node)
+        if len(node.selector_cache) >= MAX_CACHED_SELECTORS:
+            node.selector_cache.clear()
+        node.selector_cache[pod.signature()] = known
+    return known
+
+
+def _fits_selector(pod: PodInfo, node: NodeInfo) -> bool:
+    spec = pod.pod["spec"]
+    wanted = spec.get("nodeSelector")
+    if wanted and any(node.labels.get(k) != v for k, v in wanted.items()):
+        return False
+    return node_selector_matches(required_node_selector(spec), node.existing)

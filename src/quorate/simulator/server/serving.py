@@ -8,8 +8,8 @@ from quorate.simulator.apiserver.access.authenticate import Authenticator, Autho
 from quorate.simulator.apiserver.access.user import ANONYMOUS, User
 from quorate.simulator.apiserver.handler import Response
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.apiserver.store.store import Change
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.apiserver.store import Change
+from quorate.simulator.loop import RandomStreams
 from quorate.simulator.server.keys import TokenKeys
 from quorate.simulator.server.webhooks import HttpWebhookClient, WebhookResponses
 from quorate.simulator.world import World

@@ -8,7 +8,7 @@ from contextlib import suppress
 from aiohttp import web
 
 from quorate.simulator.apiserver.handler import LogRequest, WatchRequest
-from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.apiserver.store import Store
 from quorate.simulator.server.persistence_file import DataError
 
 MAX_BACKLOG = 16 * 1024 * 1024

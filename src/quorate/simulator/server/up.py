@@ -14,8 +14,8 @@ from quorate.kube.clock import MILLISECOND, Duration, WallClock, wall_microsecon
 from quorate.kube.pod import is_ready
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
 from quorate.simulator.apiserver.allocation import SERVICE_CIDR, service_range
-from quorate.simulator.apiserver.store.store import Store
-from quorate.simulator.dns.indexes import INDEXES
+from quorate.simulator.apiserver.store import Store
+from quorate.simulator.dns.answer import INDEXES
 from quorate.simulator.server.certificates import new_token
 from quorate.simulator.server.keys import TokenKeys, load_or_create_keys
 from quorate.simulator.server.kubeconfig_merge import MergedKubeconfig

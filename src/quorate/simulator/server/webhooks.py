@@ -14,10 +14,9 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.simulator.apiserver.admission.dynamic.functions import ALLOWED, WebhookFunctions
+from quorate.simulator.apiserver.admission.dynamic.expressions import ALLOWED, WebhookFunctions
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError, WebhookPending
-from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams, SimulationLoop
 from quorate.simulator.server.webhook_post import post
 
 RESPONSE_TTL = 30.0

@@ -13,7 +13,7 @@ from typing import TypeVar
 from quorate.kube import Obj, api_resources
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.indexer import Indexer, key_of
-from quorate.simulator.backoff import Backoff
+from quorate.simulator.loop import Backoff
 from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.listwatch import METADATA_ONLY, ListWatch, WatchStream

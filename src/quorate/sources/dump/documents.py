@@ -11,7 +11,7 @@ from typing import Any
 
 import orjson
 
-from quorate.kube import Obj, api_resources, yaml_documents
+from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import LINE_BREAK
@@ -111,10 +111,10 @@ def _next_document(text: str, at: int, logs: Logs) -> int:
 def _parse_yaml(data: bytes) -> Iterator[Any]:
     """Return all documents. Raises ParseError."""
 
-    text = yaml_documents.decode(data)
+    text = go_yaml.decode(data)
     for start, end in pairwise((0, *_starts_of_outputs(text), len(text))):
         try:
-            for document in yaml_documents.documents(text[start:end]):
+            for document in go_yaml.documents(text[start:end]):
                 yield document.value
         except YamlError as error:
             before = text.count("\n", 0, start)

@@ -13,7 +13,7 @@ from itertools import chain, islice
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import Obj, api_resources, yaml_documents
+from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence, collect
 from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
@@ -235,9 +235,7 @@ class Dump:
         from quorate.sources.kubectl_text.reader import read_text  # most dumps do not need it
 
         written = int((file.modified or time.time()) * 1_000_000)
-        text = read_text(
-            yaml_documents.decode(data), now=self.now, written=written, namespace=self.namespace, alone=alone
-        )
+        text = read_text(go_yaml.decode(data), now=self.now, written=written, namespace=self.namespace, alone=alone)
         self._hints += text.hints
         self._long += [file.path] if file.size > MAX_TEXT else []
         for key, log in text.logs.items():

@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from quorate.kube import yaml_documents
+from quorate.kube import go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -94,7 +94,7 @@ def _yaml(text: str) -> tuple[list[Any], bool]:
     lines = text.split("\n")
     for repair in range(MAX_REPAIRS):
         try:
-            return [document.value for document in yaml_documents.documents("\n".join(lines))], repair > 0
+            return [document.value for document in go_yaml.documents("\n".join(lines))], repair > 0
         except YamlError as error:
             if len(text) > MAX_REPAIRED_BYTES:
                 break

@@ -7,7 +7,7 @@ from pathlib import Path
 from shlex import quote
 from typing import Any
 
-from quorate.kube import yaml_documents
+from quorate.kube import go_yaml
 from quorate.kube.go_yaml import YamlError, load
 
 SUFFIXES = (".yaml", ".yml", ".json")
@@ -134,7 +134,7 @@ def _outermost(folders: Sequence[Path]) -> list[Path]:
 def references_of(file: Path) -> list[Path]:
     """Return the files and folders that a kustomization reads; a Component itself is only read by others."""
     try:
-        content = load(yaml_documents.decode(file.read_bytes()))
+        content = load(go_yaml.decode(file.read_bytes()))
     except (OSError, YamlError):
         return []
     if not isinstance(content, dict):

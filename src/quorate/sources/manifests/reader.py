@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.errors import QuorateError
-from quorate.kube import Obj, yaml_documents
+from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Indexer
@@ -131,7 +131,7 @@ def read_manifests(
 
 def _read(path: str) -> list[Manifest]:
     if path == "-":
-        return list(_documents("<stdin>", yaml_documents.decode(sys.stdin.buffer.read()), strict=True))
+        return list(_documents("<stdin>", go_yaml.decode(sys.stdin.buffer.read()), strict=True))
     if not Path(path).exists():
         raise ManifestError(f"{path}: no such file or folder")
     return _read_folder(path) if Path(path).is_dir() else _read_file(Path(path), strict=True)
@@ -139,7 +139,7 @@ def _read(path: str) -> list[Manifest]:
 
 def _read_file(file: Path, *, strict: bool) -> list[Manifest]:
     try:
-        text = yaml_documents.decode(file.read_bytes())
+        text = go_yaml.decode(file.read_bytes())
     except OSError as error:
         raise ManifestError(f"{file}: {error.strerror}") from None
     return list(_documents(str(file), text, strict))
@@ -217,7 +217,7 @@ def check_complete(manifests: Sequence[Manifest]) -> None:
 def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
     templates = [(0, ""), *((text.count("\n", 0, m.start()) + 1, m[1]) for m in TEMPLATE.finditer(text))]
     try:
-        for document in yaml_documents.documents(text):
+        for document in go_yaml.documents(text):
             warnings = tuple(
                 f'{file}:{line}: key "{key}" is written twice; the last one counts, as for kubectl'
                 for line, key in document.duplicates

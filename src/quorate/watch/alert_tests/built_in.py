@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from importlib import resources
 
-from quorate.kube import Obj, yaml_documents
+from quorate.kube import Obj, go_yaml
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import accepts, metric_of
 
@@ -39,7 +39,7 @@ class Names:
 def objects() -> list[Obj]:
     """Return a well-made set of three members with its Service and budget, and last a Deployment."""
     text = resources.files("quorate.watch.alert_tests").joinpath("built_in.yaml").read_text("utf-8")
-    return [document.value for document in yaml_documents.documents(text)]
+    return [document.value for document in go_yaml.documents(text)]
 
 
 def names_for(rule: AlertRule, *, is_built_in: bool) -> Names:

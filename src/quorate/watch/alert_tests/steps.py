@@ -8,7 +8,7 @@ from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.server_fields import SERVER_FIELDS
+from quorate.kube.names import SERVER_FIELDS
 from quorate.model.workload import REHEARSED, claims_of
 
 if TYPE_CHECKING:

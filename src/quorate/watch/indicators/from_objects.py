@@ -10,7 +10,7 @@ from quorate.checks.resources import CLAIMS, PODS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes
 from quorate.kube import Obj
-from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
+from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
 from quorate.model.evidence import Evidence

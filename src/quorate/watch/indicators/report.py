@@ -5,8 +5,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.kube.times import human_duration
 from quorate.model.wording import some
 from quorate.monitoring.indicators import Unit
 from quorate.report.document import Document, Gap, Paragraph, Row, Table

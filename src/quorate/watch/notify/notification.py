@@ -3,9 +3,8 @@
 from urllib.parse import quote, urlsplit
 
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.times import time_text
+from quorate.kube.times import human_duration, time_text
 from quorate.report.document import Code, plain
 from quorate.watch.notify.incident import Message, Thread
 from quorate.watch.notify.situation import FiringAlert, Situation

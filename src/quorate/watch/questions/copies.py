@@ -4,17 +4,16 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from quorate.kube import Obj
-from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.budgets import Budget, has_failed_sync, is_observed
+from quorate.kube.claims import CSI_DRIVERS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.owners import controller_reference
-from quorate.kube.pod import condition, is_ready
-from quorate.kube.pod_resources import amounts, pod_requests
+from quorate.kube.pod import amounts, condition, is_ready, pod_requests
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
 from quorate.model.pod_owner import POD_NAME, REPLICATED
 from quorate.model.workload import claims_of
-from quorate.simulator.nodes.csi.classes import csi_driver
+from quorate.simulator.nodes.csi.driver import csi_driver
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.world_config import WorldConfig

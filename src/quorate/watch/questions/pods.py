@@ -4,11 +4,10 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
-from quorate.kube.pod import is_terminating, phase
-from quorate.kube.pod_resources import host_ports, pod_requests
+from quorate.kube.pod import host_ports, is_terminating, phase, pod_requests
 from quorate.kube.times import duration_text, time_text
 from quorate.simulator.nodes.csi.driver import FAULT, stable_uid
-from quorate.simulator.nodes.simulated import hooks
+from quorate.simulator.nodes.simulated import sync
 from quorate.simulator.nodes.simulated.annotations import PREFIX, behaviour
 from quorate.watch.questions.owners import key_of, node_of, object_labels
 
@@ -99,7 +98,7 @@ def _running(ready: bool, since: str) -> Obj:
 
 def _stopping(pod: Obj) -> dict[str, str]:
     """Return the annotation for the time that the pod is known to need to stop."""
-    sleeps = [hooks.duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
+    sleeps = [sync.duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
     time = max(sleeps, default=0) + behaviour({"metadata": pod.get("metadata") or {}}).stop_after
     return {PREFIX + "stop-after": duration_text(time)} if time else {}
 

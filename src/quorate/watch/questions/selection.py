@@ -5,8 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.pod import is_terminating
-from quorate.kube.pod_resources import host_ports
+from quorate.kube.pod import host_ports, is_terminating
 from quorate.kube.selectors import selector
 from quorate.model.workload import claims_of
 from quorate.watch.questions.owners import (

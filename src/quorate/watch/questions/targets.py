@@ -4,7 +4,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import get_args
 
-from quorate.kube.node_labels import ZONE
+from quorate.kube.names import ZONE
 from quorate.kube.suggestions import nearest
 from quorate.model.wording import join_words
 from quorate.watch.questions.owners import LiveCluster, PodKey, node_of, object_labels

@@ -3,9 +3,8 @@
 from collections.abc import Container
 
 from quorate.kube import Obj
-from quorate.kube.attachments import CSI_DRIVERS, driver_of, must_attach
-from quorate.kube.claims import BIND_COMPLETED
-from quorate.kube.node_labels import ZONE
+from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
+from quorate.kube.names import ZONE
 from quorate.kube.selectors import node_selector_matches
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER

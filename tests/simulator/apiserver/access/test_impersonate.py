@@ -3,7 +3,7 @@
 import pytest
 
 from quorate.kube.errors import StatusError
-from quorate.simulator.apiserver.access.impersonate import requested_user, required_permissions, with_implied_groups
+from quorate.simulator.apiserver.access.authenticate import requested_user, required_permissions, with_implied_groups
 from quorate.simulator.apiserver.access.user import User
 
 

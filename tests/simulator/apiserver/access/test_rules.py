@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.simulator.apiserver.access.attributes import Attributes
-from quorate.simulator.apiserver.access.rules import (
+from quorate.simulator.apiserver.access.rbac import (
     FULL_AUTHORITY,
     break_down_rule,
     compact_rules,

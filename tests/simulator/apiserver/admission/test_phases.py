@@ -11,8 +11,8 @@ from tests.simulator.apiserver.conftest import ApiClient, deployment, pod
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
-from quorate.simulator.apiserver.bodies import Body
 from quorate.simulator.apiserver.client import LocalClient
+from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
 

@@ -15,7 +15,7 @@ from quorate.simulator.apiserver.admission import MUTATING, VALIDATING
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain
 from quorate.simulator.apiserver.admission.topology_labels import topology_labels
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 Obj = dict[str, Any]
 CLASSES = "storageclasses.storage.k8s.io"

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default, default_status
-from quorate.simulator.apiserver.defaults.images import pull_policy
+from quorate.simulator.apiserver.defaults.pod import pull_policy
 
 
 def pod(spec: str, **metadata: Any) -> Obj:

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.kube.priorities import system_classes
+from quorate.kube.pod import system_classes
 from quorate.simulator.apiserver.defaults import default
 from quorate.simulator.apiserver.validation import RULES
 from quorate.simulator.apiserver.validation.errors import FieldError

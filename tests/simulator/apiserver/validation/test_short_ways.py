@@ -8,9 +8,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.kube import names
-from quorate.kube.decode_scalars import SCALARS, FastPathError
+from quorate.kube.decode import SCALARS, FastPathError
 from quorate.kube.times import micro_time_text, parse_time
-from quorate.simulator.apiserver.validation import texts, workloads
+from quorate.simulator.apiserver.validation import errors as texts
+from quorate.simulator.apiserver.validation import workloads
 from quorate.simulator.apiserver.validation.endpointslice import special_errors
 
 Obj = dict[str, Any]

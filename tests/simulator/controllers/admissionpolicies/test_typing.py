@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.admissionpolicies.type_checking import type_checking_warnings, types_to_check
+from quorate.simulator.controllers.admissionpolicies import type_checking_warnings, types_to_check
 
 Obj = dict[str, Any]
 APPS = {"apiGroups": ["apps"], "apiVersions": ["v1"], "resources": ["deployments", "deployments/scale", "statefulsets"]}

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.kube.attachments import VOLUME_ATTACHMENTS, attachment_name
+from quorate.kube.claims import VOLUME_ATTACHMENTS, attachment_name
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.simulator.nodes.csi import DISK_DRIVER
 from quorate.simulator.world import World, WorldConfig, create_world

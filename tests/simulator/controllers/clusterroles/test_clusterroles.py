@@ -2,8 +2,7 @@
 
 import pytest
 
-from quorate.simulator.controllers.clusterroles.decide import decide
-from quorate.simulator.controllers.clusterroles.snapshot import ROLES, Snapshot
+from quorate.simulator.controllers.clusterroles import ROLES, Snapshot, decide
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 

@@ -5,12 +5,14 @@ import pytest
 from quorate.kube.clock import MILLISECOND
 from quorate.kube.cron import parse
 from quorate.kube.times import parse_time, time_text
-from quorate.simulator.controllers.cronjob.names import job_name, local_text, rfc1123
-from quorate.simulator.controllers.cronjob.schedule import (
+from quorate.simulator.controllers.cronjob import (
     NeverDueError,
+    job_name,
+    local_text,
     most_recent_schedule_time,
     next_schedule_time,
-    requeue_at,
+    next_sync,
+    rfc1123,
 )
 
 
@@ -50,7 +52,7 @@ def test_most_recent_schedule_time(line: str, found: Any, now: str, latest: str 
     ],
 )
 def test_requeue_at(line: str, found: Any, now: str, expected: str) -> None:
-    assert requeue_at(found, parse(line), parse_time(now)) == parse_time(expected) + 100 * MILLISECOND
+    assert next_sync(found, parse(line), parse_time(now)) == parse_time(expected) + 100 * MILLISECOND
 
 
 def test_a_schedule_that_is_never_due() -> None:

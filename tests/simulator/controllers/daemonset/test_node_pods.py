@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.daemonset.node_pods import DaemonSetIndex, DaemonSetNodes
+from quorate.simulator.controllers.daemonset.snapshot import DaemonSetIndex, DaemonSetNodes
 
 OWNER = {"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "ds", "controller": True}
 

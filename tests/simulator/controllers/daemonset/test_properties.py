@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.pod import is_ready, is_terminating
-from quorate.simulator.controllers.daemonset import rolling
+from quorate.simulator.controllers.daemonset import decide
 
 NODES = 4
 MOVES = st.one_of(
@@ -32,7 +32,7 @@ def test_invariants_hold_and_updates_complete(
     annotations = {"sim.quorate.dev/ready-after": "2s", "sim.quorate.dev/stop-after": "1s"}
     on.apply(annotations=annotations, updateStrategy={"rollingUpdate": rolling_update}, minReadySeconds=min_ready)
     on.go(10 * SECOND)
-    most = rolling.max_unavailable(on.daemon_set, NODES)
+    most = decide.max_unavailable(on.daemon_set, NODES)
     for what, n in [("image", 9), ("go", 4), *moves]:
         match what:
             case "image":
@@ -40,7 +40,7 @@ def test_invariants_hold_and_updates_complete(
             case "go":
                 for _ in range(n):
                     on.go(SECOND // 2)
-                    _promises(on, most, rolling.max_surge(on.daemon_set, NODES))
+                    _promises(on, most, decide.max_surge(on.daemon_set, NODES))
             case "stir":
                 # A node label that the template does not use enqueues all DaemonSets and changes nothing.
                 on.node(f"node-{n}", metadata={"labels": {"stirred": "yes"}})

@@ -6,7 +6,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from quorate.kube.pod import is_ready, is_terminating
-from quorate.simulator.controllers.deployment import amounts
+from quorate.simulator.controllers.deployment import replicasets
 
 MOVES = st.one_of(
     st.tuples(st.just("settle"), st.just(0)),
@@ -24,8 +24,8 @@ def test_limits_hold_and_rollouts_complete(
     running: Any, replicas: int, surge: Any, unavailable: Any, moves: Any
 ) -> None:
     on = running(replicas=replicas, surge=surge, unavailable=unavailable)
-    most = replicas + amounts.max_surge(on.deployment)
-    least = replicas - amounts.max_unavailable(on.deployment)
+    most = replicas + replicasets.max_surge(on.deployment)
+    least = replicas - replicasets.max_unavailable(on.deployment)
 
     def promises() -> None:
         staying = [pod for pod in on.pods() if not is_terminating(pod)]

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
 from quorate.simulator.controllers.endpointslices import CONTROLLERS
-from quorate.simulator.controllers.endpointslices.packing import MAX_ENDPOINTS, pack_endpoints
+from quorate.simulator.controllers.endpointslices.decide import MAX_ENDPOINTS, pack_endpoints
 from quorate.simulator.runtime.plan import Create, Delete, Plan, RecordEvent, Update
 
 Obj = dict[str, Any]

@@ -4,7 +4,7 @@ import pytest
 
 from quorate.kube.clock import EPOCH as NOW
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.simulator.controllers.horizontalpodautoscaler.limits import (
+from quorate.simulator.controllers.horizontalpodautoscaler import (
     ScalingHistory,
     TimedValue,
     drop_scale_event,

@@ -4,8 +4,13 @@ import pytest
 
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.horizontalpodautoscaler.replicas import Tolerance, by_utilization, by_value
-from quorate.simulator.controllers.horizontalpodautoscaler.usage import MetricsError, of_pods
+from quorate.simulator.controllers.horizontalpodautoscaler import (
+    MetricsError,
+    Tolerance,
+    by_utilization,
+    by_value,
+    of_pods,
+)
 
 Obj = dict[str, Any]
 NOW = EPOCH + 60 * MINUTE

@@ -4,13 +4,16 @@ import pytest
 
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.job.backoff import BackoffRecord, backoff_end, finish_time, update_record
-from quorate.simulator.controllers.job.failure import (
+from quorate.simulator.controllers.job.pods import (
+    BackoffRecord,
+    backoff_end,
     fail_job_message,
     fails_index,
+    finish_time,
     has_failed,
     match_pod_failure_policy,
     past_backoff_limit_on_failure,
+    update_record,
 )
 
 Obj = dict[str, Any]

@@ -2,7 +2,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.simulator.controllers.job.indexes import Indexes, of, parse
+from quorate.simulator.controllers.job.pods import Indexes, of, parse
 
 SETS = st.sets(st.integers(0, 30))
 

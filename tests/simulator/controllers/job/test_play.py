@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.simulator.controllers.job.names import TRACKING
+from quorate.simulator.controllers.job.pods import TRACKING
 
 COMPLETE = ("CompletionsReached", "Reached expected number of succeeded pods")
 DONE = [("SuccessCriteriaMet", "True", *COMPLETE), ("Complete", "True", *COMPLETE)]

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import MILLISECOND, MINUTE
 from quorate.kube.errors import StatusError
-from quorate.simulator.controllers.job.names import TRACKING, finished, index_of
+from quorate.simulator.controllers.job.pods import TRACKING, finished, index_of
 
 MOVES = st.one_of(
     st.tuples(st.just("go"), st.integers(1, 3000)),

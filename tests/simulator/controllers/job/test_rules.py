@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.simulator.controllers.job.names import INDEX
+from quorate.simulator.controllers.job.pods import INDEX
 
 CODES = {"operator": "In", "values": [137]}
 """What the kubelet says of a container that somebody else has ended."""

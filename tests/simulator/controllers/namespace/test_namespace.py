@@ -7,9 +7,7 @@ import pytest
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.namespace import CONTROLLERS
-from quorate.simulator.controllers.namespace.decide import DELETION_GRACE_PERIOD, RECHECK_DELAY
-from quorate.simulator.controllers.namespace.snapshot import Memory
+from quorate.simulator.controllers.namespace import CONTROLLERS, DELETION_GRACE_PERIOD, RECHECK_DELAY, Memory
 from quorate.simulator.runtime.plan import Delete, Plan, Update
 
 Obj = dict[str, Any]

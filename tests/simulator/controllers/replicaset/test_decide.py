@@ -4,9 +4,7 @@ import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.replicaset import CONTROLLERS
-from quorate.simulator.controllers.replicaset.kinds import REPLICA_SET
-from quorate.simulator.controllers.replicaset.watches import of_pod
+from quorate.simulator.controllers.replicaset import CONTROLLERS, REPLICA_SET, of_pod
 from quorate.simulator.runtime.plan import NOTHING, Create, Delete, Patch
 
 STATUS = {

@@ -4,7 +4,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import EPOCH, HOUR, SECOND
-from quorate.simulator.controllers.replicaset import ranking
+from quorate.simulator.controllers import replicaset
 
 COST = "controller.kubernetes.io/pod-deletion-cost"
 
@@ -12,8 +12,8 @@ COST = "controller.kubernetes.io/pod-deletion-cost"
 def first(a: Any, b: Any, crowd: Any = ()) -> str:
     """Return the pod that is deleted first; the order of the arguments must not matter."""
     counted = Counter(crowd)
-    left, right = ranking.ranked(counted, a), ranking.ranked(counted, b)
-    one, other = ranking.compare(EPOCH, left, right), ranking.compare(EPOCH, right, left)
+    left, right = replicaset.ranked(counted, a), replicaset.ranked(counted, b)
+    one, other = replicaset.compare(EPOCH, left, right), replicaset.compare(EPOCH, right, left)
     assert (one < 0) == (other > 0)
     return "a" if one < 0 else "b" if other < 0 else "equal"
 
@@ -68,5 +68,5 @@ def test_pods_with_more_restarts_are_deleted_first(pod: Any) -> None:
 def test_only_active_sibling_pods_count_by_node(pod: Any) -> None:
     active = [pod("a", node="node-0"), pod("b", node="node-1")]
     siblings = [*active, pod("c", node="node-1"), pod("d", node="node-0", phase="Failed")]
-    assert [p["metadata"]["name"] for p in ranking.pods_to_delete(active, siblings, 1, EPOCH)] == ["b"]
-    assert ranking.pods_to_delete(active, siblings, 2, EPOCH) == active
+    assert [p["metadata"]["name"] for p in replicaset.pods_to_delete(active, siblings, 1, EPOCH)] == ["b"]
+    assert replicaset.pods_to_delete(active, siblings, 2, EPOCH) == active

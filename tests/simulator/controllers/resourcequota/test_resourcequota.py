@@ -6,10 +6,9 @@ import pytest
 
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.kube.quota_usage import QuotaUsage
+from quorate.kube.quota import QuotaUsage
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.resourcequota import CONTROLLERS
-from quorate.simulator.controllers.resourcequota.snapshot import quota_keys
+from quorate.simulator.controllers.resourcequota import CONTROLLERS, quota_keys
 from quorate.simulator.runtime.plan import Plan, Update
 
 Obj = dict[str, Any]

@@ -4,9 +4,9 @@ import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.statefulset import status
+from quorate.simulator.controllers.statefulset import decide
+from quorate.simulator.controllers.statefulset.decide import Counts
 from quorate.simulator.controllers.statefulset.pods import Replica, replica_from_pod
-from quorate.simulator.controllers.statefulset.status import Counts
 
 
 def pod(revision: str = "r1", **fields: Any) -> Replica:
@@ -28,11 +28,11 @@ def pod(revision: str = "r1", **fields: Any) -> Replica:
     ],
 )
 def test_status_counts(members: list[Replica], expected: Counts) -> None:
-    assert status.count(members, "r1", "r2") == expected
+    assert decide.count(members, "r1", "r2") == expected
 
 
 def test_one_revision_counts_as_current_and_updated() -> None:
-    assert status.count([pod()], "r1", "r1") == Counts(1, 1, 1, 1, 1)
+    assert decide.count([pod()], "r1", "r1") == Counts(1, 1, 1, 1, 1)
 
 
 @pytest.mark.parametrize(
@@ -47,12 +47,12 @@ def test_one_revision_counts_as_current_and_updated() -> None:
     ],
 )
 def test_when_an_update_is_complete(make: Any, counts: Counts, spec: Any, current: str, currents: int | None) -> None:
-    made = status.status_of(make(**spec), counts, "r1", "r2", 0)
+    made = decide.status_of(make(**spec), counts, "r1", "r2", 0)
     assert (made["currentRevision"], made["updateRevision"], made.get("currentReplicas")) == (current, "r2", currents)
 
 
 def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
-    assert status.status_of(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
+    assert decide.status_of(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
         "observedGeneration": 1,
         "replicas": 0,
         "currentRevision": "r1",
@@ -64,12 +64,12 @@ def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
 
 def test_an_unchanged_status_is_not_written(make: Any) -> None:
     found = make()
-    made = status.status_of(found, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)
-    assert status.write(found, made) is not None
+    made = decide.status_of(found, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)
+    assert decide.write(found, made) is not None
     kept = {**made, "collisionCount": 7, "conditions": [{"type": "Mine"}]}
-    assert status.write({**found, "status": kept}, made) is None
+    assert decide.write({**found, "status": kept}, made) is None
     newer = {**found, "metadata": {**found["metadata"], "generation": 2}, "status": made}
-    assert status.write(newer, status.status_of(newer, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)) is not None
+    assert decide.write(newer, decide.status_of(newer, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)) is not None
 
 
 @pytest.mark.parametrize(

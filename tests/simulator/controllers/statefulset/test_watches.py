@@ -2,7 +2,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.statefulset.watches import of_pod, of_revision
+from quorate.simulator.controllers.statefulset.snapshot import of_pod, of_revision
 
 KEY = ("default", "web")
 REF = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "uid": "set-uid", "controller": True}

@@ -8,8 +8,7 @@ import pytest
 from quorate.kube.claims import BIND_COMPLETED
 from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.volumes.binding import CONTROLLER
-from quorate.simulator.controllers.volumes.snapshot import ClaimState, VolumeState
+from quorate.simulator.controllers.volumes.decide import CONTROLLER, ClaimState, VolumeState
 from quorate.simulator.runtime.plan import Delete, Patch, Plan, RecordEvent, Update
 
 Obj = dict[str, Any]

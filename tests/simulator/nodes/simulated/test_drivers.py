@@ -5,7 +5,7 @@ from typing import Any
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kube.attachments import CSI_DRIVERS, driver_of, must_attach
+from quorate.kube.claims import CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.indexer import Indexer
 from quorate.simulator.nodes.simulated.drivers import VolumeDrivers
 

@@ -10,7 +10,7 @@ from typing import Any, Literal
 import orjson
 
 from quorate.kube.ports import Reader
-from quorate.simulator.apiserver.access import impersonate
+from quorate.simulator.apiserver.access import authenticate
 from quorate.simulator.apiserver.access.attributes import Attributes, attributes_of, forbidden
 from quorate.simulator.apiserver.access.authenticate import Authenticator, Authority
 from quorate.simulator.apiserver.access.rbac import RbacAuthorizer
@@ -37,11 +37,11 @@ class Authorizer:
     def authorize(self, request: HttpRequest) -> HttpRequest:
         """Return the request with its effective user, after impersonation. Raises StatusError (403, 500)."""
         may_impersonate = "impersonate-" in " ".join(request.headers)
-        impersonated = impersonate.requested_user(request.headers) if may_impersonate else None
+        impersonated = authenticate.requested_user(request.headers) if may_impersonate else None
         if impersonated is not None:
-            for attributes in impersonate.required_permissions(impersonated):
+            for attributes in authenticate.required_permissions(impersonated):
                 self._require(request.user, attributes)
-            request = replace(request, user=impersonate.with_implied_groups(impersonated))
+            request = replace(request, user=authenticate.with_implied_groups(impersonated))
         if self.authorization == "rbac" and MASTERS not in request.user.groups:
             self._require(request.user, attributes_of(request))
         return request

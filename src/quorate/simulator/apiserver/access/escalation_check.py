@@ -10,9 +10,10 @@ from quorate.kube import Obj
 from quorate.kube.errors import forbidden, not_found
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.authorizer import Authorizer
-from quorate.simulator.apiserver.access.rbac import CLUSTER_ROLES, GROUP
-from quorate.simulator.apiserver.access.rules import (
+from quorate.simulator.apiserver.access.rbac import (
+    CLUSTER_ROLES,
     FULL_AUTHORITY,
+    GROUP,
     compact_rules,
     format_rules,
     quote_list,

@@ -11,7 +11,6 @@ from quorate.simulator.apiserver.admission import (
     default_ingress_class,
     default_storage_class,
     default_toleration_seconds,
-    limit_defaults,
     limits,
     namespace_lifecycle,
     node_restriction,
@@ -24,6 +23,7 @@ from quorate.simulator.apiserver.admission import (
     taint_nodes_by_condition,
     topology_labels,
 )
+from quorate.simulator.apiserver.admission import limits as limit_defaults
 from quorate.simulator.apiserver.admission.chain import Plugin
 
 CREATE = frozenset({"CREATE"})

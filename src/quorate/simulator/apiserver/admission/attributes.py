@@ -8,7 +8,7 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.simulator.apiserver.access.user import User
 from quorate.simulator.apiserver.request import Options
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.access.authorizer import Authorizer

@@ -1,8 +1,8 @@
 """Sets the default StorageClass on a claim without a class (Kubernetes: DefaultStorageClass)."""
 
 from quorate.kube import Obj
+from quorate.kube.caches import by_identity
 from quorate.kube.claims import default_class, has_class
-from quorate.kube.identity_cache import by_identity
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 

@@ -1,8 +1,8 @@
 """Sets a pod's priority from its PriorityClass (Kubernetes: Priority)."""
 
 from quorate.kube import Obj
+from quorate.kube.pod import SYSTEM_CLUSTER_CRITICAL, SYSTEM_NODE_CRITICAL
 from quorate.kube.ports import Reader
-from quorate.kube.priorities import SYSTEM_CLUSTER_CRITICAL, SYSTEM_NODE_CRITICAL
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden, new_forbidden_early
 

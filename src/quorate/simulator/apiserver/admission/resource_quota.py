@@ -7,21 +7,23 @@ from the spec.
 """
 
 from quorate.kube import Obj
-from quorate.kube.pod_resources import ResourceList
+from quorate.kube.pod import ResourceList
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import add, canonical, compare, subtract
 from quorate.kube.quota import (
     NEVER_COUNTED,
+    TRACKED_RESOURCES,
+    QuotaUsage,
     matches_scopes,
     matching_resources,
     scopes_of,
+    total_usage,
     unspecified_resources,
     usage,
 )
-from quorate.kube.quota_usage import TRACKED_RESOURCES, QuotaUsage, total_usage
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
-from quorate.simulator.apiserver.views import get_view
+from quorate.simulator.apiserver.conversion import get_view
 
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:

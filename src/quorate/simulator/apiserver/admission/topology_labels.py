@@ -1,7 +1,7 @@
 """Copies the zone and region labels of a node to the pods bound to it (Kubernetes: PodTopologyLabels)."""
 
 from quorate.kube import Obj
-from quorate.kube.node_labels import REGION, ZONE
+from quorate.kube.names import REGION, ZONE
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 

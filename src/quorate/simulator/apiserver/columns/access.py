@@ -1,8 +1,8 @@
 """Role bindings, certificates, admission, API priority and fairness, API services, device claims."""
 
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.times import human_duration
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,

@@ -6,9 +6,8 @@ from typing import Any
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import Instant
-from quorate.kube.times import parse_time
+from quorate.kube.times import human_duration, parse_time
 from quorate.simulator.apiserver.columns.jsonpath import first
 from quorate.simulator.apiserver.columns.printer import AGE, NAME, Cells, Column, Printer, name
 

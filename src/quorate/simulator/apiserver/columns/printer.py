@@ -8,9 +8,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube import Obj, selectors
-from quorate.kube.ages import human_duration
 from quorate.kube.clock import Instant
-from quorate.kube.times import parse_time
+from quorate.kube.times import human_duration, parse_time
 
 Cells = list[Any]
 

@@ -11,7 +11,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
 from quorate.kube.decode import Decoded, DecodeError
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver.custom.schema_decoding import decode_schemas
+from quorate.simulator.apiserver.custom.internal_form import decode_schemas
 from quorate.simulator.apiserver.custom.version import CLEANUP_FINALIZER, storage_version
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 

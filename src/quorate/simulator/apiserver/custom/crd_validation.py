@@ -10,11 +10,10 @@ from urllib.parse import urlsplit
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors
-from quorate.simulator.apiserver.custom import schema_validation, structural
+from quorate.simulator.apiserver.custom import schema_validation
 from quorate.simulator.apiserver.custom.conversion import conversion_errors
 from quorate.simulator.apiserver.custom.internal_form import internal_schema, internal_version
-from quorate.simulator.apiserver.custom.paths import normal_path
-from quorate.simulator.apiserver.custom.rule_costs import unchanged_schemas
+from quorate.simulator.apiserver.custom.rules import normal_path, unchanged_schemas
 from quorate.simulator.apiserver.custom.version import is_true
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -224,10 +223,12 @@ def _schema(validation: Obj, status: bool, path: str, unchanged: bool) -> list[F
         errors += _root_fields(schema, at)
     if schema.get("nullable"):
         errors.append(forbidden(f"{at}.nullable", "nullable cannot be true at the root"))
-    unsupported = structural.unsupported(schema)
+    unsupported = schema_validation.unsupported(schema)
     structural_errors: list[FieldError] = []
     if not unsupported:
-        structural_errors = structural.validate(schema, at) or schema_validation.validate_defaults(schema, at)
+        structural_errors = schema_validation.validate_structural(schema, at) or schema_validation.validate_defaults(
+            schema, at
+        )
         errors += structural_errors
     errors += schema_validation.validate(schema, at, not unsupported and not structural_errors, unchanged)
     return errors if errors or not unsupported else [invalid(at, "", unsupported)]

@@ -4,7 +4,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
-from quorate.simulator.apiserver.custom import lists, metadata, value_validation
+from quorate.simulator.apiserver.custom import decoding, value_validation
 from quorate.simulator.apiserver.custom.version import CustomResourceVersion
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid
 
@@ -25,10 +25,12 @@ def validate(resource: APIResource, version: CustomResourceVersion, obj: Obj) ->
     errors = _type_meta(resource, obj)
     if errors:
         return errors, []
-    errors = metadata.validate(obj["metadata"])
+    errors = decoding.validate(obj["metadata"])
     errors += value_validation.validate(version.schema, obj)
     errors += _scale_spec(version, obj) + _scale_status(version, obj)
-    errors += lists.embedded_errors(version.schema, obj) + lists.duplicate_errors(version.schema, obj)
+    errors += value_validation.embedded_errors(version.schema, obj) + value_validation.duplicate_errors(
+        version.schema, obj
+    )
     return _with_rules(version, obj, None, errors)
 
 
@@ -36,25 +38,25 @@ def validate_update(resource: APIResource, version: CustomResourceVersion, new: 
     errors = _type_meta(resource, new)
     if errors:
         return errors, []
-    errors = metadata.validate_update(new["metadata"], old["metadata"])
+    errors = decoding.validate_update(new["metadata"], old["metadata"])
     errors += value_validation.validate(version.schema, new, old)
     errors += _scale_spec(version, new) + _scale_status(version, new)
-    errors += lists.embedded_errors(version.schema, new)
-    duplicates = lists.duplicate_errors(version.schema, new)
-    if duplicates and not lists.duplicate_errors(version.schema, old):
+    errors += value_validation.embedded_errors(version.schema, new)
+    duplicates = value_validation.duplicate_errors(version.schema, new)
+    if duplicates and not value_validation.duplicate_errors(version.schema, old):
         errors += duplicates
     return _with_rules(version, new, old, errors)
 
 
 def validate_status_update(version: CustomResourceVersion, new: Obj, old: Obj) -> ValidationResult:
     """Validate a write to the status subresource, which changes only the status."""
-    errors = metadata.validate_update(new["metadata"], old["metadata"])
+    errors = decoding.validate_update(new["metadata"], old["metadata"])
     schema = (version.schema.get("properties") or {}).get("status")
     if schema is not None and "status" in new:
         errors += value_validation.validate(schema, new["status"], old.get("status", value_validation.ABSENT), "status")
     errors += _scale_status(version, new)
-    duplicates = lists.duplicate_errors(version.schema, new)
-    if duplicates and not lists.duplicate_errors(version.schema, old):
+    duplicates = value_validation.duplicate_errors(version.schema, new)
+    if duplicates and not value_validation.duplicate_errors(version.schema, old):
         errors += duplicates
     return _with_rules(version, new, old, errors)
 

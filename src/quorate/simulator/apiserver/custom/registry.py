@@ -6,7 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper, by_resource
 from quorate.kube.indexer import Indexer, key_of
 from quorate.simulator.apiserver.custom.version import CRDS, served_resources, storage_resource
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 
 
 class CustomResources:

@@ -14,10 +14,11 @@ from quorate.kube.errors import StatusError, bad_request, forbidden
 from quorate.kube.indexer import key_of
 from quorate.kube.patch.fieldset import EMPTY, Node
 from quorate.kube.schema import Type
-from quorate.simulator.apiserver.copy_field import copy_field
-from quorate.simulator.apiserver.custom import metadata, ownership
+from quorate.simulator.apiserver.custom import decoding
+from quorate.simulator.apiserver.custom import version as ownership
 from quorate.simulator.apiserver.custom.crd_strategy import decode_error
 from quorate.simulator.apiserver.custom.version import CustomResourceVersion
+from quorate.simulator.apiserver.disabled_fields import copy_field
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 from quorate.simulator.apiserver.validation.errors import FieldError
 
@@ -97,7 +98,7 @@ class CustomResourceStrategy(Strategy):
             return object_validation.validate_status_update(custom, obj, old)
         else:
             errors, warnings = object_validation.validate_update(resource, custom, obj, old)
-        return errors, [*warnings, *metadata.warnings(obj["metadata"], old["metadata"] if old else None)]
+        return errors, [*warnings, *decoding.warnings(obj["metadata"], old["metadata"] if old else None)]
 
 
 def schema_of(resource: APIResource) -> Obj | None:

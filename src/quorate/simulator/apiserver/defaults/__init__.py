@@ -7,10 +7,10 @@ from collections.abc import Callable
 from functools import partial
 
 from quorate.kube import Obj
-from quorate.simulator.apiserver.defaults import core, pod, service, workloads
+from quorate.simulator.apiserver.defaults import core, pod, workloads
+from quorate.simulator.apiserver.defaults import core as service
 from quorate.simulator.apiserver.defaults.copy_on_write import POINTER, ZERO, defaulter
-from quorate.simulator.apiserver.defaults.pod_spec import default_template
-from quorate.simulator.apiserver.defaults.volumes import default_claim_spec
+from quorate.simulator.apiserver.defaults.pod import default_claim_spec, default_template
 
 _CPU = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 80}}}
 _FOUR_PODS = {"type": "Pods", "value": 4, "periodSeconds": 15}

@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.copy_on_write import map_field, with_defaults
-from quorate.simulator.apiserver.defaults.pod_spec import default_template
+from quorate.simulator.apiserver.defaults.pod import default_template
 
 UNLIMITED = (1 << 31) - 1
 

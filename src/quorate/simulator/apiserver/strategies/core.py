@@ -8,7 +8,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.allocation import allocate
-from quorate.simulator.apiserver.copy_field import copy_field
+from quorate.simulator.apiserver.disabled_fields import copy_field
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 
 if TYPE_CHECKING:

@@ -3,10 +3,10 @@
 from dataclasses import replace
 
 from quorate.kube.api_resources import APIResource
-from quorate.simulator.apiserver import kind_warnings
+from quorate.simulator.apiserver import warnings
 from quorate.simulator.apiserver.custom.crd_strategy import CustomResourceDefinitionStrategy
-from quorate.simulator.apiserver.custom.formats import format_warnings
 from quorate.simulator.apiserver.custom.strategy import CustomResourceStrategy
+from quorate.simulator.apiserver.custom.value_validation import format_warnings
 from quorate.simulator.apiserver.strategies.core import EndpointSliceStrategy, NamespaceStrategy, ServiceStrategy
 from quorate.simulator.apiserver.strategies.pod import PodStrategy
 from quorate.simulator.apiserver.strategies.signing_request import SigningRequestStrategy
@@ -31,8 +31,8 @@ STRATEGIES: dict[str, Strategy] = {
     "limitranges": Strategy(allow_create_on_update=True),
     "namespaces": NamespaceStrategy(initial_status={"phase": "Active"}, garbage_collection="Unsupported"),
     "nodes": Strategy(metadata_kept_by_status=("ownerReferences",), etcd_prefix="minions"),
-    "persistentvolumeclaims": Strategy(initial_status=_PENDING, return_deleted_object=True, warn=kind_warnings.claim),
-    "persistentvolumes": Strategy(initial_status=_PENDING, return_deleted_object=True, warn=kind_warnings.volume),
+    "persistentvolumeclaims": Strategy(initial_status=_PENDING, return_deleted_object=True, warn=warnings.claim),
+    "persistentvolumes": Strategy(initial_status=_PENDING, return_deleted_object=True, warn=warnings.volume),
     "pods": PodStrategy(
         initial_status=_PENDING,
         has_generation=True,
@@ -44,13 +44,13 @@ STRATEGIES: dict[str, Strategy] = {
         initial_status={"replicas": 0}, garbage_collection="OrphanDependents", etcd_prefix="controllers"
     ),
     "resourcequotas": Strategy(initial_status={}, return_deleted_object=True),
-    "secrets": Strategy(warn=kind_warnings.secret),
-    "serviceaccounts": Strategy(return_deleted_object=True, warn=kind_warnings.service_account),
+    "secrets": Strategy(warn=warnings.secret),
+    "serviceaccounts": Strategy(return_deleted_object=True, warn=warnings.service_account),
     "services": ServiceStrategy(
         initial_status={"loadBalancer": {}},
         allow_create_on_update=True,
         return_deleted_object=True,
-        warn=kind_warnings.service,
+        warn=warnings.service,
         etcd_prefix="services/specs",
     ),
     "mutatingadmissionpolicies.admissionregistration.k8s.io": _ADMISSION,
@@ -77,23 +77,23 @@ STRATEGIES: dict[str, Strategy] = {
     "deployments.apps": DeploymentStrategy(initial_status={}, metadata_kept_by_status=("labels",)),
     "replicasets.apps": WorkloadStrategy(initial_status={"replicas": 0}),
     "statefulsets.apps": StatefulSetStrategy(
-        initial_status={"replicas": 0, "availableReplicas": 0}, warn=kind_warnings.stateful_set
+        initial_status={"replicas": 0, "availableReplicas": 0}, warn=warnings.stateful_set
     ),
     "horizontalpodautoscalers.autoscaling": Strategy(initial_status={"desiredReplicas": 0, "currentMetrics": None}),
     "cronjobs.batch": WorkloadStrategy(
-        initial_status={}, pod_template=("spec", "jobTemplate", "spec", "template"), warn=kind_warnings.cron_job
+        initial_status={}, pod_template=("spec", "jobTemplate", "spec", "template"), warn=warnings.cron_job
     ),
-    "jobs.batch": JobStrategy(initial_status={}, garbage_collection="OrphanDependents", warn=kind_warnings.job),
+    "jobs.batch": JobStrategy(initial_status={}, garbage_collection="OrphanDependents", warn=warnings.job),
     "certificatesigningrequests.certificates.k8s.io": SigningRequestStrategy(completes_status=True),
     "leases.coordination.k8s.io": Strategy(allow_create_on_update=True, allow_unconditional_update=False),
     "endpointslices.discovery.k8s.io": EndpointSliceStrategy(has_generation=True, allow_unconditional_update=False),
     "flowschemas.flowcontrol.apiserver.k8s.io": _FLOW_CONTROL,
     "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io": _FLOW_CONTROL,
     "ingresses.networking.k8s.io": Strategy(
-        initial_status={"loadBalancer": {}}, has_generation=True, warn=kind_warnings.ingress, etcd_prefix="ingress"
+        initial_status={"loadBalancer": {}}, has_generation=True, warn=warnings.ingress, etcd_prefix="ingress"
     ),
-    "networkpolicies.networking.k8s.io": Strategy(has_generation=True, warn=kind_warnings.network_policy),
-    "runtimeclasses.node.k8s.io": replace(_FROM_VERSION, warn=kind_warnings.runtime_class),
+    "networkpolicies.networking.k8s.io": Strategy(has_generation=True, warn=warnings.network_policy),
+    "runtimeclasses.node.k8s.io": replace(_FROM_VERSION, warn=warnings.runtime_class),
     "poddisruptionbudgets.policy": Strategy(
         initial_status={"disruptionsAllowed": 0, "currentHealthy": 0, "desiredHealthy": 0, "expectedPods": 0},
         has_generation=True,
@@ -104,7 +104,7 @@ STRATEGIES: dict[str, Strategy] = {
     "csidrivers.storage.k8s.io": _FROM_VERSION,
     "csinodes.storage.k8s.io": _FROM_VERSION,
     "csistoragecapacities.storage.k8s.io": _FROM_VERSION,
-    "storageclasses.storage.k8s.io": Strategy(warn=kind_warnings.storage_class),
+    "storageclasses.storage.k8s.io": Strategy(warn=warnings.storage_class),
     "volumeattachments.storage.k8s.io": replace(
         _FROM_VERSION, initial_status={"attached": False}, metadata_kept_by_status=ALL_METADATA
     ),

@@ -15,7 +15,7 @@ from quorate.kube.patch.fieldset import Node
 from quorate.kube.ports import Reader
 from quorate.kube.schema import Type
 from quorate.simulator.apiserver import validation
-from quorate.simulator.apiserver.copy_field import copy_field
+from quorate.simulator.apiserver.disabled_fields import copy_field
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.validation.errors import FieldError
 

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.disabled_fields import drop_max_unavailable, drop_pod_fields
-from quorate.simulator.apiserver.pod_warnings import name_warnings, template_warnings
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.strategies.strategy import Strategy
+from quorate.simulator.apiserver.warnings import name_warnings, template_warnings
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

@@ -11,8 +11,7 @@ from collections.abc import Callable
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError, bad_request, not_found
 from quorate.kube.ports import Reader
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
-from quorate.simulator.apiserver.route import Route
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route
 from quorate.simulator.apiserver.server import ApiServer
 
 ReadPage = Callable[[Reader, Obj, str, str], str | None]

@@ -7,16 +7,21 @@ The decision is then applied in this order: the budget's status, the pod's statu
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.api_resources import APIResource
 from quorate.kube.budgets import budgets_selecting, is_observed, lets_unready_go
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
-from quorate.kube.errors import StatusError, bad_request, forbidden
+from quorate.kube.errors import StatusError, bad_request, forbidden, not_found
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import time_text
+from quorate.simulator.apiserver.deletion import precondition_error
+from quorate.simulator.apiserver.options import dry_run_errors, invalid_options
+from quorate.simulator.apiserver.request import Options
+from quorate.simulator.apiserver.server import ApiServer
 
 MAX_DISRUPTED_PODS = 2000
 """Unconfirmed evictions in a budget's status above which further ones are denied (MaxDisruptedPodSize)."""
@@ -143,3 +148,58 @@ def _with_disruption_target(pod: Obj, now: Instant) -> Obj | None:
     status, fields = pod.get("status") or {}, {"lastProbeTime": None, "reason": reason, "message": message}
     conditions = set_condition(status.get("conditions") or (), "DisruptionTarget", "True", now, **fields)
     return {**pod, "status": {**status, "conditions": conditions}}
+
+
+# POST pods/NAME/eviction: applies the decision of `eviction`.
+
+EVICTION = APIResource("policy", "v1", "Eviction", "evictions", "eviction", True, "io.k8s.api.policy.v1.Eviction")
+OLD_API_VERSION = "policy/v1beta1"
+"""Version that older clients send. Only Evictions are accepted in it."""
+
+
+def with_namespace(body: Obj, namespace: str) -> Obj:
+    """Return a posted object with the namespace of the request."""
+    return {**body, "metadata": {**(body.get("metadata") or {}), "namespace": namespace}}
+
+
+def evict(server: ApiServer, namespace: str, name: str, body: Obj, options: Options) -> Obj:
+    """Evict a pod and return its last state. `body` is the decoded Eviction.
+
+    Raises StatusError: 400, 404, 409, 422, 429, 500.
+    """
+    errors = dry_run_errors((body.get("deleteOptions") or {}).get("dryRun"))
+    if errors:
+        raise invalid_options("DeleteOptions", errors)
+    check_name(name, body)
+    pods, budgets = (
+        server.rest_mapper.by_resource("pods"),
+        server.rest_mapper.by_resource("poddisruptionbudgets.policy"),
+    )
+    assert pods is not None and budgets is not None
+    pod = server.store.get("pods", namespace, name)
+    if pod is None:
+        raise not_found("pods", "", name)
+    found = server.store.objects.list(budgets.group_resource, namespace)
+    server.admit_posted_object(pods, "eviction", name, EVICTION, with_namespace(body, namespace), options)
+    verdict = decide_eviction(pod, found, body, server.loop.now(), options.dry_run)
+    delete = replace(
+        options,
+        dry_run=verdict.dry_run,
+        grace_seconds=verdict.grace_seconds,
+        propagation=verdict.propagation,
+        uid=verdict.uid,
+        resource_version=verdict.resource_version,
+    )
+    error = precondition_error(pods, pod, delete)
+    if error is not None:
+        raise error
+    if server.dynamic_admission.configurations.has_webhooks:
+        # Call the webhooks before the first write: a pending call restarts the whole request.
+        server.admit_deletion(pods, pod, delete)
+    if verdict.budget is not None:
+        old = server.store.get(budgets.group_resource, namespace, verdict.budget["metadata"]["name"])
+        assert old is not None
+        server.commit(budgets, verdict.budget, old, options, "status")
+    if verdict.pod is not None:
+        server.commit(pods, verdict.pod, pod, options, "status")
+    return server.delete(pods, namespace, name, replace(delete, resource_version=None)).obj

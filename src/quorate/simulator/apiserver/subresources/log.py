@@ -13,7 +13,7 @@ from quorate.kube.errors import StatusError, bad_request, not_found
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.simulator.apiserver.options import flag, number
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.store.store import Change, Store
+from quorate.simulator.apiserver.store import Change, Store
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
 from quorate.simulator.loop import SimulationLoop, TimerHandle
 

@@ -12,14 +12,12 @@ from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.authenticate import INVALID, InvalidTokenError
 from quorate.simulator.apiserver.access.rbac import join_errors
 from quorate.simulator.apiserver.access.user import User, sorted_extra
-from quorate.simulator.apiserver.bodies import object_body
 from quorate.simulator.apiserver.decoding import decode_body
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed
-from quorate.simulator.apiserver.naming import check_namespace
-from quorate.simulator.apiserver.negotiate import negotiate_media_type
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed
+from quorate.simulator.apiserver.negotiate import negotiate_media_type, object_body
 from quorate.simulator.apiserver.options import write_options
+from quorate.simulator.apiserver.prepare import check_namespace
 from quorate.simulator.apiserver.request import Options
-from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.subresources import binding
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error

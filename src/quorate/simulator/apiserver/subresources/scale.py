@@ -6,15 +6,13 @@ from quorate.kube.errors import bad_request, conflict, not_found
 from quorate.kube.patch import PatchError
 from quorate.kube.patch.apply import apply
 from quorate.kube.patch.fieldset import EMPTY, Path
-from quorate.kube.patch.managed import with_managed_fields
-from quorate.kube.patch.scale_fields import to_scale, to_workload
+from quorate.kube.patch.managed import to_scale, to_workload, with_managed_fields
 from quorate.kube.selectors import of_labels, text
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.custom import scale as custom
-from quorate.simulator.apiserver.naming import check_name, check_namespace, uid_conflict
-from quorate.simulator.apiserver.patching import patch_status_error
+from quorate.simulator.apiserver.prepare import check_name, check_namespace, uid_conflict
 from quorate.simulator.apiserver.request import Options, WriteResult
-from quorate.simulator.apiserver.server import ApiServer
+from quorate.simulator.apiserver.server import ApiServer, patch_status_error
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation.errors import invalid, status_error
 

@@ -6,17 +6,14 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.patch import PatchError, apply_plain_patch
 from quorate.simulator.apiserver import reading, respond, writing
-from quorate.simulator.apiserver.bodies import object_body, patch_body
 from quorate.simulator.apiserver.decoding import decode_body, decode_patched
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed
-from quorate.simulator.apiserver.negotiate import negotiate_media_type
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed
+from quorate.simulator.apiserver.negotiate import negotiate_media_type, object_body, patch_body
 from quorate.simulator.apiserver.options import write_options
-from quorate.simulator.apiserver.patching import patch_status_error
-from quorate.simulator.apiserver.route import Route
-from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.subresources import binding, connect, eviction_request, scale, token
+from quorate.simulator.apiserver.server import ApiServer, patch_status_error
+from quorate.simulator.apiserver.subresources import binding, connect, eviction, scale, token
 from quorate.simulator.apiserver.subresources.connect import ReadPage
-from quorate.simulator.apiserver.subresources.eviction_request import EVICTION
+from quorate.simulator.apiserver.subresources.eviction import EVICTION
 from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog, read_log
 from quorate.simulator.apiserver.watching import WatchRequest
 
@@ -102,10 +99,10 @@ def _evict(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     options = write_options(request, "CreateOptions")
     content_type = request.headers.get("content-type", "")
     body = object_body(request.body, content_type, EVICTION, options.field_validation)
-    if isinstance(body.tree, dict) and body.tree.get("apiVersion") == eviction_request.OLD_API_VERSION:
+    if isinstance(body.tree, dict) and body.tree.get("apiVersion") == eviction.OLD_API_VERSION:
         body = replace(body, tree={**body.tree, "apiVersion": EVICTION.api_version})
     obj, warnings = decode_body(server.rest_mapper, EVICTION, body, options.field_validation)
-    eviction_request.evict(server, route.namespace or "", route.name, obj, options)
+    eviction.evict(server, route.namespace or "", route.name, obj, options)
     return respond.write_other(201, CREATED, media_type, warnings)
 
 

@@ -11,12 +11,10 @@ from quorate.kube.times import time_text
 from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.access.authenticate import ISSUER
 from quorate.simulator.apiserver.access.user import service_account_username
-from quorate.simulator.apiserver.bodies import object_body
 from quorate.simulator.apiserver.decoding import decode_body
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
-from quorate.simulator.apiserver.negotiate import negotiate_media_type
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route
+from quorate.simulator.apiserver.negotiate import negotiate_media_type, object_body
 from quorate.simulator.apiserver.options import write_options
-from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
 

@@ -4,8 +4,14 @@ from base64 import b64decode
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
-from quorate.simulator.apiserver.validation.texts import port_errors
+from quorate.simulator.apiserver.validation.errors import (
+    FieldError,
+    each_invalid,
+    invalid,
+    not_supported,
+    port_errors,
+    required,
+)
 
 RESOURCE = "apiservices.apiregistration.k8s.io"
 MAX_PRIORITY = {"groupPriorityMinimum": 20_000, "versionPriority": 1_000}

@@ -4,9 +4,9 @@ from base64 import b64decode
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
-from quorate.simulator.apiserver.validation.diff import diff_text
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
+    diff_text,
     duplicate,
     each_invalid,
     forbidden,

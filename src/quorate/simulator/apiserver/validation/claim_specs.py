@@ -4,7 +4,7 @@
 """
 
 from quorate.kube import Obj
-from quorate.kube.contents import skipping_valid
+from quorate.kube.caches import skipping_valid
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,

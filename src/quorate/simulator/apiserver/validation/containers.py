@@ -5,21 +5,218 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
-from quorate.simulator.apiserver.validation import env, probes, resources
+from quorate.simulator.apiserver.validation import env, resources
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     duplicate,
     each_invalid,
     forbidden,
+    header_name_errors,
     invalid,
     not_found,
+    not_negative,
     not_supported,
+    port_errors,
+    port_name_errors,
     required,
 )
-from quorate.simulator.apiserver.validation.mounts import devices, mounts
+from quorate.simulator.apiserver.validation.paths import descending_path
 from quorate.simulator.apiserver.validation.security import container_context
-from quorate.simulator.apiserver.validation.texts import port_errors, port_name_errors
-from quorate.simulator.apiserver.validation.volume_sources import PULL_POLICIES, pull_policy
+from quorate.simulator.apiserver.validation.volumes import PULL_POLICIES, pull_policy
+
+# Validation of volumeMounts and volumeDevices (core/validation, ValidateVolumeMounts and ValidateVolumeDevices).
+
+_PROPAGATIONS = ["Bidirectional", "HostToContainer", "None"]
+_RECURSIONS = ["Disabled", "Enabled", "IfPossible"]
+
+
+def mounts(field: str, container: Obj, volumes: Mapping[str, Obj]) -> list[FieldError]:
+    """Validate the volumeMounts of the container at `field`."""
+    errors: list[FieldError] = []
+    taken: set[str] = set()
+    raw = {device.get("name", ""): device.get("devicePath", "") for device in container.get("volumeDevices") or ()}
+    for i, mount in enumerate(container["volumeMounts"] or ()):
+        name, path = mount.get("name", ""), mount.get("mountPath", "")
+        if name not in volumes:
+            at = f"{field}.volumeMounts[{i}].name"
+            errors += [not_found(at, name)] if name else [required(at), not_found(at, name)]
+        if not path:
+            errors.append(required(f"{field}.volumeMounts[{i}].mountPath"))
+        if path in taken:
+            errors.append(invalid(f"{field}.volumeMounts[{i}].mountPath", path, "must be unique"))
+        taken.add(path)
+        if raw:
+            errors += _overlap(f"{field}.volumeMounts[{i}]", name, path, raw)
+        if len(mount) > 2:
+            errors += _options(f"{field}.volumeMounts", i, mount, container, volumes.get(name) or {})
+    return errors
+
+
+def _overlap(field: str, name: str, path: str, raw: Mapping[str, str]) -> list[FieldError]:
+    errors: list[FieldError] = []
+    if name in raw:
+        errors.append(invalid(f"{field}.name", name, "must not already exist in volumeDevices"))
+    if path in raw.values():
+        errors.append(invalid(f"{field}.mountPath", path, "must not already exist as a path in volumeDevices"))
+    return errors
+
+
+def _options(field: str, i: int, mount: Obj, container: Obj, volume: Obj) -> list[FieldError]:
+    """Validate options of a mount. Some of Kubernetes' messages name the list instead of the mount."""
+    errors: list[FieldError] = []
+    sub, expression = mount.get("subPath"), mount.get("subPathExpr")
+    if expression and "image" in volume:
+        errors.append(invalid(f"{field}[{i}].subPathExpr", expression, "not allowed in image volume sources"))
+    if sub:
+        errors += descending_path(f"{field}.subPath", sub)
+    if expression:
+        if sub:
+            detail = "subPathExpr and subPath are mutually exclusive"
+            errors.append(invalid(f"{field}[{i}].subPathExpr", expression, detail))
+        errors += descending_path(f"{field}.subPathExpr", expression)
+    propagation = mount.get("mountPropagation")
+    if propagation is not None:
+        at = f"{field}.mountPropagation"
+        if propagation not in _PROPAGATIONS:
+            errors.append(not_supported(at, propagation, _PROPAGATIONS))
+        if propagation == "Bidirectional" and not (container.get("securityContext") or {}).get("privileged"):
+            detail = "Bidirectional mount propagation is available only to privileged containers"
+            errors.append(forbidden(at, detail))
+    return errors + _read_only(f"{field}.recursiveReadOnly", mount)
+
+
+def _read_only(field: str, mount: Obj) -> list[FieldError]:
+    recursion = mount.get("recursiveReadOnly")
+    if recursion in (None, "Disabled"):
+        return []
+    if recursion not in _RECURSIONS:
+        return [not_supported(field, recursion, _RECURSIONS)]
+    errors: list[FieldError] = []
+    if not mount.get("readOnly"):
+        errors.append(forbidden(field, "may only be specified when readOnly is true"))
+    if mount.get("mountPropagation") not in (None, "None"):
+        errors.append(forbidden(field, "may only be specified when mountPropagation is None or not specified"))
+    return errors
+
+
+def devices(field: str, container: Obj, volumes: Mapping[str, Obj], host_users: bool) -> list[FieldError]:
+    """Validate volumeDevices: raw block devices need a PersistentVolumeClaim."""
+    errors: list[FieldError] = []
+    mounted = {mount.get("name", ""): mount.get("mountPath", "") for mount in container.get("volumeMounts") or ()}
+    names: set[str] = set()
+    paths: set[str] = set()
+    volume_devices = container["volumeDevices"] or ()
+    if volume_devices and not host_users:
+        errors.append(forbidden(f"{field}.volumeDevices", "when `pod.Spec.HostUsers` is false"))
+    for i, device in enumerate(volume_devices):
+        at, name, path = f"{field}.volumeDevices[{i}]", device.get("name", ""), device.get("devicePath", "")
+        volume = volumes.get(name)
+        if not name:
+            errors.append(required(f"{at}.name"))
+        if name in names:
+            errors.append(invalid(f"{at}.name", name, "must be unique"))
+        if volume is None:
+            errors.append(not_found(f"{at}.name", name))
+        elif "persistentVolumeClaim" not in volume and "ephemeral" not in volume:
+            detail = "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode"
+            errors.append(invalid(f"{at}.name", name, detail))
+        if not path:
+            errors.append(required(f"{at}.devicePath"))
+        if path in paths:
+            errors.append(invalid(f"{at}.devicePath", path, "must be unique"))
+        if ".." in path.split("/"):
+            errors.append(invalid(f"{at}.devicePath", path, "can not contain backsteps ('..')"))
+        else:
+            paths.add(path)
+        if name in mounted:
+            errors.append(invalid(f"{at}.name", name, "must not already exist in volumeMounts"))
+        if path in mounted.values():
+            errors.append(invalid(f"{at}.devicePath", path, "must not already exist as a path in volumeMounts"))
+        if name:
+            names.add(name)
+    return errors
+
+
+# Validation of probes and lifecycle handlers (core/validation, validateProbe and validateHandler).
+
+PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
+_NUMBERS = ("initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")
+_PROBE_HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
+_LIFECYCLE_HANDLERS = ("exec", "httpGet", "tcpSocket", "sleep")
+_MORE_THAN_ONE = "may not specify more than 1 handler type"
+
+
+def probe(field: str, kind: str, probe: Obj) -> list[FieldError]:
+    """Validate a probe that has its defaults. `kind`: one of PROBES."""
+    errors = _handler(field, probe, _PROBE_HANDLERS, None)
+    for name in _NUMBERS:
+        if probe.get(name, 0) < 0:
+            errors += not_negative(f"{field}.{name}", probe[name])
+    grace = probe.get("terminationGracePeriodSeconds")
+    if grace is not None and grace <= 0:
+        errors.append(invalid(f"{field}.terminationGracePeriodSeconds", grace, "must be greater than 0"))
+    if kind == "readinessProbe":
+        if grace is not None:
+            detail = "must not be set for readinessProbes"
+            errors.append(invalid(f"{field}.terminationGracePeriodSeconds", grace, detail))
+    elif probe.get("successThreshold", 0) != 1:
+        errors.append(invalid(f"{field}.successThreshold", probe.get("successThreshold", 0), "must be 1"))
+    return errors
+
+
+def lifecycle(field: str, hooks: Obj, grace: int | None) -> list[FieldError]:
+    """Validate lifecycle hooks. `grace`: the pod's grace period in seconds, the maximum for a sleep."""
+    errors: list[FieldError] = []
+    for name in ("postStart", "preStop"):
+        if name in hooks:
+            errors += _handler(f"{field}.{name}", hooks[name], _LIFECYCLE_HANDLERS, grace)
+    return errors
+
+
+def _handler(field: str, handler: Obj, kinds: tuple[str, ...], grace: int | None) -> list[FieldError]:
+    handler_kinds = [kind for kind in kinds if kind in handler]
+    if not handler_kinds:
+        return [required(field, "must specify a handler type")]
+    first = handler_kinds[0]
+    errors = _action(f"{field}.{first}", first, handler[first], grace)
+    return errors + [forbidden(f"{field}.{kind}", _MORE_THAN_ONE) for kind in handler_kinds[1:]]
+
+
+def _action(field: str, kind: str, action: Obj, grace: int | None) -> list[FieldError]:
+    match kind:
+        case "exec":
+            return [] if action.get("command") else [required(f"{field}.command")]
+        case "httpGet":
+            return _http_get(field, action)
+        case "sleep":
+            seconds = action.get("seconds", 0)
+            if grace is not None and not 0 <= seconds <= grace:
+                detail = f"must be non-negative and less than terminationGracePeriodSeconds ({grace})"
+                return [invalid(field, seconds, detail)]
+            return []
+        case _:
+            return port(f"{field}.port", action.get("port", 0))
+
+
+def _http_get(field: str, action: Obj) -> list[FieldError]:
+    errors: list[FieldError] = []
+    if not action.get("path"):
+        errors.append(required(f"{field}.path"))
+    errors += port(f"{field}.port", action.get("port", 0))
+    scheme = action.get("scheme", "")
+    if scheme not in ("HTTP", "HTTPS"):
+        errors.append(not_supported(f"{field}.scheme", scheme, ["HTTP", "HTTPS"]))
+    for header in action.get("httpHeaders") or ():
+        name = header.get("name", "")
+        errors += each_invalid(f"{field}.httpHeaders", name, header_name_errors(name))
+    return errors
+
+
+def port(field: str, port: int | str) -> list[FieldError]:
+    """Validate a port number or name."""
+    messages = port_errors(port) if isinstance(port, int) else port_name_errors(port)
+    return each_invalid(field, port, messages) if messages else []
+
 
 PROTOCOLS = ["SCTP", "TCP", "UDP"]
 RESTART_POLICIES = ["Always", "Never", "OnFailure"]
@@ -90,7 +287,7 @@ def init(
         if container.get("restartPolicy") == "Always":
             errors += _running(at, container, context)
         else:
-            running = ("lifecycle", *probes.PROBES)
+            running = ("lifecycle", *PROBES)
             errors += [forbidden(f"{at}.{kind}", _NOT_INIT) for kind in running if kind in container]
     return errors
 
@@ -173,10 +370,10 @@ def _running(field: str, container: Obj, context: PodContext) -> list[FieldError
     """Validate lifecycle hooks and probes."""
     errors: list[FieldError] = []
     if "lifecycle" in container:
-        errors += probes.lifecycle(f"{field}.lifecycle", container["lifecycle"], context.grace)
-    for kind in probes.PROBES:
+        errors += lifecycle(f"{field}.lifecycle", container["lifecycle"], context.grace)
+    for kind in PROBES:
         if kind in container:
-            errors += probes.probe(f"{field}.{kind}", kind, container[kind])
+            errors += probe(f"{field}.{kind}", kind, container[kind])
     return errors
 
 

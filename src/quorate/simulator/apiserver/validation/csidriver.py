@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, not_supported, required
-from quorate.simulator.apiserver.validation.volume_sources import driver_name
+from quorate.simulator.apiserver.validation.volumes import driver_name
 
 RESOURCE = "csidrivers.storage.k8s.io"
 LIFECYCLES = ("Ephemeral", "Persistent")

@@ -3,7 +3,7 @@
 from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, each_invalid, invalid, required
-from quorate.simulator.apiserver.validation.volume_sources import driver_name
+from quorate.simulator.apiserver.validation.volumes import driver_name
 
 RESOURCE = "csinodes.storage.k8s.io"
 

@@ -2,10 +2,12 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_negative, required
-from quorate.simulator.apiserver.validation.percents import at_most_100_percent, int_or_percent, is_zero
-from quorate.simulator.apiserver.validation.pod_template import pod_template
+from quorate.simulator.apiserver.validation.pod_spec import pod_template
 from quorate.simulator.apiserver.validation.selectors import compiles, internal_selector, label_selector
 from quorate.simulator.apiserver.validation.workloads import (
+    at_most_100_percent,
+    int_or_percent,
+    is_zero,
     labels_match,
     not_decremented,
     not_negative_counts,

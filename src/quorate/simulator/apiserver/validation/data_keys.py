@@ -1,8 +1,7 @@
 """Validation of the keys, size and immutability of ConfigMaps and Secrets."""
 
 from quorate.kube import Obj
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, forbidden
-from quorate.simulator.apiserver.validation.texts import config_key_errors
+from quorate.simulator.apiserver.validation.errors import FieldError, config_key_errors, each_invalid, forbidden
 
 MAX_BYTES = 1024 * 1024
 

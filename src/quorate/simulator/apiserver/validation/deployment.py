@@ -2,9 +2,11 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, not_negative, required
-from quorate.simulator.apiserver.validation.percents import at_most_100_percent, int_or_percent, is_zero
 from quorate.simulator.apiserver.validation.workloads import (
+    at_most_100_percent,
     has_plausible_counts,
+    int_or_percent,
+    is_zero,
     not_decremented,
     not_greater,
     not_negative_counts,

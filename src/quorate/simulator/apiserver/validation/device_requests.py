@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.cel.types import BOOL, DYN, STRING, Type, map_of, opaque
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -16,7 +17,7 @@ from quorate.simulator.apiserver.validation.errors import (
     too_long,
     too_many,
 )
-from quorate.simulator.apiserver.validation.volume_sources import driver_name
+from quorate.simulator.apiserver.validation.volumes import driver_name
 
 MAX_ITEMS, MAX_ALTERNATIVES = 32, 8
 MAX_EXPRESSION_LENGTH, MAX_COST = 10 * 1024, 1_000_000
@@ -137,7 +138,6 @@ def _selector(selector: Obj, at: str) -> list[FieldError]:
 def _expression(text: str, field: str) -> list[FieldError]:
     from quorate.kube.cel.program import CompileError, compile_text
     from quorate.kube.cel.types import BOOL, DYN
-    from quorate.simulator.apiserver.validation.device_types import DEVICE
 
     try:
         program = compile_text(text, {"device": DEVICE})
@@ -160,3 +160,19 @@ def _references(selection: Obj, names: dict[str, set[Any]], at: str) -> list[Fie
         if parts[0] not in names or (len(parts) == 2 and parts[1] not in names[parts[0]]):
             errors.append(invalid(field, name, _REFERENCE))
     return errors
+
+
+# CEL types for the selectors of devices (Kubernetes: dynamic-resource-allocation/cel).
+
+_ATTRIBUTES = Type("map", (STRING, map_of(STRING, DYN)), max_size=32)
+_CAPACITIES = Type("map", (STRING, map_of(STRING, opaque("kubernetes.Quantity"))), max_size=32)
+DEVICE = Type(
+    "object",
+    name="kubernetes.DRADevice",
+    fields={
+        "driver": Type("string", max_size=63),
+        "attributes": _ATTRIBUTES,
+        "capacity": _CAPACITIES,
+        "allowMultipleAllocations": BOOL,
+    },
+)

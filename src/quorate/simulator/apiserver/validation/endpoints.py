@@ -5,9 +5,15 @@ from functools import lru_cache
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.endpointslice import special_errors
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, not_supported, required
+from quorate.simulator.apiserver.validation.errors import (
+    FieldError,
+    each_invalid,
+    ip_errors,
+    not_supported,
+    port_errors,
+    required,
+)
 from quorate.simulator.apiserver.validation.service_ports import PROTOCOLS
-from quorate.simulator.apiserver.validation.texts import ip_errors, port_errors
 
 RESOURCE = "endpoints"
 

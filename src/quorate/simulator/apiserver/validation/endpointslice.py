@@ -6,17 +6,18 @@ from ipaddress import ip_address
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import (
+    IPV4,
     FieldError,
     duplicate,
     each_invalid,
     immutable,
     not_supported,
+    port_errors,
     required,
     too_many,
 )
 from quorate.simulator.apiserver.validation.meta import labels
 from quorate.simulator.apiserver.validation.service_ports import PROTOCOLS
-from quorate.simulator.apiserver.validation.texts import IPV4, port_errors
 
 RESOURCE = "endpointslices.discovery.k8s.io"
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")

@@ -5,8 +5,16 @@ from collections.abc import Sequence
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation import meta
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
-from quorate.simulator.apiserver.validation.texts import config_key_errors, env_name_errors, subdomain_prefix_errors
+from quorate.simulator.apiserver.validation.errors import (
+    FieldError,
+    config_key_errors,
+    each_invalid,
+    env_name_errors,
+    invalid,
+    not_supported,
+    required,
+    subdomain_prefix_errors,
+)
 
 VARIABLE_FIELDS = frozenset(
     {

@@ -9,11 +9,11 @@ from quorate.simulator.apiserver.validation.errors import (
     forbidden,
     invalid,
     not_supported,
+    path_segment_errors,
     required,
 )
 from quorate.simulator.apiserver.validation.quantities import quantity_not_negative
-from quorate.simulator.apiserver.validation.resource_names import container_resource_name
-from quorate.simulator.apiserver.validation.texts import path_segment_errors
+from quorate.simulator.apiserver.validation.resources import container_resource_name
 from quorate.simulator.apiserver.validation.workloads import not_negative_counts
 
 RESOURCE = "horizontalpodautoscalers.autoscaling"

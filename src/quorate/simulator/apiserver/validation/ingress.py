@@ -5,13 +5,17 @@ import re
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
-from quorate.simulator.apiserver.validation.texts import (
+from quorate.simulator.apiserver.validation.errors import (
+    FieldError,
     at_most,
+    each_invalid,
+    invalid,
     ip_errors,
+    not_supported,
     path_segment_errors,
     port_errors,
     port_name_errors,
+    required,
 )
 
 RESOURCE = "ingresses.networking.k8s.io"

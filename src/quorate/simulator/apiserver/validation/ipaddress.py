@@ -2,8 +2,13 @@
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, immutable, required
-from quorate.simulator.apiserver.validation.texts import path_segment_errors
+from quorate.simulator.apiserver.validation.errors import (
+    FieldError,
+    each_invalid,
+    immutable,
+    path_segment_errors,
+    required,
+)
 
 RESOURCE = "ipaddresses.networking.k8s.io"
 

@@ -12,7 +12,7 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.quantities import is_extended
-from quorate.simulator.apiserver.validation.resource_names import container_resource_name, resource_name
+from quorate.simulator.apiserver.validation.resources import container_resource_name, resource_name
 
 RESOURCE = "limitranges"
 TYPES = frozenset({"Pod", "Container", "PersistentVolumeClaim"})

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, label_value_errors, qualified_name_errors
-from quorate.simulator.apiserver.validation import texts
+from quorate.simulator.apiserver.validation import errors as texts
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     each_invalid,

@@ -1,8 +1,12 @@
 """Validation of MutatingAdmissionPolicy (Kubernetes: pkg/apis/admissionregistration/validation)."""
 
 from quorate.kube import Obj
-from quorate.simulator.apiserver.validation.admission_policies import common_fields, expression_types, variables
-from quorate.simulator.apiserver.validation.admission_rules import expression
+from quorate.simulator.apiserver.validation.admission_policies import (
+    common_fields,
+    expression,
+    expression_types,
+    variables,
+)
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_supported, required
 
 RESOURCE = "mutatingadmissionpolicies.admissionregistration.k8s.io"

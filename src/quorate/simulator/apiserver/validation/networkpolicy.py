@@ -6,14 +6,16 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
+    cidr_errors,
     each_invalid,
     forbidden,
     invalid,
     not_supported,
+    port_errors,
+    port_name_errors,
     required,
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector
-from quorate.simulator.apiserver.validation.texts import cidr_errors, port_errors, port_name_errors
 
 RESOURCE = "networkpolicies.networking.k8s.io"
 PROTOCOLS = ("TCP", "UDP", "SCTP")

@@ -4,6 +4,7 @@ from quorate.kube import Obj
 from quorate.kube.names import label_value_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
+    cidr_errors,
     duplicate,
     each_invalid,
     forbidden,
@@ -13,7 +14,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.meta import label_name
 from quorate.simulator.apiserver.validation.quantities import resource_amount
-from quorate.simulator.apiserver.validation.texts import cidr_errors
 
 RESOURCE = "nodes"
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")

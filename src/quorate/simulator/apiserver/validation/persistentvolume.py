@@ -5,9 +5,9 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.claim_specs import access_modes, class_name, volume_mode
-from quorate.simulator.apiserver.validation.diff import diff_text
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
+    diff_text,
     forbidden,
     immutable,
     invalid,
@@ -16,7 +16,7 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.paths import no_backsteps
 from quorate.simulator.apiserver.validation.quantities import positive
-from quorate.simulator.apiserver.validation.volume_sources import driver_name, host_path, nfs
+from quorate.simulator.apiserver.validation.volumes import driver_name, host_path, nfs
 
 RESOURCE = "persistentvolumes"
 RECLAIM = ("Delete", "Recycle", "Retain")

@@ -7,10 +7,9 @@ admission plugin PersistentVolumeClaimResize decides whether a claim may grow.
 from quorate.kube import Obj
 from quorate.kube.claims import BETA_CLASS, annotation, requested_storage
 from quorate.kube.quantity import compare
-from quorate.simulator.apiserver.copy_field import copy_field
+from quorate.simulator.apiserver.disabled_fields import copy_field
 from quorate.simulator.apiserver.validation.claim_specs import claim_spec
-from quorate.simulator.apiserver.validation.diff import diff_text
-from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, immutable
+from quorate.simulator.apiserver.validation.errors import FieldError, diff_text, forbidden, immutable
 from quorate.simulator.apiserver.validation.quantities import resource_amount
 
 RESOURCE = "persistentvolumeclaims"

@@ -3,21 +3,26 @@
 from collections.abc import Sequence
 
 from quorate.kube import Obj
+from quorate.kube.caches import skipping_valid
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation import containers, meta, resources, security
 from quorate.simulator.apiserver.validation.errors import (
+    MAX_INT32,
     FieldError,
+    at_most,
+    between,
     duplicate,
     each_invalid,
     forbidden,
     invalid,
+    ip_errors,
     one_of,
     required,
+    search_domain_errors,
 )
-from quorate.simulator.apiserver.validation.placement import affinity, tolerations
-from quorate.simulator.apiserver.validation.pod_resources import pod_resources
-from quorate.simulator.apiserver.validation.spread import spread_constraints
-from quorate.simulator.apiserver.validation.texts import MAX_INT32, at_most, between, ip_errors, search_domain_errors
+from quorate.simulator.apiserver.validation.placement import affinity, spread_constraints, tolerations
+from quorate.simulator.apiserver.validation.resources import pod_resources
+from quorate.simulator.apiserver.validation.security import matching_profiles, pod_annotations
 from quorate.simulator.apiserver.validation.volumes import volumes
 
 RESTART_POLICIES = ["Always", "OnFailure", "Never"]
@@ -214,4 +219,23 @@ def _host_aliases(field: str, aliases: Sequence[Obj]) -> list[FieldError]:
         errors += each_invalid(f"{field}[{i}].ip", ip, ip_errors(ip))
         for j, name in enumerate(alias.get("hostnames") or ()):
             errors += each_invalid(f"{field}[{i}].hostnames[{j}]", name, dns1123_subdomain_errors(name))
+    return errors
+
+
+# Validation of a pod template (core/validation, ValidatePodTemplateSpec).
+
+_template_spec = skipping_valid(pod_spec)
+
+
+def pod_template(path: str, template: Obj) -> list[FieldError]:
+    """Validate the template at `path`. In Kubernetes' messages the paths of labels and annotations lack `metadata`."""
+    metadata, spec = template.get("metadata") or {}, template.get("spec") or {}
+    annotations = metadata.get("annotations")
+    errors = meta.labels(f"{path}.labels", metadata.get("labels"))
+    errors += meta.annotations(f"{path}.annotations", annotations)
+    errors += pod_annotations(f"{path}.annotations", annotations, spec)
+    errors += _template_spec(f"{path}.spec", spec)
+    errors += matching_profiles(f"{path}.spec", annotations, spec)
+    if spec.get("ephemeralContainers"):
+        errors.append(forbidden(f"{path}.spec.ephemeralContainers", "ephemeral containers not allowed in pod template"))
     return errors

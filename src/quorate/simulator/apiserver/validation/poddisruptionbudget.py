@@ -2,8 +2,8 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_negative, not_supported
-from quorate.simulator.apiserver.validation.percents import at_most_100_percent, int_or_percent
 from quorate.simulator.apiserver.validation.selectors import internal_selector, label_selector
+from quorate.simulator.apiserver.validation.workloads import at_most_100_percent, int_or_percent
 
 RESOURCE = "poddisruptionbudgets.policy"
 POLICIES = ["AlwaysAllow", "IfHealthyBudget"]

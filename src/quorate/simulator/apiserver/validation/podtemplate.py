@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.apiserver.validation.pod_template import pod_template
+from quorate.simulator.apiserver.validation.pod_spec import pod_template
 
 RESOURCE = "podtemplates"
 

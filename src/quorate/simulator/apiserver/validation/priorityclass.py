@@ -1,7 +1,7 @@
 """Validation of PriorityClass (Kubernetes: pkg/apis/scheduling/validation)."""
 
 from quorate.kube import Obj
-from quorate.kube.priorities import HIGHEST_USER_DEFINABLE_PRIORITY, SYSTEM_PREFIX, system_classes
+from quorate.kube.pod import HIGHEST_USER_DEFINABLE_PRIORITY, SYSTEM_PREFIX, system_classes
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, immutable, not_supported
 
 RESOURCE = "priorityclasses.scheduling.k8s.io"

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors
-from quorate.simulator.apiserver.validation import texts
+from quorate.simulator.apiserver.validation import errors as texts
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
 
 GROUP = "rbac.authorization.k8s.io"

@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_negative, required
-from quorate.simulator.apiserver.validation.pod_template import pod_template
+from quorate.simulator.apiserver.validation.pod_spec import pod_template
 from quorate.simulator.apiserver.validation.selectors import internal_labels
 from quorate.simulator.apiserver.validation.workloads import NO_MATCH, not_greater, not_negative_counts, restart_always
 

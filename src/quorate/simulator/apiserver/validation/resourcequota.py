@@ -3,7 +3,7 @@
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, invalid, required
 from quorate.simulator.apiserver.validation.quantities import resource_amount
-from quorate.simulator.apiserver.validation.resource_names import is_quota_name, quota_name
+from quorate.simulator.apiserver.validation.resources import is_quota_name, quota_name
 
 RESOURCE = "resourcequotas"
 _COMPUTE = frozenset({"cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"})

@@ -4,7 +4,8 @@ from collections.abc import Callable, Collection, Sequence
 from functools import lru_cache
 
 from quorate.kube import Obj, quantity
-from quorate.kube.names import dns1123_label_errors
+from quorate.kube.names import dns1123_label_errors, qualified_name_errors
+from quorate.simulator.apiserver.defaults.pod import aggregate_resources
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     duplicate,
@@ -15,8 +16,61 @@ from quorate.simulator.apiserver.validation.errors import (
     not_supported,
     required,
 )
-from quorate.simulator.apiserver.validation.quantities import resource_amount
-from quorate.simulator.apiserver.validation.resource_names import container_resource_name, resource_name
+from quorate.simulator.apiserver.validation.quantities import INTEGER_RESOURCES, is_extended, resource_amount
+
+# Validation of resource names in quotas and limits (Kubernetes: pkg/apis/core/validation and core/helper).
+
+CONTAINER = frozenset({"cpu", "memory", "ephemeral-storage"})
+QUOTA = (
+    INTEGER_RESOURCES
+    | CONTAINER
+    | frozenset(
+        {
+            "requests.cpu",
+            "requests.memory",
+            "requests.ephemeral-storage",
+            "requests.storage",
+            "limits.cpu",
+            "limits.memory",
+            "limits.ephemeral-storage",
+        }
+    )
+)
+STANDARD = QUOTA | {"storage"}
+HUGE = ("hugepages-", "requests.hugepages-")
+
+
+def is_quota_name(name: str) -> bool:
+    return name in QUOTA or name.startswith(HUGE)
+
+
+@lru_cache(maxsize=4096)
+def resource_name(field: str, name: str) -> tuple[FieldError, ...]:
+    """Validate a resource name. Without a domain it must be a standard resource."""
+    errors = each_invalid(field, name, qualified_name_errors(name))
+    if not errors and "/" not in name and name not in STANDARD and not name.startswith(HUGE):
+        errors = [invalid(field, name, "must be a standard resource type or fully qualified")]
+    return tuple(errors)
+
+
+@lru_cache(maxsize=4096)
+def quota_name(field: str, name: str) -> tuple[FieldError, ...]:
+    errors = resource_name(field, name)
+    if "/" not in name and not is_quota_name(name):
+        return (*errors, invalid(field, name, "must be a standard resource for quota"))
+    return errors
+
+
+@lru_cache(maxsize=4096)
+def container_resource_name(field: str, name: str) -> tuple[FieldError, ...]:
+    errors = resource_name(field, name)
+    if "/" not in name:
+        if name not in CONTAINER and not name.startswith("hugepages-"):
+            return (*errors, invalid(field, name, "must be a standard resource for containers"))
+    elif "kubernetes.io/" not in name and not is_extended(name):
+        return (*errors, invalid(field, name, "doesn't follow extended resource name standard"))
+    return errors
+
 
 HUGE_PAGES = "hugepages-"
 POD_RESOURCES = ["cpu", HUGE_PAGES, "memory"]
@@ -112,4 +166,27 @@ def _claims(field: str, claims: Sequence[Obj], pod_claims: Collection[str]) -> l
         if name not in pod_claims:
             names = f": {', '.join(sorted(pod_claims))}" if pod_claims else " which is empty"
             errors.append(not_found(at, name, f"must be one of the names in pod.spec.resourceClaims{names}"))
+    return errors
+
+
+# Validation of pod-level resources (core/validation, validatePodResources).
+
+
+def pod_resources(path: str, spec: Obj, claims: Collection[str]) -> list[FieldError]:
+    field, resources = f"{path}.resources", spec["resources"]
+    errors: list[FieldError] = []
+    if resources.get("claims"):
+        errors.append(forbidden(f"{field}.claims", "claims cannot be set for Resources at pod-level"))
+    errors += requirements(field, resources, claims, pod_resource_name)
+    requests, limits = resources.get("requests") or {}, resources.get("limits") or {}
+    for name, container_total in aggregate_resources(spec, "requests").items():
+        request = requests.get(name, "0")
+        if quantity.compare(container_total, request) > 0:
+            detail = f"must be greater than or equal to aggregate container requests of {container_total}"
+            errors.append(invalid(f"{field}.requests[{name}]", request, detail))
+    for i, container in enumerate(spec.get("containers") or ()):
+        for name, limit in ((container.get("resources") or {}).get("limits") or {}).items():
+            if name in limits and quantity.compare(limit, limits[name]) > 0:
+                detail = f"must be less than or equal to pod limits of {limits[name]}"
+                errors.append(invalid(f"{field}.containers[{i}][{name}].limits", limit, detail))
     return errors

@@ -18,7 +18,7 @@ from quorate.simulator.apiserver.validation.errors import (
     too_many,
 )
 from quorate.simulator.apiserver.validation.placement import node_selector
-from quorate.simulator.apiserver.validation.volume_sources import driver_name
+from quorate.simulator.apiserver.validation.volumes import driver_name
 
 RESOURCE = "resourceslices.resource.k8s.io"
 

@@ -5,8 +5,8 @@ from base64 import b64decode
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.patch.golang import json_kind
-from quorate.simulator.apiserver.json_errors import syntax_error
+from quorate.kube.patch.json_patch import json_kind
+from quorate.simulator.apiserver.negotiate import syntax_error
 from quorate.simulator.apiserver.validation.data_keys import MAX_BYTES, encoded_bytes, immutable_errors, keys
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, invalid, required, too_long
 

@@ -8,9 +8,10 @@ from quorate.simulator.apiserver.validation.errors import (
     each_invalid,
     forbidden,
     not_supported,
+    port_errors,
+    port_name_errors,
     required,
 )
-from quorate.simulator.apiserver.validation.texts import port_errors, port_name_errors
 
 PROTOCOLS = ("SCTP", "TCP", "UDP")
 

@@ -4,8 +4,14 @@ import ipaddress
 
 from quorate.kube import Obj
 from quorate.kube.string_formats import is_cidr
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, immutable, invalid, required
-from quorate.simulator.apiserver.validation.texts import cidr_errors
+from quorate.simulator.apiserver.validation.errors import (
+    FieldError,
+    cidr_errors,
+    each_invalid,
+    immutable,
+    invalid,
+    required,
+)
 
 RESOURCE = "servicecidrs.networking.k8s.io"
 

@@ -12,12 +12,14 @@ from quorate.simulator.apiserver.validation.errors import (
     not_supported,
     required,
 )
-from quorate.simulator.apiserver.validation.percents import at_most_100_percent, int_or_percent, is_zero
-from quorate.simulator.apiserver.validation.pod_template import pod_template
-from quorate.simulator.apiserver.validation.pod_update import semantic_equal
+from quorate.simulator.apiserver.validation.pod import semantic_equal
+from quorate.simulator.apiserver.validation.pod_spec import pod_template
 from quorate.simulator.apiserver.validation.selectors import compiles, internal_selector
 from quorate.simulator.apiserver.validation.workloads import (
+    at_most_100_percent,
     has_plausible_counts,
+    int_or_percent,
+    is_zero,
     labels_match,
     not_decremented,
     not_greater,

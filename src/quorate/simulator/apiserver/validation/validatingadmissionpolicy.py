@@ -2,8 +2,12 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation import meta
-from quorate.simulator.apiserver.validation.admission_policies import common_fields, expression_types, variables
-from quorate.simulator.apiserver.validation.admission_rules import expression
+from quorate.simulator.apiserver.validation.admission_policies import (
+    common_fields,
+    expression,
+    expression_types,
+    variables,
+)
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, invalid, not_supported, required
 
 RESOURCE = "validatingadmissionpolicies.admissionregistration.k8s.io"

@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, required
-from quorate.simulator.apiserver.validation.volume_sources import driver_name
+from quorate.simulator.apiserver.validation.volumes import driver_name
 
 RESOURCE = "volumeattachments.storage.k8s.io"
 

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 
 from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors
-from quorate.simulator.apiserver.validation.admission_rules import (
+from quorate.simulator.apiserver.validation.admission_policies import (
     FAILURE_POLICIES,
     MATCH_POLICIES,
     match_conditions,
@@ -18,10 +18,10 @@ from quorate.simulator.apiserver.validation.errors import (
     each_invalid,
     invalid,
     not_supported,
+    port_errors,
     required,
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector
-from quorate.simulator.apiserver.validation.texts import port_errors
 
 REVIEW_VERSIONS = ("v1", "v1beta1")
 SIDE_EFFECTS = ("None", "NoneOnDryRun")

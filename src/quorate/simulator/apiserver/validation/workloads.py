@@ -6,14 +6,16 @@ from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
+    each_invalid,
     forbidden,
     invalid,
     not_negative,
     not_supported,
+    percent_errors,
     required,
 )
-from quorate.simulator.apiserver.validation.pod_template import pod_template
-from quorate.simulator.apiserver.validation.pod_update import semantic_equal
+from quorate.simulator.apiserver.validation.pod import semantic_equal
+from quorate.simulator.apiserver.validation.pod_spec import pod_template
 from quorate.simulator.apiserver.validation.selectors import (
     compiles,
     internal_labels,
@@ -114,3 +116,26 @@ def unchanged_selector(spec: Obj, old_spec: Obj) -> list[FieldError]:
 
 def unchanged(field: str, new: Any, old: Any, shown_value: Any) -> list[FieldError]:
     return [] if semantic_equal(new, old) else [invalid(field, shown_value, "field is immutable")]
+
+
+# Validation of IntOrString percentages (apps/validation, ValidatePositiveIntOrPercent and IsNotMoreThan100Percent).
+
+
+def int_or_percent(field: str, value: int | str) -> list[FieldError]:
+    if isinstance(value, int):
+        return not_negative(field, value)
+    return each_invalid(field, value, percent_errors(value))
+
+
+def at_most_100_percent(field: str, value: int | str) -> list[FieldError]:
+    """Return an error for a percentage above 100."""
+    if isinstance(value, str) and not percent_errors(value) and int(value[:-1]) > 100:
+        return [invalid(field, value, "must not be greater than 100%")]
+    return []
+
+
+def is_zero(value: int | str) -> bool:
+    """Whether the number or percentage is 0; invalid text counts as 0."""
+    if isinstance(value, int):
+        return value == 0
+    return bool(percent_errors(value)) or int(value[:-1]) == 0

@@ -1,9 +1,7 @@
 """Attach volumes to the nodes of the pods that use them, and detach them (Kubernetes: pkg/controller/volume/attachdetach)."""
 
 from quorate.simulator.controllers.attachdetach import nodes
-from quorate.simulator.controllers.attachdetach.decide import decide
-from quorate.simulator.controllers.attachdetach.snapshot import INDEXES, take_snapshot
-from quorate.simulator.controllers.attachdetach.watches import WATCHES
+from quorate.simulator.controllers.attachdetach.decide import INDEXES, WATCHES, decide, take_snapshot
 from quorate.simulator.runtime.controller import Controller
 
 USER = "system:serviceaccount:kube-system:attachdetach-controller"

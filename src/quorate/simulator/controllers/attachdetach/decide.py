@@ -1,15 +1,176 @@
 """Sync one volume: detach first, then attach (Kubernetes: attachdetach/reconciler/reconciler.go)."""
 
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.attachments import VOLUME_ATTACHMENTS, allows_multi_attach, attachment_name, is_attached, node_of
+from quorate.kube.claims import (
+    ATTACHMENTS_BY_NODE,
+    ATTACHMENTS_BY_VOLUME,
+    CSI_DRIVERS,
+    VOLUME_ATTACHMENTS,
+    allows_multi_attach,
+    attachment_name,
+    by_node,
+    by_volume,
+    driver_of,
+    is_attached,
+    must_attach,
+    node_of,
+    unique_volume_name,
+    volume_of,
+)
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.pod import is_ready
+from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating
+from quorate.kube.ports import Reader
 from quorate.kube.taints import is_out_of_service
-from quorate.simulator.controllers.attachdetach import events
-from quorate.simulator.controllers.attachdetach.snapshot import Memory, NodeTime, Snapshot
-from quorate.simulator.runtime.plan import IGNORE_EXISTING, IGNORE_NOT_FOUND, NOTHING, Action, Create, Delete, Plan, Ref
+from quorate.simulator.runtime.controller import Index, Watch
+from quorate.simulator.runtime.plan import (
+    IGNORE_EXISTING,
+    IGNORE_NOT_FOUND,
+    NOTHING,
+    Action,
+    Create,
+    Delete,
+    Key,
+    Plan,
+    RecordEvent,
+    Ref,
+)
+
+# The snapshot of one volume: where it is needed, attached and mounted.
+
+VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
+
+
+class NodeTime(NamedTuple):
+    node: str
+    at: Instant
+
+
+class Memory(NamedTuple):
+    """attaching            nodes with a pending attachment, and since when
+    detaching            nodes that still have the unneeded volume mounted, and since when
+    multi_attach_errors  nodes whose pods have a Multi-Attach event already
+    attach_errors        (node, time) of attach errors that have been reported
+    """
+
+    attaching: tuple[NodeTime, ...] = ()
+    detaching: tuple[NodeTime, ...] = ()
+    multi_attach_errors: frozenset[str] = frozenset()
+    attach_errors: frozenset[tuple[str, str]] = frozenset()
+
+
+BLANK = Memory()
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """volume       None if deleted
+    desired      node -> its pods that use the volume
+    attachments  all VolumeAttachments of the volume
+    nodes        existing nodes with an attachment, by name
+    mounted      nodes whose kubelet reports the volume in use
+    """
+
+    name: str
+    volume: Obj | None
+    desired: Mapping[str, Sequence[Obj]]
+    attachments: Sequence[Obj]
+    nodes: Mapping[str, Obj]
+    mounted: frozenset[str]
+    memory: Memory = BLANK
+
+
+INDEXES = (
+    Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, by_volume),
+    Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_NODE, by_node),
+)
+
+
+def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot | None:
+    name = key[1]
+    volume = reader.get(VOLUMES, "", name)
+    attachments = reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, name)
+    desired: dict[str, list[Obj]] = {}
+    if volume is not None and must_attach(volume, reader.get(CSI_DRIVERS, "", driver_of(volume))):
+        for pod in _pods_of_claim(reader, volume):
+            node = pod["spec"].get("nodeName")
+            if node and needs_volumes(pod) and reader.get("nodes", "", node) is not None:
+                desired.setdefault(node, []).append(pod)
+    if not desired and not attachments:
+        return None
+    nodes_by_name = {node_of(a): reader.get("nodes", "", node_of(a)) for a in attachments}
+    nodes = {at: node for at, node in nodes_by_name.items() if node is not None}
+    # The state on a deleted node is unknown, so the volume counts as mounted there.
+    mounted = {
+        at for at in nodes_by_name if at not in nodes or (volume is not None and _has_mounted(nodes[at], volume))
+    }
+    return Snapshot(name, volume, desired, attachments, nodes, frozenset(mounted), memory or BLANK)
+
+
+def _pods_of_claim(reader: Reader, volume: Obj) -> Iterable[Obj]:
+    """Return the pods that use the volume's bound claim."""
+    ref = volume["spec"].get("claimRef")
+    if not ref:
+        return ()
+    claim = reader.get(CLAIMS, ref.get("namespace", ""), ref.get("name", ""))
+    if claim is None or claim["spec"].get("volumeName") != volume["metadata"]["name"]:
+        return ()
+    if (claim.get("status") or {}).get("phase") != "Bound":
+        return ()
+    return reader.indexed("pods", "claim", f"{ref['namespace']}/{ref['name']}")
+
+
+def needs_volumes(pod: Obj) -> bool:
+    """Whether a pod still needs its volumes: it has not finished, and if it is terminating, a container still runs."""
+    if is_finished(pod):
+        return False
+    if not is_terminating(pod):
+        return True
+    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    return any("running" in (c.get("state") or {}) for c in statuses)
+
+
+def _has_mounted(node: Obj, volume: Obj) -> bool:
+    in_use: Sequence[str] = (node.get("status") or {}).get("volumesInUse") or ()
+    return bool(in_use) and bool(driver_of(volume)) and unique_volume_name(volume) in in_use
+
+
+# Events of the attach/detach controller, as Kubernetes words them. They regard the pods that wait for the volume.
+
+
+def attached_events(volume: str, pods: Sequence[Obj]) -> list[RecordEvent]:
+    """The trailing space is Kubernetes' own."""
+    message = f'AttachVolume.Attach succeeded for volume "{volume}" '
+    return [RecordEvent(pod, "Normal", "SuccessfulAttachVolume", message) for pod in pods]
+
+
+def failed_events(volume: str, pods: Sequence[Obj], error: str) -> list[RecordEvent]:
+    message = f'AttachVolume.Attach failed for volume "{volume}" : {error}'
+    return [RecordEvent(pod, "Warning", "FailedAttachVolume", message) for pod in pods]
+
+
+def multi_attach_events(volume: str, pods: Sequence[Obj], others: Mapping[str, Sequence[Obj]]) -> list[RecordEvent]:
+    """`others`: node -> pods that use the volume there. Pods of other namespaces are counted, not named."""
+    return [_multi_attach_event(volume, pod, [o for some in others.values() for o in some]) for pod in pods]
+
+
+def _multi_attach_event(volume: str, pod: Obj, others: Sequence[Obj]) -> RecordEvent:
+    same_namespace = [
+        o["metadata"]["name"] for o in others if o["metadata"]["namespace"] == pod["metadata"]["namespace"]
+    ]
+    other_namespaces = len(others) - len(same_namespace)
+    if not others:
+        message = "Volume is already exclusively attached to one node and can't be attached to another"
+    elif same_namespace:
+        message = f"Volume is already used by pod(s) {', '.join(same_namespace)}"
+        message += f" and {other_namespaces} pod(s) in different namespaces" if other_namespaces else ""
+    else:
+        message = f"Volume is already used by {other_namespaces} pod(s) in different namespaces"
+    return RecordEvent(pod, "Warning", "FailedAttachVolume", f'Multi-Attach error for volume "{volume}" {message}')
+
 
 MAX_UNMOUNT_WAIT: Duration = 6 * MINUTE
 """How long to wait for an unready node to unmount an unused volume (maxWaitForUnmountDuration)."""
@@ -46,7 +207,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
             context.multi_attach_errors.add(node)
             if node not in snapshot.memory.multi_attach_errors:
                 others = {at: snapshot.desired[at] for at in sorted(attachments) if at in snapshot.desired}
-                context.actions += events.multi_attach_events(snapshot.name, snapshot.desired[node], others)
+                context.actions += multi_attach_events(snapshot.name, snapshot.desired[node], others)
     memory = Memory(
         tuple(NodeTime(*entry) for entry in context.attaching.items()),
         tuple(NodeTime(*entry) for entry in context.detaching.items()),
@@ -96,7 +257,7 @@ def _check_attachment(context: _SyncContext, snapshot: Snapshot, node: str, atta
         return
     if is_attached(attachment):
         if since is not None:
-            context.actions += events.attached_events(snapshot.name, pods)
+            context.actions += attached_events(snapshot.name, pods)
         return
     since = now if since is None else since
     error = (attachment.get("status") or {}).get("attachError")
@@ -104,12 +265,74 @@ def _check_attachment(context: _SyncContext, snapshot: Snapshot, node: str, atta
         error_id = (node, str(error.get("time")))
         context.attach_errors.add(error_id)
         if error_id not in snapshot.memory.attach_errors:
-            context.actions += events.failed_events(snapshot.name, pods, error.get("message", ""))
+            context.actions += failed_events(snapshot.name, pods, error.get("message", ""))
     if now >= since + ATTACH_TIMEOUT:
         spec = attachment["spec"]
         handle = ((snapshot.volume or {}).get("spec", {}).get("csi") or {}).get("volumeHandle", "")
         message = f"timed out waiting for external-attacher of {spec['attacher']} CSI driver to attach volume {handle}"
-        context.actions += events.failed_events(snapshot.name, pods, message)
+        context.actions += failed_events(snapshot.name, pods, message)
         since = now
     context.attaching[node] = since
     context.due_times.append(since + ATTACH_TIMEOUT)
+
+
+# Watches that enqueue a volume: its pods, its claim, its attachments and their nodes.
+
+
+def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The volumes of a pod that is bound to a node, is deleted or no longer needs its volumes."""
+    pod = new if new is not None else old
+    assert pod is not None
+    node = pod["spec"].get("nodeName")
+    if not node or not pod["spec"].get("volumes"):
+        return ()
+    if old and new and old["spec"].get("nodeName") == node and needs_volumes(old) == needs_volumes(new):
+        return ()
+    namespace, keys = pod["metadata"]["namespace"], []
+    for name in claim_names(pod):
+        claim = reader.get(CLAIMS, namespace, name)
+        if claim is not None and claim["spec"].get("volumeName"):
+            keys.append(("", claim["spec"]["volumeName"]))
+    return keys
+
+
+def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The volumes of a claim whose binding changes."""
+    before = old["spec"].get("volumeName") if old is not None else None
+    after = new["spec"].get("volumeName") if new is not None else None
+    if before != after:
+        return [("", name) for name in (before, after) if name]
+    return (("", after),) if after and old and new and _phase(old) != _phase(new) else ()
+
+
+def _phase(claim: Obj) -> str | None:
+    return (claim.get("status") or {}).get("phase")
+
+
+def attachment_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    attachment = new if new is not None else old
+    assert attachment is not None
+    name = volume_of(attachment)
+    return (("", name),) if name else ()
+
+
+def node_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The volumes attached to a node whose readiness, out-of-service taint or volumesInUse changes."""
+    if old is not None and new is not None and _relevant_fields(old) == _relevant_fields(new):
+        return ()
+    node = new if new is not None else old
+    assert node is not None
+    attached = reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_NODE, node["metadata"]["name"])
+    return [("", name) for a in attached if (name := volume_of(a))]
+
+
+def _relevant_fields(node: Obj) -> tuple[bool, bool, list[str]]:
+    return is_ready(node), is_out_of_service(node), (node.get("status") or {}).get("volumesInUse") or []
+
+
+WATCHES = (
+    Watch("pods", pod_changed),
+    Watch(CLAIMS, claim_changed),
+    Watch(VOLUME_ATTACHMENTS, attachment_changed),
+    Watch("nodes", node_changed),
+)

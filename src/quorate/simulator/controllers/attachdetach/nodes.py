@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.attachments import (
+from quorate.kube.claims import (
     ATTACHMENTS_BY_NODE,
     VOLUME_ATTACHMENTS,
     driver_of,
@@ -16,7 +16,7 @@ from quorate.kube.attachments import (
 )
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
-from quorate.simulator.controllers.attachdetach.snapshot import VOLUMES
+from quorate.simulator.controllers.attachdetach.decide import VOLUMES
 from quorate.simulator.runtime.controller import Watch
 from quorate.simulator.runtime.plan import NOTHING, Key, Patch, Plan, Ref
 

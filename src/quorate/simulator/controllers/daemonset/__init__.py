@@ -3,9 +3,13 @@
 from typing import Any
 
 from quorate.kube.clock import Instant
-from quorate.simulator.controllers.daemonset.node_pods import DaemonSetIndex
-from quorate.simulator.controllers.daemonset.snapshot import INDEXES, take_snapshot
-from quorate.simulator.controllers.daemonset.watches import WATCHES, DaemonSetSelectors
+from quorate.simulator.controllers.daemonset.snapshot import (
+    INDEXES,
+    WATCHES,
+    DaemonSetIndex,
+    DaemonSetSelectors,
+    take_snapshot,
+)
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.runtime.plan import Plan
 

@@ -1,8 +1,6 @@
 """The Deployment controller (Kubernetes: pkg/controller/deployment)."""
 
-from quorate.simulator.controllers.deployment.decide import decide
-from quorate.simulator.controllers.deployment.snapshot import INDEXES, take_snapshot
-from quorate.simulator.controllers.deployment.watches import WATCHES
+from quorate.simulator.controllers.deployment.decide import INDEXES, WATCHES, decide, take_snapshot
 from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS = (

@@ -7,30 +7,46 @@ One sync of Kubernetes takes up to three here. In Kubernetes a status update in 
 of that sync fail with a conflict, and the sync is retried. Here the sync ends after such an update.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
 
 from quorate.kube import Obj, selectors
-from quorate.kube.clock import Instant
+from quorate.kube.clock import MILLISECOND, SECOND, Instant
+from quorate.kube.conditions import find_condition
+from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
-from quorate.kube.pod import condition, is_terminating
-from quorate.simulator.controllers.adoption import claim_objects
-from quorate.simulator.controllers.deployment import (
-    annotations,
-    conditions,
-    progress,
-    recreate,
-    rolling,
-    scaling,
-    status,
-)
-from quorate.simulator.controllers.deployment.amounts import is_rolling, replicas_of
-from quorate.simulator.controllers.deployment.conditions import PROGRESSING, Condition, has_progress_deadline
+from quorate.kube.pod import condition, is_finished, is_terminating
+from quorate.kube.ports import Reader
+from quorate.kube.times import parse_time
+from quorate.simulator.controllers.adoption import claim_objects, concerned_keys, orphan_namespace, owner_of
+from quorate.simulator.controllers.deployment import replicasets as annotations
+from quorate.simulator.controllers.deployment import replicasets as conditions
 from quorate.simulator.controllers.deployment.replicasets import (
+    AVAILABLE,
+    FAILURE,
+    PROGRESSING,
+    Condition,
+    active,
+    available_replicas_of,
     equal_ignoring_hash,
+    find_active_or_latest,
     find_new_replica_set,
+    has_progress_deadline,
+    is_rolling,
+    is_saturated,
+    max_surge,
+    max_unavailable,
     new_replica_set,
+    new_replica_set_name,
+    new_replicas,
+    oldest_first,
+    proportion,
+    replicas_of,
+    set_condition,
+    total_replicas,
 )
-from quorate.simulator.controllers.deployment.snapshot import REPLICA_SETS, Snapshot
+from quorate.simulator.runtime.controller import Index, Watch, own_key
 from quorate.simulator.runtime.plan import (
     IGNORE_NOT_FOUND,
     NOTHING,
@@ -38,14 +54,381 @@ from quorate.simulator.runtime.plan import (
     ActionEvents,
     Create,
     Delete,
+    Key,
     Plan,
     RecordEvent,
     Ref,
     Update,
 )
 
-_PAUSED = Condition(PROGRESSING, "Unknown", progress.PAUSED_REASON, "Deployment is paused")
-_RESUMED = Condition(PROGRESSING, "Unknown", progress.RESUMED_REASON, "Deployment is resumed")
+# A Deployment's status, summed up from its ReplicaSets (Kubernetes: pkg/controller/deployment/sync.go, progress.go).
+
+DEPLOYMENTS = "deployments.apps"
+_AVAILABLE = Condition(AVAILABLE, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
+_UNAVAILABLE = Condition(
+    AVAILABLE, "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability."
+)
+COUNTS = ("replicas", "updatedReplicas", "readyReplicas", "availableReplicas", "unavailableReplicas")
+
+
+def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: Instant) -> Obj:
+    """Return the status for these ReplicaSets. Of the conditions only Available is updated.
+
+    unavailableReplicas is relative to spec.replicas of the ReplicaSets, not of the Deployment: during Recreate, when all
+    are scaled to 0, it is 0.
+    """
+    old_status = deployment.get("status") or {}
+    replicas = ready = available = desired = 0
+    for replica_set in replica_sets:
+        reported = _status(replica_set)
+        replicas += reported.get("replicas", 0)
+        ready += reported.get("readyReplicas", 0)
+        available += reported.get("availableReplicas", 0)
+        desired += replicas_of(replica_set)
+    updated = _status(new).get("replicas", 0) if new is not None else 0
+    status: Obj = {"observedGeneration": deployment["metadata"].get("generation", 0)}
+    for field, value in zip(COUNTS, (replicas, updated, ready, available, max(0, desired - available)), strict=True):
+        if value:
+            status[field] = value
+    terminating = _terminating(replica_sets)
+    if terminating is not None:
+        status["terminatingReplicas"] = terminating
+    if old_status.get("collisionCount") is not None:
+        status["collisionCount"] = old_status["collisionCount"]
+    is_available = available >= replicas_of(deployment) - max_unavailable(deployment)
+    status["conditions"] = set_condition(
+        old_status.get("conditions") or [], _AVAILABLE if is_available else _UNAVAILABLE, now
+    )
+    return status
+
+
+def _status(replica_set: Obj) -> Obj:
+    return replica_set.get("status") or {}
+
+
+def _terminating(replica_sets: Sequence[Obj]) -> int | None:
+    """Return the sum of terminatingReplicas; None if an observed ReplicaSet does not report them."""
+    total = 0
+    for replica_set in replica_sets:
+        status = _status(replica_set)
+        terminating = status.get("terminatingReplicas")
+        if terminating is None and status.get("observedGeneration", 0):
+            return None
+        total += terminating or 0
+    return total
+
+
+def write(deployment: Obj, status: Obj) -> Update | None:
+    """Return the status update; None if nothing changes."""
+    old_status = {**(deployment.get("status") or {})}
+    if not old_status.get("conditions"):
+        old_status["conditions"] = []
+    if old_status == status:
+        return None
+    if not status["conditions"]:
+        status = {k: v for k, v in status.items() if k != "conditions"}
+    return Update(DEPLOYMENTS, {**deployment, "status": status}, "status")
+
+
+# The snapshot of one Deployment, its ReplicaSets, and for Recreate their pods.
+
+REPLICA_SETS, PODS = "replicasets.apps", "pods"
+ORPHANS = "deployment-orphan-replicasets"
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """replica_sets   owned ones, and orphans that match its selector
+    pods           uid of a ReplicaSet -> its pods; only for Recreate
+    name_conflict  an existing ReplicaSet with the name of the new one
+    """
+
+    deployment: Obj
+    replica_sets: Sequence[Obj]
+    pods: dict[str, Sequence[Obj]]
+    name_conflict: Obj | None = None
+
+
+INDEXES = (Index(REPLICA_SETS, ORPHANS, orphan_namespace),)
+
+
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
+    namespace, name = key
+    deployment = reader.get(DEPLOYMENTS, namespace, name)
+    if deployment is None:
+        return None
+    uid = deployment["metadata"]["uid"]
+    replica_sets = [*reader.indexed(REPLICA_SETS, "owner", uid), *reader.indexed(REPLICA_SETS, ORPHANS, namespace)]
+    pods: dict[str, Sequence[Obj]] = {}
+    if not is_rolling(deployment):
+        pods = {
+            replica_set["metadata"]["uid"]: reader.indexed(PODS, "owner", replica_set["metadata"]["uid"])
+            for replica_set in replica_sets
+        }
+    name_conflict = reader.get(REPLICA_SETS, namespace, new_replica_set_name(deployment)[0])
+    return Snapshot(deployment, replica_sets, pods, name_conflict)
+
+
+# Progress of a rollout: the Progressing condition, its deadline, and failures of ReplicaSets.
+#
+# (Kubernetes: pkg/controller/deployment/progress.go.)
+
+AVAILABLE_REASON, UPDATED_REASON, TIMED_OUT = "NewReplicaSetAvailable", "ReplicaSetUpdated", "ProgressDeadlineExceeded"
+CREATED_REASON, FOUND_REASON, NOT_CREATED_REASON = "NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetCreateError"
+PAUSED_REASON, RESUMED_REASON = "DeploymentPaused", "DeploymentResumed"
+
+
+def is_complete(deployment: Obj, status: Obj) -> bool:
+    """Whether all replicas are updated and available, no old pods exist, and the current spec is observed."""
+    desired = replicas_of(deployment)
+    if (
+        not status.get("availableReplicas", 0)
+        == status.get("updatedReplicas", 0)
+        == status.get("replicas", 0)
+        == desired
+    ):
+        return False
+    return status.get("observedGeneration", 0) >= deployment["metadata"].get("generation", 0)
+
+
+def _is_progressing(old: Obj, new: Obj) -> bool:
+    """Whether the new status has more updated, ready or available pods, or fewer old ones."""
+    for field in ("updatedReplicas", "readyReplicas", "availableReplicas"):
+        if new.get(field, 0) > old.get(field, 0):
+            return True
+    return _old_pods(new) < _old_pods(old)
+
+
+def _old_pods(status: Obj) -> int:
+    return status.get("replicas", 0) - status.get("updatedReplicas", 0)
+
+
+def _timed_out(deployment: Obj, progressing: Obj | None, now: Instant) -> bool:
+    if progressing is None or progressing.get("reason") == AVAILABLE_REASON:
+        return False
+    return progressing.get("reason") == TIMED_OUT or _deadline(deployment, progressing) < now
+
+
+def _deadline(deployment: Obj, progressing: Obj) -> Instant:
+    since = progressing.get("lastUpdateTime")
+    return (parse_time(since) if since else 0) + deployment["spec"]["progressDeadlineSeconds"] * SECOND
+
+
+def with_rollout_conditions(
+    deployment: Obj, status: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: Instant
+) -> Obj:
+    """Return the status with updated Progressing and ReplicaFailure conditions (syncRolloutStatus)."""
+    updated = status["conditions"]
+    if not has_progress_deadline(deployment):
+        updated = conditions.remove_condition(updated, PROGRESSING)
+    else:
+        updated = _progressing_conditions(deployment, status, new, now)
+    failure = _replica_set_failure(replica_sets, new)
+    if failure is None:
+        updated = conditions.remove_condition(updated, FAILURE)
+    else:
+        since = failure.get("lastTransitionTime")
+        new_failure = Condition(FAILURE, failure["status"], failure.get("reason", ""), failure.get("message", ""))
+        updated = conditions.set_condition(updated, new_failure, parse_time(since) if since else 0)
+    return {**status, "conditions": updated}
+
+
+def _progressing_conditions(deployment: Obj, status: Obj, new: Obj | None, now: Instant) -> list[Obj]:
+    """Update the Progressing condition. After a complete rollout, changes of pods no longer affect it."""
+    old_status = deployment.get("status") or {}
+    old_condition = condition(deployment, PROGRESSING)
+    current: list[Obj] = status["conditions"]
+    all_updated = status.get("replicas", 0) == status.get("updatedReplicas", 0)
+    if all_updated and old_condition is not None and old_condition.get("reason") == AVAILABLE_REASON:
+        return current
+    name = deployment["metadata"]["name"] if new is None else new["metadata"]["name"]
+    subject = f'{"Deployment" if new is None else "ReplicaSet"} "{name}"'
+    if is_complete(deployment, status):
+        complete = Condition(PROGRESSING, "True", AVAILABLE_REASON, f"{subject} has successfully progressed.")
+        return conditions.set_condition(current, complete, now)
+    if _is_progressing(old_status, status):
+        progressing = Condition(PROGRESSING, "True", UPDATED_REASON, f"{subject} is progressing.")
+        return conditions.replace_condition(current, old_condition, progressing, now)
+    if _timed_out(deployment, find_condition(current, PROGRESSING), now):
+        timed_out = Condition(PROGRESSING, "False", TIMED_OUT, f"{subject} has timed out progressing.")
+        return conditions.set_condition(current, timed_out, now)
+    return current
+
+
+def _replica_set_failure(replica_sets: Sequence[Obj], new: Obj | None) -> Obj | None:
+    """Return the ReplicaFailure condition of the new ReplicaSet, or else of any."""
+    for replica_set in ([new] if new is not None else []) + list(replica_sets):
+        failure = condition(replica_set, FAILURE)
+        if failure is not None:
+            return failure
+    return None
+
+
+def requeue_at(deployment: Obj, status: Obj, now: Instant) -> Instant | None:
+    """Return when to check for a timeout of the rollout: a second after its deadline (requeueStuckDeployment).
+
+    A complete rollout never times out.
+    """
+    progressing = condition(deployment, PROGRESSING)
+    if not has_progress_deadline(deployment) or progressing is None:
+        return None
+    if is_complete(deployment, status) or progressing.get("reason") in (TIMED_OUT, AVAILABLE_REASON):
+        return None
+    due = _deadline(deployment, progressing)
+    return due + SECOND if due - now >= SECOND else max(due, now) + MILLISECOND
+
+
+# Scale ReplicaSets: one update and one event on the Deployment for each.
+
+
+def scaling_event(deployment: Obj, name: str, old: int, new: int, direction: str = "") -> RecordEvent:
+    direction = direction or ("up" if old < new else "down")
+    message = f"Scaled {direction} replica set {name} from {old} to {new}"
+    return RecordEvent(deployment, "Normal", "ScalingReplicaSet", message)
+
+
+def scale_replica_set(deployment: Obj, replica_set: Obj, replicas: int, direction: str = "") -> list[Action]:
+    """Update spec.replicas and the replicas annotations of a ReplicaSet; [] if nothing changes."""
+    desired, old = replicas_of(deployment), replicas_of(replica_set)
+    size_annotations = annotations.replicas_annotations(desired, desired + max_surge(deployment))
+    existing = annotations.annotations_of(replica_set)
+    if old == replicas and all(existing.get(k) == v for k, v in size_annotations.items()):
+        return []
+    meta = {**replica_set["metadata"], "annotations": {**existing, **size_annotations}}
+    updated = {**replica_set, "metadata": meta, "spec": {**replica_set["spec"], "replicas": replicas}}
+    events = (
+        ActionEvents(scaling_event(deployment, meta["name"], old, replicas, direction))
+        if old != replicas
+        else ActionEvents()
+    )
+    return [Update(REPLICA_SETS, updated, events=events)]
+
+
+def is_scaling_event(deployment: Obj, replica_sets: Sequence[Obj]) -> bool:
+    """Whether spec.replicas of the Deployment changed since its ReplicaSets were last scaled."""
+    desired = replicas_of(deployment)
+    return any(
+        annotations.desired_replicas_of(replica_set) not in (None, desired) for replica_set in active(replica_sets)
+    )
+
+
+def scale(deployment: Obj, new: Obj | None, old: Sequence[Obj]) -> list[Action]:
+    """Scale the Deployment. During a rollout all its ReplicaSets are scaled proportionally.
+
+    So a broken new template gets only its proportion of the new pods.
+    """
+    desired = replicas_of(deployment)
+    only = find_active_or_latest(new, old)
+    if only is not None:
+        return [] if replicas_of(only) == desired else scale_replica_set(deployment, only, desired)
+    if is_saturated(deployment, new):
+        return [action for replica_set in active(old) for action in scale_replica_set(deployment, replica_set, 0)]
+    if not is_rolling(deployment):
+        return []
+    replica_sets = active([*old, new])
+    to_add = (desired + max_surge(deployment) if desired > 0 else 0) - total_replicas(replica_sets)
+    sizes, replica_sets = _proportional_sizes(deployment, replica_sets, to_add)
+    direction = "up" if to_add > 0 else "down"
+    return [
+        action
+        for replica_set in replica_sets
+        for action in scale_replica_set(deployment, replica_set, sizes[replica_set["metadata"]["name"]], direction)
+    ]
+
+
+def _proportional_sizes(
+    deployment: Obj, replica_sets: Sequence[Obj], to_add: int
+) -> tuple[Mapping[str, int], list[Obj]]:
+    """Return (name -> new replicas, ReplicaSets with the largest first). The largest also gets the rounding remainder.
+
+    Of equally large ones the newest is first when scaling up, the oldest when scaling down.
+    """
+    ordered = oldest_first(replica_sets)
+    if to_add > 0:
+        ordered.reverse()
+    if to_add:
+        ordered.sort(key=replicas_of, reverse=True)
+    sizes, added_so_far = {}, 0
+    for replica_set in ordered:
+        change = proportion(deployment, replica_set, to_add, added_so_far)
+        sizes[replica_set["metadata"]["name"]] = replicas_of(replica_set) + change
+        added_so_far += change
+    if to_add and ordered:
+        first = ordered[0]["metadata"]["name"]
+        sizes[first] = max(0, sizes[first] + to_add - added_so_far)
+    return sizes, ordered
+
+
+# Recreate: delete all old pods before creating new ones (Kubernetes: deployment/recreate.go).
+
+
+def scale_down_old(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
+    return [action for replica_set in active(old) for action in scale_replica_set(deployment, replica_set, 0)]
+
+
+def old_pods_running(new: Obj | None, old: Sequence[Obj], pods: Mapping[str, Sequence[Obj]]) -> bool:
+    """Whether an old pod still exists. Terminating pods count, finished ones do not."""
+    if any((replica_set.get("status") or {}).get("replicas", 0) > 0 for replica_set in old):
+        return True
+    new_uid = new["metadata"]["uid"] if new is not None else None
+    return any(not is_finished(pod) for uid, owned in pods.items() if uid != new_uid for pod in owned)
+
+
+# RollingUpdate: scale the new ReplicaSet up and the old ones down.
+#
+# (Kubernetes: pkg/controller/deployment/rolling.go.)
+
+
+def reconcile_new_replica_set(deployment: Obj, replica_sets: Sequence[Obj], new: Obj) -> list[Action]:
+    """Scale the new ReplicaSet up as far as maxSurge allows, or down if it has too many replicas."""
+    desired, current = replicas_of(deployment), replicas_of(new)
+    if current == desired:
+        return []
+    target = desired if current > desired else new_replicas(deployment, replica_sets, new)
+    return [] if target == current else scale_replica_set(deployment, new, target)
+
+
+def reconcile_old_replica_sets(deployment: Obj, old: Sequence[Obj], new: Obj) -> list[Action]:
+    """Scale the old ReplicaSets down: first by their unavailable pods, then as far as maxUnavailable allows.
+
+    Unavailable pods of the new ReplicaSet reduce that number, so that a broken template stops the rollout.
+    """
+    old = oldest_first(active(old)) if old else ()
+    if not old:
+        return []
+    min_available = replicas_of(deployment) - max_unavailable(deployment)
+    max_scaled_down = total_replicas([*old, new]) - min_available - (replicas_of(new) - available_replicas_of(new))
+    if max_scaled_down <= 0:
+        return []
+    actions: list[Action] = []
+    remaining, cleaned_up = [], 0
+    for replica_set in old:
+        unhealthy = min(max_scaled_down - cleaned_up, replicas_of(replica_set) - available_replicas_of(replica_set))
+        if unhealthy < 0:
+            # The status still counts pods that the ReplicaSet is about to delete. Scaling by it would delete too many.
+            return actions
+        if unhealthy > 0:
+            actions += scale_replica_set(deployment, replica_set, replicas_of(replica_set) - unhealthy)
+            cleaned_up += unhealthy
+            replica_set = _with_replicas(replica_set, replicas_of(replica_set) - unhealthy)
+        remaining.append(replica_set)
+    available_surplus = sum(available_replicas_of(replica_set) for replica_set in (*remaining, new)) - min_available
+    for replica_set in remaining:
+        scale_down = min(replicas_of(replica_set), available_surplus)
+        if scale_down > 0:
+            actions += scale_replica_set(deployment, replica_set, replicas_of(replica_set) - scale_down)
+            available_surplus -= scale_down
+    return actions
+
+
+def _with_replicas(replica_set: Obj, replicas: int) -> Obj:
+    """Return the ReplicaSet after a first update in this sync, without resourceVersion, so that a second one does not conflict."""
+    meta = {k: v for k, v in replica_set["metadata"].items() if k != "resourceVersion"}
+    return {**replica_set, "metadata": meta, "spec": {**replica_set["spec"], "replicas": replicas}}
+
+
+_PAUSED = Condition(PROGRESSING, "Unknown", PAUSED_REASON, "Deployment is paused")
+_RESUMED = Condition(PROGRESSING, "Unknown", RESUMED_REASON, "Deployment is resumed")
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -68,10 +451,10 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
         if plan is not None:
             return plan
     if terminating:
-        return _plan([], status.write(deployment, status.counts(deployment, replica_sets, new, now)))
+        return _plan([], write(deployment, counts(deployment, replica_sets, new, now)))
     if deployment["spec"].get("paused"):
         return _sync_scale(deployment, old, new, now, _cleanup(deployment, old))
-    if scaling.is_scaling_event(deployment, replica_sets):
+    if is_scaling_event(deployment, replica_sets):
         return _sync_scale(deployment, old, new, now, [])
     if is_rolling(deployment):
         return _rollout_rolling(snapshot, old, new, now)
@@ -84,7 +467,7 @@ def _reject_empty_selector(deployment: Obj) -> Plan:
     status_update = None
     if old_status.get("observedGeneration", 0) < generation:
         status_update = Update(
-            status.DEPLOYMENTS, {**deployment, "status": {**old_status, "observedGeneration": generation}}, "status"
+            DEPLOYMENTS, {**deployment, "status": {**old_status, "observedGeneration": generation}}, "status"
         )
     return Plan((RecordEvent(deployment, "Warning", "SelectingAll", message),), status_update)
 
@@ -98,13 +481,13 @@ def _update_paused_condition(deployment: Obj, now: Instant) -> Plan | None:
     progressing = condition(deployment, PROGRESSING)
     reason = progressing.get("reason") if progressing is not None else None
     paused = bool(deployment["spec"].get("paused"))
-    if reason == progress.TIMED_OUT or paused == (reason == progress.PAUSED_REASON):
+    if reason == TIMED_OUT or paused == (reason == PAUSED_REASON):
         return None
     new_status = {
         **old_status,
         "conditions": conditions.set_condition(old_conditions, _PAUSED if paused else _RESUMED, now),
     }
-    return _plan([], Update(status.DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
+    return _plan([], Update(DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
 
 
 def _update_new_replica_set(deployment: Obj, old: Sequence[Obj], new: Obj, now: Instant) -> Plan | None:
@@ -121,7 +504,7 @@ def _update_new_replica_set(deployment: Obj, old: Sequence[Obj], new: Obj, now: 
     progressing = None
     if has_progress_deadline(deployment) and condition(deployment, PROGRESSING) is None:
         message = f'Found new replica set "{new["metadata"]["name"]}"'
-        progressing = Condition(PROGRESSING, "True", progress.FOUND_REASON, message)
+        progressing = Condition(PROGRESSING, "True", FOUND_REASON, message)
     status_update = _status_with_revision(deployment, desired.get(annotations.REVISION, ""), progressing, now)
     return None if status_update is None else _plan([], status_update)
 
@@ -137,7 +520,7 @@ def _status_with_revision(deployment: Obj, revision: str, progressing: Condition
             "conditions": conditions.set_condition(new_status.get("conditions") or [], progressing, now),
         }
     meta = {**meta, "annotations": {**annotations.annotations_of(deployment), annotations.REVISION: revision}}
-    return Update(status.DEPLOYMENTS, {**deployment, "metadata": meta, "status": new_status}, "status")
+    return Update(DEPLOYMENTS, {**deployment, "metadata": meta, "status": new_status}, "status")
 
 
 def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant) -> Plan:
@@ -148,15 +531,15 @@ def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant
     name, replicas = new["metadata"]["name"], replicas_of(new)
     if name_conflict is not None and not _is_own(deployment, name_conflict):
         new_status = {**old_status, "collisionCount": old_status.get("collisionCount", 0) + 1}
-        return _plan([], Update(status.DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
-    created = Condition(PROGRESSING, "True", progress.CREATED_REASON, f'Created new replica set "{name}"')
+        return _plan([], Update(DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
+    created = Condition(PROGRESSING, "True", CREATED_REASON, f'Created new replica set "{name}"')
     failure = f'Failed to create new replica set "{name}": {{error}}'
-    not_created = Condition(PROGRESSING, "False", progress.NOT_CREATED_REASON, failure)
+    not_created = Condition(PROGRESSING, "False", NOT_CREATED_REASON, failure)
     deadline = has_progress_deadline(deployment)
     revision = new["metadata"]["annotations"][annotations.REVISION]
     events = ActionEvents(
-        scaling.scaling_event(deployment, name, 0, replicas) if replicas > 0 else None,
-        RecordEvent(deployment, "Warning", progress.NOT_CREATED_REASON, failure),
+        scaling_event(deployment, name, 0, replicas) if replicas > 0 else None,
+        RecordEvent(deployment, "Warning", NOT_CREATED_REASON, failure),
     )
     failed_status = {
         **old_status,
@@ -165,9 +548,7 @@ def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant
     return Plan(
         (Create(REPLICA_SETS, new, events),),
         _status_with_revision(deployment, revision, created if deadline else None, now),
-        status_on_error=Update(status.DEPLOYMENTS, {**deployment, "status": failed_status}, "status")
-        if deadline
-        else "none",
+        status_on_error=Update(DEPLOYMENTS, {**deployment, "status": failed_status}, "status") if deadline else "none",
     )
 
 
@@ -185,43 +566,41 @@ def _rollout_rolling(snapshot: Snapshot, old: Sequence[Obj], new: Obj | None, no
     if new is None:
         return _create_new_replica_set(snapshot, old, now)
     replica_sets = [*old, new]
-    actions = rolling.reconcile_new_replica_set(deployment, replica_sets, new)
-    actions = actions or rolling.reconcile_old_replica_sets(deployment, old, new)
+    actions = reconcile_new_replica_set(deployment, replica_sets, new)
+    actions = actions or reconcile_old_replica_sets(deployment, old, new)
     return _sync_rollout_status(deployment, replica_sets, new, now, actions or _cleanup_if_complete(deployment, old))
 
 
 def _rollout_recreate(snapshot: Snapshot, old: Sequence[Obj], new: Obj | None, now: Instant) -> Plan:
     deployment = snapshot.deployment
     replica_sets = [*old, *([new] if new is not None else [])]
-    actions = recreate.scale_down_old(deployment, old)
-    if actions or recreate.old_pods_running(new, old, snapshot.pods):
+    actions = scale_down_old(deployment, old)
+    if actions or old_pods_running(new, old, snapshot.pods):
         return _sync_rollout_status(deployment, replica_sets, new, now, actions)
     if new is None:
         return _create_new_replica_set(snapshot, old, now)
     desired = replicas_of(deployment)
-    scale_up = [] if replicas_of(new) == desired else scaling.scale_replica_set(deployment, new, desired)
+    scale_up = [] if replicas_of(new) == desired else scale_replica_set(deployment, new, desired)
     return _sync_rollout_status(deployment, replica_sets, new, now, [*scale_up, *_cleanup_if_complete(deployment, old)])
 
 
 def _sync_scale(deployment: Obj, old: Sequence[Obj], new: Obj | None, now: Instant, cleanup: list[Action]) -> Plan:
     """Scale all ReplicaSets and update the status, except its Progressing condition."""
     replica_sets = [*old, *([new] if new is not None else [])]
-    actions = [*scaling.scale(deployment, new, old), *cleanup]
-    return _plan(actions, status.write(deployment, status.counts(deployment, replica_sets, new, now)))
+    actions = [*scale(deployment, new, old), *cleanup]
+    return _plan(actions, write(deployment, counts(deployment, replica_sets, new, now)))
 
 
 def _sync_rollout_status(
     deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: Instant, actions: Sequence[Action]
 ) -> Plan:
-    new_status = progress.with_rollout_conditions(
-        deployment, status.counts(deployment, replica_sets, new, now), replica_sets, new, now
-    )
-    status_update = status.write(deployment, new_status)
-    return _plan(actions, status_update, progress.requeue_at(deployment, new_status, now))
+    new_status = with_rollout_conditions(deployment, counts(deployment, replica_sets, new, now), replica_sets, new, now)
+    status_update = write(deployment, new_status)
+    return _plan(actions, status_update, requeue_at(deployment, new_status, now))
 
 
 def _cleanup_if_complete(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
-    complete = progress.is_complete(deployment, deployment.get("status") or {})
+    complete = is_complete(deployment, deployment.get("status") or {})
     return _cleanup(deployment, old) if complete else []
 
 
@@ -249,3 +628,32 @@ def _plan(actions: Sequence[Action], status_update: Update | None, requeue_at: I
     if not actions and status_update is None and requeue_at is None:
         return NOTHING
     return Plan(tuple(actions), status_update, requeue_at, status_on_error="none")
+
+
+# Watches of the Deployment controller: Deployments, ReplicaSets, and for Recreate the deletion of old pods.
+
+
+def of_replica_set(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    return concerned_keys(reader, old, new, DEPLOYMENTS, "Deployment", _selecting_deployments)
+
+
+def _selecting_deployments(reader: Reader, replica_set: Obj) -> Iterable[Key]:
+    meta = replica_set["metadata"]
+    deployments = reader.list(DEPLOYMENTS, meta["namespace"])
+    return [key_of(d) for d in deployments if selectors.matches(d["spec"].get("selector"), meta.get("labels"))]
+
+
+def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The Deployment, if it has the Recreate strategy and its last pod is deleted."""
+    if old is None or new is not None:
+        return ()
+    replica_set = owner_of(reader, old, REPLICA_SETS, "ReplicaSet")
+    owner = owner_of(reader, replica_set, DEPLOYMENTS, "Deployment") if replica_set is not None else None
+    if owner is None or is_rolling(owner):
+        return ()
+    replica_sets = reader.indexed(REPLICA_SETS, "owner", owner["metadata"]["uid"])
+    left = any(reader.indexed(PODS, "owner", other["metadata"]["uid"]) for other in replica_sets)
+    return () if left else (key_of(owner),)
+
+
+WATCHES = (Watch(DEPLOYMENTS, own_key), Watch(REPLICA_SETS, of_replica_set), Watch(PODS, of_pod))

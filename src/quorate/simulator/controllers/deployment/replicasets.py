@@ -4,12 +4,176 @@
 """
 
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
+from typing import NamedTuple
 
 from quorate.kube import Obj
+from quorate.kube.clock import Instant
+from quorate.kube.conditions import find_condition, new_condition
 from quorate.kube.owners import controller_reference
-from quorate.simulator.controllers.deployment import annotations
-from quorate.simulator.controllers.deployment.amounts import max_surge, new_replicas, replicas_of
-from quorate.simulator.controllers.hashing import template_hash
+from quorate.kube.quantity import scaled_value
+from quorate.kube.times import time_text
+from quorate.simulator.controllers.history import template_hash
+
+# Annotations of a Deployment's ReplicaSets: revision, revision history, replicas, and the Deployment's own.
+#
+# (Kubernetes: pkg/controller/deployment/util/deployment_util.go.)
+
+REVISION = "deployment.kubernetes.io/revision"
+HISTORY = "deployment.kubernetes.io/revision-history"
+DESIRED = "deployment.kubernetes.io/desired-replicas"
+MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
+_NOT_COPIED = frozenset(
+    {
+        "kubectl.kubernetes.io/last-applied-configuration",
+        REVISION,
+        HISTORY,
+        DESIRED,
+        MAX_REPLICAS,
+        "deprecated.deployment.rollback.to",
+    }
+)
+_MAX_HISTORY_LENGTH = 2000
+"""In characters."""
+
+Annotations = dict[str, str]
+
+
+def annotations_of(obj: Obj) -> Annotations:
+    return obj["metadata"].get("annotations") or {}
+
+
+@lru_cache(maxsize=1024)
+def _number(text: str | None) -> int | None:
+    """Parse a number as Go's ParseInt does; None if it is invalid."""
+    try:
+        return int(text) if text and text.isascii() and "_" not in text and text == text.strip() else None
+    except ValueError:
+        return None
+
+
+def revision_of(replica_set: Obj) -> int | None:
+    return _number(annotations_of(replica_set).get(REVISION))
+
+
+def desired_replicas_of(replica_set: Obj) -> int | None:
+    """Return the Deployment's replicas when this ReplicaSet was last scaled."""
+    return _number(annotations_of(replica_set).get(DESIRED))
+
+
+def max_replicas_of(replica_set: Obj) -> int | None:
+    """Return the Deployment's replicas plus maxSurge when this ReplicaSet was last scaled."""
+    return _number(annotations_of(replica_set).get(MAX_REPLICAS))
+
+
+def max_revision(replica_sets: Sequence[Obj]) -> int:
+    """Return the highest revision of these ReplicaSets; 0 for none."""
+    return max([revision_of(replica_set) or 0 for replica_set in replica_sets]) if replica_sets else 0
+
+
+def replicas_annotations(desired: int, max_replicas: int) -> Annotations:
+    return {DESIRED: str(desired), MAX_REPLICAS: str(max_replicas)}
+
+
+def new_replica_set_annotations(deployment: Obj, existing: Annotations, revision: int) -> Annotations:
+    """Return the new ReplicaSet's annotations: its own, the Deployment's, and `revision` if it is higher than before.
+
+    After a rollback to an existing ReplicaSet its old revision is appended to its revision history.
+    """
+    out = {**existing, **{k: v for k, v in annotations_of(deployment).items() if k not in _NOT_COPIED}}
+    text = existing.get(REVISION)
+    old_revision = _number(text) if text else 0
+    if old_revision is None or old_revision >= revision:
+        return out
+    out[REVISION] = str(revision)
+    if text is not None:
+        history = _append_revision(existing.get(HISTORY, ""), text)
+        if history is not None:
+            out[HISTORY] = history
+    return out
+
+
+def _append_revision(history: str, revision: str) -> str | None:
+    """Append a revision and drop the oldest ones if the history gets too long; None if the revision alone is too long."""
+    kept = history.split(",")
+    if not kept[0]:
+        return revision
+    length = len(history) + len(revision) + 1
+    while length > _MAX_HISTORY_LENGTH and kept:
+        length -= len(kept.pop(0)) + 1
+    return ",".join([*kept, revision]) if length <= _MAX_HISTORY_LENGTH else None
+
+
+# Replica counts of a Deployment and its ReplicaSets (Kubernetes: pkg/controller/deployment/util/deployment_util.go).
+
+
+def replicas_of(workload: Obj) -> int:
+    """spec.replicas of a Deployment or ReplicaSet."""
+    return workload["spec"].get("replicas", 1)
+
+
+def available_replicas_of(replica_set: Obj) -> int:
+    return (replica_set.get("status") or {}).get("availableReplicas", 0)
+
+
+def is_rolling(deployment: Obj) -> bool:
+    return (deployment["spec"].get("strategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
+
+
+def _rolling(deployment: Obj) -> Obj:
+    return (deployment["spec"].get("strategy") or {}).get("rollingUpdate") or {}
+
+
+def max_surge(deployment: Obj) -> int:
+    """Number of pods that an update may run beyond spec.replicas; percentages are rounded up."""
+    if not is_rolling(deployment):
+        return 0
+    return scaled_value(_rolling(deployment).get("maxSurge") or 0, replicas_of(deployment), round_up=True)
+
+
+def max_unavailable(deployment: Obj) -> int:
+    """Number of pods that may be unavailable in an update; percentages are rounded down. 1 if this and maxSurge are 0."""
+    desired = replicas_of(deployment)
+    if not is_rolling(deployment) or desired == 0:
+        return 0
+    unavailable = scaled_value(_rolling(deployment).get("maxUnavailable") or 0, desired, round_up=False)
+    if unavailable == 0 and max_surge(deployment) == 0:
+        unavailable = 1
+    return min(unavailable, desired)
+
+
+def total_replicas(replica_sets: Sequence[Obj]) -> int:
+    return sum(replicas_of(replica_set) for replica_set in replica_sets)
+
+
+def new_replicas(deployment: Obj, replica_sets: Sequence[Obj], new: Obj) -> int:
+    """Return the replicas that the new ReplicaSet may have (NewRSNewReplicas). `replica_sets` includes it."""
+    desired, size = replicas_of(deployment), replicas_of(new)
+    if not is_rolling(deployment):
+        return desired
+    room = desired + max_surge(deployment) - total_replicas(replica_sets)
+    return size if room <= 0 else size + min(room, desired - size)
+
+
+def proportion(deployment: Obj, replica_set: Obj, to_add: int, added_so_far: int) -> int:
+    """Return a ReplicaSet's share of `to_add` replicas (negative: to remove), of which `added_so_far` are distributed."""
+    if replicas_of(replica_set) == 0 or to_add in (0, added_so_far):
+        return 0
+    share, allowed = _fraction(deployment, replica_set), to_add - added_so_far
+    return min(share, allowed) if to_add > 0 else max(share, allowed)
+
+
+def _fraction(deployment: Obj, replica_set: Obj) -> int:
+    """Return the change that keeps the ReplicaSet's proportion of the Deployment, rounded half away from zero."""
+    size = replicas_of(replica_set)
+    if replicas_of(deployment) == 0:
+        return -size
+    old_max = max_replicas_of(replica_set) or (deployment.get("status") or {}).get("replicas", 0)
+    if old_max == 0:
+        return 0
+    target = size * (replicas_of(deployment) + max_surge(deployment)) / old_max
+    return int(target + 0.5) - size
+
 
 HASH_LABEL = "pod-template-hash"
 
@@ -80,10 +244,8 @@ def new_replica_set(deployment: Obj, old: Sequence[Obj]) -> Obj:
             "namespace": meta["namespace"],
             "labels": labels,
             "annotations": {
-                **annotations.new_replica_set_annotations(deployment, {}, annotations.max_revision(old) + 1),
-                **annotations.replicas_annotations(
-                    replicas_of(deployment), replicas_of(deployment) + max_surge(deployment)
-                ),
+                **new_replica_set_annotations(deployment, {}, max_revision(old) + 1),
+                **replicas_annotations(replicas_of(deployment), replicas_of(deployment) + max_surge(deployment)),
             },
             "ownerReferences": [controller_reference(deployment)],
         },
@@ -112,4 +274,44 @@ def is_saturated(deployment: Obj, new: Obj | None) -> bool:
         return False
     desired = replicas_of(deployment)
     available = (new.get("status") or {}).get("availableReplicas", 0)
-    return replicas_of(new) == desired == annotations.desired_replicas_of(new) == available
+    return replicas_of(new) == desired == desired_replicas_of(new) == available
+
+
+# A Deployment's conditions. The one that changed last is at the end.
+#
+# (Kubernetes: pkg/controller/deployment/util/deployment_util.go.)
+
+PROGRESSING, AVAILABLE, FAILURE = "Progressing", "Available", "ReplicaFailure"
+NO_DEADLINE = 2**31 - 1
+
+
+class Condition(NamedTuple):
+    """A condition without its timestamps."""
+
+    type: str
+    status: str
+    reason: str
+    message: str
+
+
+def remove_condition(conditions: Sequence[Obj], type: str) -> list[Obj]:
+    return [c for c in conditions if c["type"] != type]
+
+
+def set_condition(conditions: Sequence[Obj], new: Condition, now: Instant) -> list[Obj]:
+    """Set a condition. One with the same status and reason stays unchanged, including its message and timestamps."""
+    old = find_condition(conditions, new.type)
+    if old is not None and (old["status"], old.get("reason")) == (new.status, new.reason):
+        return list(conditions)
+    return replace_condition(conditions, old, new, now)
+
+
+def replace_condition(conditions: Sequence[Obj], old: Obj | None, new: Condition, now: Instant) -> list[Obj]:
+    """Put a condition at the end, with the transition time of the old one if the status is the same."""
+    fields = {"lastUpdateTime": time_text(now), "reason": new.reason, "message": new.message}
+    return [*remove_condition(conditions, new.type), new_condition(new.type, new.status, now, old, **fields)]
+
+
+def has_progress_deadline(deployment: Obj) -> bool:
+    """Whether progressDeadlineSeconds is set; its largest value disables the deadline."""
+    return deployment["spec"].get("progressDeadlineSeconds", NO_DEADLINE) != NO_DEADLINE

@@ -12,9 +12,9 @@ from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector, go_text, selector
 from quorate.kube.times import parse_time
+from quorate.simulator.controllers.adoption import PodsByLabel, Selectors, selected_pods, selecting_keys
 from quorate.simulator.controllers.disruption.scale import UnknownScaleError, expected_pods
 from quorate.simulator.controllers.disruption.status import failed_status, new_status
-from quorate.simulator.controllers.selecting import PodsByLabel, Selectors, selected_pods, selecting_keys
 from quorate.simulator.runtime.controller import Controller, Watch
 from quorate.simulator.runtime.plan import Action, Key, Plan, RecordEvent, Update
 

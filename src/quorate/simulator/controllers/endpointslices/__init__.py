@@ -1,14 +1,14 @@
 """The endpoints of services: EndpointSlices, Endpoints, and mirrored EndpointSlices."""
 
+from quorate.simulator.controllers.adoption import PodsByLabel
 from quorate.simulator.controllers.endpointslices import legacy, mirror
-from quorate.simulator.controllers.endpointslices.decide import decide
-from quorate.simulator.controllers.endpointslices.snapshot import (
+from quorate.simulator.controllers.endpointslices.decide import (
     SERVICE_INDEX,
     WATCHES,
     ServiceSelectors,
+    decide,
     take_snapshot,
 )
-from quorate.simulator.controllers.selecting import PodsByLabel
 from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS: tuple[Controller, ...] = (

@@ -1,27 +1,311 @@
 """The slices of a service (Kubernetes: pkg/controller/endpointslice, staging endpointslice/reconciler)."""
 
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.indexer import key_of
+from quorate.kube.names import ZONE
 from quorate.kube.owners import controller_reference, is_controlled_by
-from quorate.kube.pod import condition
-from quorate.simulator.backoff import Backoff
-from quorate.simulator.controllers.endpointslices.endpoint import (
-    Ports,
-    ServicePorts,
-    pod_to_endpoint,
-    port_objects,
-    should_be_endpoint,
+from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
+from quorate.kube.ports import Reader
+from quorate.kube.selectors import Selector, of_labels
+from quorate.simulator.controllers.adoption import Selectors, selected_pods
+from quorate.simulator.loop import Backoff
+from quorate.simulator.runtime.controller import Index, Watch
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Delete, Key, Plan, RecordEvent, Ref, Update
+
+# Convert a pod to an endpoint of a service (Kubernetes: endpointslice's podToEndpoint and getEndpointPorts).
+
+Port = tuple[str, int, str, str]
+"""(name, number, protocol, application protocol or "")"""
+Ports = tuple[Port, ...]
+Zones = Mapping[str, str | None]
+"""The zone of each node that exists; None for a node without one."""
+
+
+def pod_addresses(pod: Obj, family: str) -> list[str]:
+    """Return the pod's addresses of a family, "IPv4" or "IPv6"."""
+    status = pod.get("status") or {}
+    found = [ip["ip"] for ip in status.get("podIPs") or ()] or [status["podIP"]] if status.get("podIP") else []
+    return [ip for ip in found if (":" in ip) == (family == "IPv6")]
+
+
+def should_be_endpoint(pod: Obj) -> bool:
+    """Whether the pod is an endpoint: it has an address and has not finished. Terminating pods are endpoints."""
+    return bool((pod.get("status") or {}).get("podIP")) and not is_finished(pod)
+
+
+def pod_to_endpoint(pod: Obj, service: Obj, family: str, zones: Zones) -> Obj:
+    """Return the endpoint of a pod. With publishNotReadyAddresses `ready` is always true; `serving` is the pod's readiness."""
+    meta, spec = pod["metadata"], pod["spec"]
+    serving, terminating = is_ready(pod), is_terminating(pod)
+    ready = bool(service["spec"].get("publishNotReadyAddresses")) or (serving and not terminating)
+    endpoint: Obj = {
+        "addresses": pod_addresses(pod, family),
+        "conditions": {"ready": ready, "serving": serving, "terminating": terminating},
+        "targetRef": {"kind": "Pod", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]},
+    }
+    # Single pods have DNS names only below their governing headless service.
+    if spec.get("hostname") and spec.get("subdomain") == service["metadata"]["name"]:
+        endpoint["hostname"] = spec["hostname"]
+    node = spec.get("nodeName")
+    if node:
+        endpoint["nodeName"] = node
+        zone = zones.get(node)
+        if zone:
+            endpoint["zone"] = zone
+    distribution = service["spec"].get("trafficDistribution")
+    hints = _hints(distribution, endpoint) if distribution else None
+    return {**endpoint, "hints": hints} if hints else endpoint
+
+
+def _hints(distribution: str, endpoint: Obj) -> Obj | None:
+    if not endpoint["conditions"]["ready"] or not endpoint.get("zone"):
+        return None
+    zones = [{"name": endpoint["zone"]}]
+    if distribution in ("PreferClose", "PreferSameZone"):
+        return {"forZones": zones}
+    if distribution == "PreferSameNode":
+        return {"forNodes": [{"name": endpoint["nodeName"]}], "forZones": zones}
+    return None
+
+
+class ServicePorts:
+    """The ports of a service for each of its pods. The pods of a template share their containers, and so their ports."""
+
+    def __init__(self, service: Obj) -> None:
+        self._service = service
+        self._containers: tuple[object, object] | None = None
+        self._ports: Ports = ()
+
+    def of(self, pod: Obj) -> Ports:
+        containers = pod["spec"].get("containers"), pod["spec"].get("initContainers")
+        if containers != self._containers:
+            self._containers, self._ports = containers, endpoint_ports(self._service, pod)
+        return self._ports
+
+
+def endpoint_ports(service: Obj, pod: Obj) -> Ports:
+    """Return the service's ports with the pod's port numbers. A named target port that the pod lacks is left out."""
+    found: list[Port] = []
+    for port in service["spec"].get("ports") or ():
+        protocol = port.get("protocol") or "TCP"
+        number = _port_number(port, pod, protocol)
+        if number is not None:
+            found.append((port.get("name") or "", number, protocol, port.get("appProtocol") or ""))
+    return tuple(found)
+
+
+def _port_number(port: Obj, pod: Obj, protocol: str) -> int | None:
+    target = port.get("targetPort")
+    if not isinstance(target, str):
+        return int(target or port["port"])
+    spec = pod["spec"]
+    sidecars = [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
+    for container in [*(spec.get("containers") or ()), *sidecars]:
+        for container_port in container.get("ports") or ():
+            if container_port.get("name") == target and (container_port.get("protocol") or "TCP") == protocol:
+                return int(container_port["containerPort"])
+    return None
+
+
+def port_objects(ports: Ports) -> list[Obj] | None:
+    """Return the ports as API objects; None for no ports."""
+    objects = []
+    for name, number, protocol, application in ports:
+        port = {"name": name, "port": number, "protocol": protocol}
+        objects.append({**port, "appProtocol": application} if application else port)
+    return objects or None
+
+
+# The snapshot of a service, and the watches of the endpoint controllers.
+
+SLICES = "endpointslices.discovery.k8s.io"
+SERVICE_NAME = "kubernetes.io/service-name"
+MANAGED_BY = "endpointslice.kubernetes.io/managed-by"
+MANAGER = "endpointslice-controller.k8s.io"
+
+
+class ServiceSelectors(Selectors):
+    """The selectors of services."""
+
+    resources: tuple[str, ...] = ("services",)
+
+    def selector_of(self, obj: Obj) -> Selector:
+        return of_labels(obj["spec"].get("selector") if obj["spec"].get("type") != "ExternalName" else None)
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """A service with a selector, its pods and slices.
+
+    `zones`: node -> zone, without missing nodes. `retries`: consecutive syncs with pods on missing nodes.
+    """
+
+    service: Obj
+    pods: tuple[Obj, ...]
+    zones: dict[str, str | None]
+    slices: tuple[Obj, ...]
+    retries: int = 0
+
+
+def needs_endpoints(service: Obj) -> bool:
+    """Whether the controller creates the service's endpoints: it has a selector and is not of type ExternalName."""
+    return bool(service["spec"].get("selector")) and service["spec"].get("type") != "ExternalName"
+
+
+def take_snapshot(reader: Reader, key: Key, retries: int | None) -> Snapshot | None:
+    service = reader.get("services", *key)
+    if service is None or not needs_endpoints(service):
+        return None
+    pods = tuple(selected_pods(reader, key[0], of_labels(service["spec"]["selector"])))
+    zones: dict[str, str | None] = {}
+    for pod in pods:
+        name = pod["spec"].get("nodeName")
+        if name and name not in zones:
+            node = reader.get("nodes", "", name)
+            if node is not None:
+                zones[name] = (node["metadata"].get("labels") or {}).get(ZONE)
+    slices = reader.indexed(SLICES, SERVICE_INDEX.name, f"{key[0]}/{key[1]}")
+    live_slices = tuple(s for s in slices if not s["metadata"].get("deletionTimestamp"))
+    return Snapshot(service, pods, zones, live_slices, retries or 0)
+
+
+def ports_of(slice_or_subset: Obj) -> Ports:
+    """Return the ports of a slice, or of a subset of Endpoints."""
+    return tuple(
+        (p.get("name") or "", p.get("port") or 0, p.get("protocol") or "TCP", p.get("appProtocol") or "")
+        for p in slice_or_subset.get("ports") or ()
+    )
+
+
+def service_index_values(endpoint_slice: Obj, manager: str) -> Iterable[str]:
+    """Index value "namespace/service" of a slice that `manager` manages."""
+    labels = endpoint_slice["metadata"].get("labels") or {}
+    if labels.get(MANAGED_BY) != manager or SERVICE_NAME not in labels:
+        return ()
+    return (f"{endpoint_slice['metadata']['namespace']}/{labels[SERVICE_NAME]}",)
+
+
+SERVICE_INDEX = Index(SLICES, "endpointslice-service", partial(service_index_values, manager=MANAGER))
+
+
+def _same_endpoint(old: Obj, new: Obj) -> bool:
+    """Whether the fields of a pod that its endpoints depend on, besides its labels, are unchanged."""
+    old_meta, meta, old_spec, spec = old["metadata"], new["metadata"], old["spec"], new["spec"]
+    if old_meta["uid"] != meta["uid"] or bool(old_meta.get("deletionTimestamp")) != bool(meta.get("deletionTimestamp")):
+        return False
+    if old_spec is not spec and _host(old_spec) != _host(spec):
+        return False
+    old_status, status = old.get("status") or {}, new.get("status") or {}
+    return old_status is status or (
+        old_status.get("podIP") == status.get("podIP")
+        and old_status.get("podIPs") == status.get("podIPs")
+        and is_ready(old) == is_ready(new)
+        and is_finished(old) == is_finished(new)
+    )
+
+
+def _host(spec: Obj) -> tuple[Any, ...]:
+    return spec.get("nodeName"), spec.get("hostname"), spec.get("subdomain")
+
+
+def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The services that select or selected the pod, if a field changed that its endpoints depend on."""
+    view = reader.view(ServiceSelectors)
+    if not view.count:
+        return ()
+    pods = (old, new)
+    if old is not None and new is not None and old["metadata"].get("labels") == new["metadata"].get("labels"):
+        is_selected = view.matching_names(new["metadata"]["namespace"], new["metadata"].get("labels"))
+        if not is_selected or _same_endpoint(old, new):
+            return ()
+        pods = (None, new)
+    keys: dict[Key, None] = {}
+    for pod in pods:
+        if pod is not None:
+            namespace = pod["metadata"]["namespace"]
+            for name in view.matching_names(namespace, pod["metadata"].get("labels")):
+                keys[namespace, name] = None
+    return keys
+
+
+def service_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The service, unless deleted: the garbage collector deletes its slices."""
+    return (key_of(new),) if new is not None else ()
+
+
+def services_of_slice(manager: str, _: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The service of a changed or deleted slice, so that changes by other clients are reverted."""
+    keys = dict[Key, None]()
+    for obj in (old, new):
+        for value in service_index_values(obj, manager) if obj is not None else ():
+            namespace, name = value.split("/")
+            keys[namespace, name] = None
+    return keys
+
+
+WATCHES = (
+    Watch("services", service_changed),
+    Watch("pods", pod_changed),
+    Watch(SLICES, partial(services_of_slice, MANAGER)),
 )
-from quorate.simulator.controllers.endpointslices.packing import pack_endpoints
-from quorate.simulator.controllers.endpointslices.snapshot import (
-    MANAGED_BY,
-    MANAGER,
-    SERVICE_NAME,
-    SLICES,
-    Snapshot,
-    ports_of,
-)
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Delete, Plan, RecordEvent, Ref, Update
+
+
+# Distribute endpoints over slices with as few updates as possible (Kubernetes: reconcileByPortMapping).
+
+MAX_ENDPOINTS = 100
+"""--max-endpoints-per-slice"""
+
+SliceOrNew = Obj | None
+"""An existing slice, or None for a new one."""
+
+
+def identity(endpoint: Obj) -> tuple[str, tuple[str, ...]]:
+    """Return the key by which endpoints are compared: pod uid and addresses."""
+    return (endpoint.get("targetRef") or {}).get("uid", ""), tuple(endpoint.get("addresses") or ())
+
+
+def pack_endpoints(slices: list[Obj], desired: list[Obj]) -> tuple[list[tuple[SliceOrNew, list[Obj]]], list[Obj]]:
+    """Return ([(slice, its new endpoints)], slices to delete). Unchanged slices are in neither."""
+    remaining = {identity(endpoint): endpoint for endpoint in desired}
+    reused: list[tuple[Obj, list[Obj], bool]] = []
+    for endpoint_slice in slices:
+        old = endpoint_slice.get("endpoints") or []
+        current = [remaining.pop(key) for key in map(identity, old) if key in remaining]
+        reused.append((endpoint_slice, current, current != old))
+    new = list(remaining.values())
+    # New endpoints go to slices that change anyway, the rest to the fullest slice with enough room.
+    for _, current, changed in reused:
+        if changed and current and new:
+            room = MAX_ENDPOINTS - len(current)
+            current.extend(new[:room])
+            del new[:room]
+    writes: list[tuple[SliceOrNew, list[Obj]]] = [
+        (endpoint_slice, current) for endpoint_slice, current, changed in reused if changed and current
+    ]
+    emptied = [endpoint_slice for endpoint_slice, current, changed in reused if changed and not current]
+    while len(new) >= MAX_ENDPOINTS:
+        writes.append((None, new[:MAX_ENDPOINTS]))
+        del new[:MAX_ENDPOINTS]
+    if new:
+        candidates = [
+            (endpoint_slice, current)
+            for endpoint_slice, current, changed in reused
+            if not changed and current and len(current) + len(new) <= MAX_ENDPOINTS
+        ]
+        if candidates:
+            endpoint_slice, current = max(candidates, key=lambda found: len(found[1]))
+            writes.append((endpoint_slice, [*current, *new]))
+        else:
+            writes.append((None, new))
+    emptied += [endpoint_slice for endpoint_slice, current, changed in reused if not changed and not current]
+    return writes, emptied
+
 
 HEADLESS = "service.kubernetes.io/headless"
 LAST_CHANGE_TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time"

@@ -10,9 +10,15 @@ from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
-from quorate.simulator.controllers.endpointslices.endpoint import Port, ServicePorts, pod_addresses, should_be_endpoint
-from quorate.simulator.controllers.endpointslices.snapshot import needs_endpoints, pod_changed
-from quorate.simulator.controllers.selecting import selected_pods
+from quorate.simulator.controllers.adoption import selected_pods
+from quorate.simulator.controllers.endpointslices.decide import (
+    Port,
+    ServicePorts,
+    needs_endpoints,
+    pod_addresses,
+    pod_changed,
+    should_be_endpoint,
+)
 from quorate.simulator.runtime.controller import Watch
 from quorate.simulator.runtime.plan import NOTHING, Create, Delete, Key, Plan, Ref, Update
 

@@ -10,13 +10,14 @@ from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_reference
 from quorate.kube.ports import Reader
-from quorate.simulator.controllers.endpointslices.decide import delete_slice
-from quorate.simulator.controllers.endpointslices.endpoint import Ports, port_objects
-from quorate.simulator.controllers.endpointslices.packing import pack_endpoints
-from quorate.simulator.controllers.endpointslices.snapshot import (
+from quorate.simulator.controllers.endpointslices.decide import (
     MANAGED_BY,
     SERVICE_NAME,
     SLICES,
+    Ports,
+    delete_slice,
+    pack_endpoints,
+    port_objects,
     ports_of,
     service_index_values,
     services_of_slice,

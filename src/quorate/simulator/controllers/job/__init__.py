@@ -3,11 +3,10 @@
 from typing import Any
 
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.simulator.backoff import Backoff
 from quorate.simulator.controllers.adoption import ORPHAN_PODS
 from quorate.simulator.controllers.job import orphans
-from quorate.simulator.controllers.job.snapshot import take_snapshot
-from quorate.simulator.controllers.job.watches import WATCHES, JobSelectors
+from quorate.simulator.controllers.job.snapshot import WATCHES, JobSelectors, take_snapshot
+from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.runtime.plan import Plan
 

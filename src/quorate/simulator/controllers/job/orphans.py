@@ -8,9 +8,15 @@ from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import owner_of
-from quorate.simulator.controllers.job.names import JOBS, PODS, finished, is_managed_externally, is_tracked
-from quorate.simulator.controllers.job.pods import remove_tracking_finalizer
-from quorate.simulator.controllers.job.watches import ORPHAN_WATCHES
+from quorate.simulator.controllers.job.pods import (
+    JOBS,
+    PODS,
+    finished,
+    is_managed_externally,
+    is_tracked,
+    remove_tracking_finalizer,
+)
+from quorate.simulator.controllers.job.snapshot import ORPHAN_WATCHES
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.runtime.plan import Key, Plan
 

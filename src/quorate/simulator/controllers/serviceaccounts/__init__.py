@@ -1,9 +1,10 @@
 """The default ServiceAccount and root CA ConfigMap of every namespace, and token Secrets of ServiceAccounts."""
 
 from quorate.simulator.controllers.serviceaccounts import tokens
-from quorate.simulator.controllers.serviceaccounts.decide import decide_account, decide_root_ca
-from quorate.simulator.controllers.serviceaccounts.snapshot import (
+from quorate.simulator.controllers.serviceaccounts.decide import (
     account_keys,
+    decide_account,
+    decide_root_ca,
     root_ca_keys,
     take_account_snapshot,
     take_root_ca_snapshot,

@@ -12,7 +12,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
-from quorate.simulator.controllers.serviceaccounts.snapshot import CA_SOURCE, root_ca_of
+from quorate.simulator.controllers.serviceaccounts.decide import CA_SOURCE, root_ca_of
 from quorate.simulator.runtime.plan import (
     IGNORE_MISSING_OR_CHANGED,
     IGNORE_NOT_FOUND,

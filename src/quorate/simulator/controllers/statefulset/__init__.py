@@ -1,8 +1,7 @@
 """The StatefulSet controller (Kubernetes: pkg/controller/statefulset)."""
 
 from quorate.simulator.controllers.statefulset.decide import decide
-from quorate.simulator.controllers.statefulset.snapshot import INDEXES, take_snapshot
-from quorate.simulator.controllers.statefulset.watches import WATCHES
+from quorate.simulator.controllers.statefulset.snapshot import INDEXES, WATCHES, take_snapshot
 from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS = (

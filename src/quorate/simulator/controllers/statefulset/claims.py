@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from quorate.kube import Obj
-from quorate.simulator.controllers.statefulset import events
+from quorate.simulator.controllers.statefulset import pods
 from quorate.simulator.controllers.statefulset.names import CLAIMS, claim_name
 from quorate.simulator.runtime.plan import Action, Create, Update
 
@@ -53,7 +53,7 @@ def claim_templates(stateful_set: Obj, ordinal: int) -> dict[str, Obj]:
 
 
 def create_missing_claims(
-    stateful_set: Obj, pod: str, ordinal: int, existing: Mapping[str, Obj], verb: events.Verb | None
+    stateful_set: Obj, pod: str, ordinal: int, existing: Mapping[str, Obj], verb: pods.Verb | None
 ) -> tuple[list[Action], str]:
     """Return actions that create missing claims, and an error if an existing claim is being deleted; "" for none.
 
@@ -66,7 +66,7 @@ def create_missing_claims(
         if claim is None:
             actions.append(
                 Create(
-                    CLAIMS, _new_claim(stateful_set, template, name), events.claim_events(stateful_set, name, pod, verb)
+                    CLAIMS, _new_claim(stateful_set, template, name), pods.claim_events(stateful_set, name, pod, verb)
                 )
             )
         elif claim["metadata"].get("deletionTimestamp"):
@@ -118,7 +118,7 @@ def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> lis
         if claim is None:
             continue
         if _refs(claim) and _foreign_controller(claim, owners):
-            actions.append(events.conflicting_controller_event(owners.stateful_set, name))
+            actions.append(pods.conflicting_controller_event(owners.stateful_set, name))
         if not _owners_match(claim, owners):
             meta = {k: v for k, v in claim["metadata"].items() if k != "ownerReferences"}
             references = _desired_references(claim, owners)

@@ -6,22 +6,340 @@ The first two steps are plans of their own: until they succeed, nothing else hap
 steps update the status, even if a request for a pod fails.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
+from typing import NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_available, is_terminating, next_available
+from quorate.kube.quantity import scaled_value
+from quorate.simulator.controllers import pod_control as slowstart
 from quorate.simulator.controllers.adoption import adopt, claim_objects
 from quorate.simulator.controllers.history import template_of
-from quorate.simulator.controllers.statefulset import replicas, revisions, rolling, status
-from quorate.simulator.controllers.statefulset.names import PODS, REVISIONS, pod_name
-from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordinals, new_pod
-from quorate.simulator.controllers.statefulset.replicas import SyncContext, delete
+from quorate.simulator.controllers.statefulset import claims, revisions
+from quorate.simulator.controllers.statefulset import pods as events
+from quorate.simulator.controllers.statefulset.claims import ClaimOwners
+from quorate.simulator.controllers.statefulset.names import PODS, REVISIONS, STATEFULSETS, pod_name
+from quorate.simulator.controllers.statefulset.pods import (
+    Replica,
+    desired_ordinals,
+    identity_matches,
+    new_pod,
+    storage_matches,
+    updated_pod,
+)
 from quorate.simulator.controllers.statefulset.revisions import History
 from quorate.simulator.controllers.statefulset.snapshot import Snapshot, belongs_to
-from quorate.simulator.runtime.plan import NOTHING, Action, Batch, Plan
+from quorate.simulator.runtime.plan import NOTHING, Action, Batch, Create, Delete, Plan, Ref, Update
+
+# The pods that a rolling update deletes, once all replicas exist and none is condemned.
+
+
+def partition_of(stateful_set: Obj) -> int | None:
+    """Return the number of lowest replicas that are not updated; None without updateStrategy.rollingUpdate.
+
+    It is relative to the first ordinal: with ordinals from 5 on, a partition of 2 keeps 5 and 6.
+    """
+    rolling = (stateful_set["spec"].get("updateStrategy") or {}).get("rollingUpdate")
+    return None if rolling is None else rolling.get("partition") or 0
+
+
+def keeps_current(stateful_set: Obj, index: int) -> bool:
+    """Whether the set's missing pod number `index` is created at the current revision, not the update revision.
+
+    Without a partition, the lowest status.currentReplicas pods are.
+    """
+    partition = partition_of(stateful_set)
+    if partition is not None:
+        return index < partition
+    rolling = (stateful_set["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
+    return rolling and index < ((stateful_set.get("status") or {}).get("currentReplicas") or 0)
+
+
+def pods_to_delete(stateful_set: Obj, replicas: Sequence[Replica], update: str) -> list[Replica]:
+    """Return the pods to delete, highest ordinal first; none while the update waits for an unavailable pod.
+
+    `replicas`: all desired ones by ordinal. `update`: name of the update revision.
+    """
+    strategy = stateful_set["spec"].get("updateStrategy") or {}
+    if strategy.get("type") == "OnDelete":
+        return []
+    value = (strategy.get("rollingUpdate") or {}).get("maxUnavailable")
+    if value is not None:
+        parallel = stateful_set["spec"].get("podManagementPolicy") == "Parallel"
+        limit = max_unavailable(value, len(replicas))
+        return _within_max_unavailable(replicas, update, partition_of(stateful_set) or 0, limit, parallel)
+    for replica in reversed(replicas[partition_of(stateful_set) or 0 :]):
+        if replica.revision != update and not replica.terminating:
+            return [replica]
+        if replica.unavailable:
+            return []
+    return []
+
+
+def max_unavailable(value: int | str, replicas: int) -> int:
+    """Return an absolute number or a percentage of the replicas, rounded down, but at least 1."""
+    return max(1, scaled_value(value, replicas, round_up=False))
+
+
+def _within_max_unavailable(
+    replicas: Sequence[Replica], update: str, partition: int, at_most: int, parallel: bool
+) -> list[Replica]:
+    """Return the pods to delete so that at most `at_most` pods are unavailable, wherever in the set they are.
+
+    With Parallel, outdated pods that are unavailable already are all deleted first. Otherwise a broken revision could use up
+    maxUnavailable and block its own fix.
+    """
+    budget = at_most - sum(replica.unavailable for replica in replicas)
+    old = [replica for replica in reversed(replicas) if replica.revision != update and not replica.terminating]
+    if budget <= 0 and not (parallel and any(replica.unavailable for replica in old)):
+        return []
+    outdated = [
+        replica for replica in reversed(replicas[partition:]) if replica.revision != update and not replica.terminating
+    ]
+    if not parallel:
+        return outdated[:budget]
+    broken = [replica for replica in outdated if not replica.available]
+    return broken + [replica for replica in outdated if replica.available][: max(0, budget)]
+
+
+# Process the desired and condemned replicas in order (Kubernetes: stateful_set_control.go).
+#
+# An ordered set changes one pod at a time and stops at the first unavailable one. A parallel set processes all pods in batches
+# of 1, 2, 4, ... and stops after a batch with an error.
+
+_CONFLICT = frozenset({"Conflict"})
+_NOT_FOUND = frozenset({"NotFound"})
+_ALREADY_EXISTS = frozenset({"AlreadyExists"})
+MAX_BATCH_SIZE = 500
+
+
+class Step(NamedTuple):
+    """The result for one pod. `stop`: an ordered set ends its sync here. `failed`: the sync is retried with back-off."""
+
+    actions: Sequence[Action] = ()
+    stop: bool = False
+    failed: bool = False
+
+
+DONE, WAIT = Step(), Step(stop=True)
+
+
+class SyncContext(NamedTuple):
+    """What all steps of one sync share.
+
+    `claims`: by name. `foreign_pods`: names taken by pods of other owners. `build`: returns the new pod of a missing replica.
+    `ordinals`: the desired ones.
+    """
+
+    stateful_set: Obj
+    claims: Mapping[str, Obj]
+    foreign_pods: frozenset[str]
+    build: Callable[[Replica], Obj]
+    ordinals: range
+    ordered: bool
+
+    def claim_owners(self, replica: Replica) -> ClaimOwners:
+        uid = replica.pod["metadata"]["uid"] if replica.pod is not None else ""
+        return ClaimOwners(self.stateful_set, replica.name, uid, replica.ordinal, replica.ordinal in self.ordinals)
+
+
+def run_for_all(
+    context: SyncContext, replicas: Sequence[Replica], process: Callable[[SyncContext, Replica], Step]
+) -> tuple[list[Batch], Step | None]:
+    """Run a step for all replicas (runForAll). Return their actions, and the step that ended the sync; None if none did."""
+    batches: list[Batch] = []
+    if context.ordered:
+        for replica in replicas:
+            step = process(context, replica)
+            if step is DONE:
+                continue
+            if step.actions:
+                batches.append((tuple(step.actions),))
+            if step.stop or step.failed:
+                return batches, step
+        return batches, None
+    for batch in slowstart.batches(replicas, MAX_BATCH_SIZE):
+        steps = [process(context, replica) for replica in batch]
+        chains = [tuple(step.actions) for step in steps if step.actions]
+        if chains:
+            batches.append(tuple(chains))
+        for step in steps:
+            if step.failed:
+                return batches, step
+    return batches, None
+
+
+def process_replica(context: SyncContext, replica: Replica) -> Step:
+    """Create, replace, wait for or update a desired replica (processReplica)."""
+    stateful_set = context.stateful_set
+    if replica.finished:
+        deletions = [] if replica.terminating else [delete(stateful_set, replica)]
+        return Step(deletions, stop=True)
+    if not replica.created:
+        return _create_replica(context, replica)
+    actions: list[Action] = []
+    if replica.phase == "Pending" and stateful_set["spec"].get("volumeClaimTemplates"):
+        actions, error = claims.create_missing_claims(stateful_set, replica.name, replica.ordinal, context.claims, None)
+        if error:
+            return Step(actions, failed=True)
+        actions += claims.update_claim_owners(context.claim_owners(replica), context.claims)
+    if context.ordered and replica.unavailable:
+        return Step(actions, stop=True) if actions else WAIT
+    owners_match = claims.claim_owners_match(context.claim_owners(replica), context.claims)
+    if owners_match and storage_matches(stateful_set, replica) and identity_matches(stateful_set, replica):
+        return Step(actions) if actions else DONE
+    return _update_replica(context, replica, actions, owners_match)
+
+
+def _create_replica(context: SyncContext, replica: Replica) -> Step:
+    stateful_set = context.stateful_set
+    owners = context.claim_owners(replica)
+    if claims.has_stale_claim(owners, context.claims):
+        return WAIT
+    actions, error = claims.create_missing_claims(stateful_set, replica.name, replica.ordinal, context.claims, "Create")
+    if error:
+        actions.append(events.failure_event(stateful_set, "Create", replica.name, error))
+        return Step(actions, failed=True)
+    if replica.name in context.foreign_pods:
+        return Step(actions, failed=True)
+    actions.append(
+        Create(PODS, context.build(replica), events.pod_events(stateful_set, "Create", replica.name, _ALREADY_EXISTS))
+    )
+    actions += claims.update_claim_owners(owners, context.claims)
+    return Step(actions, stop=True)
+
+
+def _update_replica(context: SyncContext, replica: Replica, actions: list[Action], owners_match: bool) -> Step:
+    """Update identity, claims and their owners. As in Kubernetes, a change of the owners alone also causes an Update event."""
+    stateful_set = context.stateful_set
+    has_storage = storage_matches(stateful_set, replica)
+    if not has_storage:
+        created, error = claims.create_missing_claims(
+            stateful_set, replica.name, replica.ordinal, context.claims, "Update"
+        )
+        actions += created
+        if error:
+            actions.append(events.failure_event(stateful_set, "Update", replica.name, error))
+            return Step(actions, failed=True)
+    if not owners_match:
+        actions += claims.update_claim_owners(context.claim_owners(replica), context.claims)
+    if has_storage and identity_matches(stateful_set, replica):
+        return Step([*actions, events.success_event(stateful_set, "Update", replica.name)])
+    pod_events = events.pod_events(stateful_set, "Update", replica.name, _CONFLICT)
+    return Step([*actions, Update(PODS, updated_pod(stateful_set, replica), events=pod_events)])
+
+
+def update_condemned_claims(context: SyncContext, replica: Replica) -> Step:
+    """Update the owners of a condemned replica's claims by the retention policy."""
+    owners = context.claim_owners(replica)
+    if claims.claim_owners_match(owners, context.claims):
+        return DONE
+    return Step(claims.update_claim_owners(owners, context.claims))
+
+
+def process_condemned(context: SyncContext, replica: Replica, first_unavailable: Replica | None) -> Step:
+    """Delete a condemned replica (processCondemned).
+
+    An ordered set waits for an unavailable replica before it deletes it, except for `first_unavailable`.
+    """
+    if replica.terminating:
+        return WAIT
+    if context.ordered and replica.unavailable and replica is not first_unavailable:
+        return WAIT
+    return Step([delete(context.stateful_set, replica)], stop=True)
+
+
+def delete(stateful_set: Obj, replica: Replica) -> Delete:
+    ref = Ref(PODS, stateful_set["metadata"]["namespace"], replica.name)
+    return Delete(ref, events=events.pod_events(stateful_set, "Delete", replica.name, _NOT_FOUND))
+
+
+# A StatefulSet's status.
+
+
+@dataclass(frozen=True, slots=True)
+class Counts:
+    """Numbers of existing, Ready and available pods, and of non-terminating pods at the current and update revision.
+
+    A terminating pod counts as Ready until its Ready condition changes.
+    """
+
+    replicas: int
+    ready: int
+    available: int
+    current: int
+    updated: int
+
+
+def count(pods: Iterable[Replica], current: str, update: str) -> Counts:
+    """Count pods. `current`, `update`: names of revisions."""
+    replicas = ready = available = current_replicas = updated_replicas = 0
+    for replica in pods:
+        if replica.phase == "":
+            continue
+        replicas += 1
+        if replica.ready:
+            ready += 1
+            available += replica.available
+        if not replica.terminating:
+            current_replicas += replica.revision == current
+            updated_replicas += replica.revision == update
+    return Counts(replicas, ready, available, current_replicas, updated_replicas)
+
+
+def status_of(stateful_set: Obj, counts: Counts, current: str, update: str, collisions: int) -> Obj:
+    """Return the new status. Optional fields that are 0 are left out, as in Kubernetes.
+
+    A rolling update is complete, and its revision becomes the current one, when all desired replicas are updated and Ready.
+    They need not be available.
+    """
+    spec = stateful_set["spec"]
+    desired = spec.get("replicas", 1)
+    current_replicas = counts.current
+    complete = counts.updated == counts.ready == counts.replicas == desired
+    if complete and (spec.get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate":
+        current, current_replicas = update, counts.updated
+    status: Obj = {"observedGeneration": stateful_set["metadata"].get("generation", 0), "replicas": counts.replicas}
+    if counts.ready:
+        status["readyReplicas"] = counts.ready
+    if current_replicas:
+        status["currentReplicas"] = current_replicas
+    if counts.updated:
+        status["updatedReplicas"] = counts.updated
+    status["currentRevision"] = current
+    status["updateRevision"] = update
+    status["collisionCount"] = collisions
+    status["availableReplicas"] = counts.available
+    return status
+
+
+_COMPARED = (
+    "replicas",
+    "currentReplicas",
+    "readyReplicas",
+    "updatedReplicas",
+    "availableReplicas",
+    "currentRevision",
+    "updateRevision",
+)
+
+
+def write(stateful_set: Obj, status: Obj) -> Update | None:
+    """Return the status update; None if nothing changes.
+
+    Conditions and collisionCount are not compared: changes to them by a client stay until a count changes.
+    """
+    old = stateful_set.get("status") or {}
+    if old == status:
+        return None
+    changed = status["observedGeneration"] > old.get("observedGeneration", 0)
+    for field in _COMPARED:
+        changed = changed or (old.get(field) or 0) != (status.get(field) or 0)
+    return Update(STATEFULSETS, {**stateful_set, "status": status}, "status") if changed else None
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -62,7 +380,7 @@ def _update_status_only(
     """Only update the status of a terminating set: the garbage collector deletes its pods."""
     actions = [] if history.write is None else [history.write]
     actions += _truncate_history(snapshot, history)
-    status_update = status.write(snapshot.stateful_set, _new_status(snapshot.stateful_set, history, replicas, 0))
+    status_update = write(snapshot.stateful_set, _new_status(snapshot.stateful_set, history, replicas, 0))
     return Plan(tuple(actions), status_update, requeue_at)
 
 
@@ -81,7 +399,7 @@ def _update_stateful_set(
     desired, condemned = _desired_and_condemned(context, replicas, history)
     batches, failed, outdated = _process(context, desired, condemned, history)
     new_status = _new_status(stateful_set, history, desired + condemned, len(outdated))
-    status_update = status.write(stateful_set, new_status)
+    status_update = write(stateful_set, new_status)
     old_revisions = _truncate_history(snapshot, history)
     if old_revisions:
         batches.insert(0, (tuple(old_revisions),))
@@ -90,7 +408,7 @@ def _update_stateful_set(
     if not outdated:
         return Plan((), status_update, requeue_at, memory, batches=tuple(batches), retry=failed)
     # After an error the remaining pods still count as current.
-    status_on_error = status.write(stateful_set, _new_status(stateful_set, history, desired + condemned, 0))
+    status_on_error = write(stateful_set, _new_status(stateful_set, history, desired + condemned, 0))
     return Plan(
         tuple(delete(stateful_set, replica) for replica in outdated),
         status_update,
@@ -137,9 +455,7 @@ def _ordinal(replica: Replica) -> int:
 
 def _missing_replica(context: SyncContext, ordinal: int, history: History) -> Replica:
     revision = (
-        history.current
-        if rolling.keeps_current(context.stateful_set, ordinal - context.ordinals.start)
-        else history.update
+        history.current if keeps_current(context.stateful_set, ordinal - context.ordinals.start) else history.update
     )
     return Replica(
         None, pod_name(context.stateful_set["metadata"]["name"], ordinal), ordinal, revision["metadata"]["name"]
@@ -156,31 +472,26 @@ def _process(
     context: SyncContext, desired: Sequence[Replica], condemned: Sequence[Replica], history: History
 ) -> tuple[list[Batch], bool, list[Replica]]:
     """Return the changes of replicas, whether one failed, and the pods that the rolling update deletes after them."""
-    batches, last = replicas.run_for_all(context, desired, replicas.process_replica)
+    batches, last = run_for_all(context, desired, process_replica)
     if last is not None:
         return batches, last.failed, []
     if condemned:
         first_unavailable = next((replica for replica in (*desired, *reversed(condemned)) if replica.unavailable), None)
-        for process in (
-            replicas.update_condemned_claims,
-            partial(replicas.process_condemned, first_unavailable=first_unavailable),
-        ):
-            changes, last = replicas.run_for_all(context, condemned, process)
+        for process in (update_condemned_claims, partial(process_condemned, first_unavailable=first_unavailable)):
+            changes, last = run_for_all(context, condemned, process)
             batches += changes
             if last is not None:
                 return batches, last.failed, []
-    return batches, False, rolling.pods_to_delete(context.stateful_set, desired, history.update["metadata"]["name"])
+    return batches, False, pods_to_delete(context.stateful_set, desired, history.update["metadata"]["name"])
 
 
 def _new_status(stateful_set: Obj, history: History, replicas: Sequence[Replica], deleted: int) -> Obj:
     """`deleted`: pods deleted in this sync, which no longer count as current."""
     current, update = history.current["metadata"]["name"], history.update["metadata"]["name"]
-    counts = status.count(replicas, current, update)
+    counts = count(replicas, current, update)
     if deleted:
-        counts = status.Counts(
-            counts.replicas, counts.ready, counts.available, counts.current - deleted, counts.updated
-        )
-    return status.status_of(stateful_set, counts, current, update, history.collisions)
+        counts = Counts(counts.replicas, counts.ready, counts.available, counts.current - deleted, counts.updated)
+    return status_of(stateful_set, counts, current, update, history.collisions)
 
 
 def _truncate_history(snapshot: Snapshot, history: History) -> list[Action]:

@@ -11,8 +11,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.simulator.controllers import history
-from quorate.simulator.controllers.hashing import fnv1, safe_encode
-from quorate.simulator.controllers.history import REVISIONS, template_patch
+from quorate.simulator.controllers.history import REVISIONS, fnv1, safe_encode, template_patch
 from quorate.simulator.runtime.plan import Action, Create, Update
 
 HASH_LABEL = "controller.kubernetes.io/hash"

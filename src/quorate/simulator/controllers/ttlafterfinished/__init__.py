@@ -8,7 +8,7 @@ from quorate.kube.clock import SECOND, Instant
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
-from quorate.simulator.controllers.job.names import JOBS, finished
+from quorate.simulator.controllers.job.pods import JOBS, finished
 from quorate.simulator.runtime.controller import Controller, Watch, own_key
 from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, Delete, Key, Plan, Ref
 

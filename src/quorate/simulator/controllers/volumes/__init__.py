@@ -1,6 +1,7 @@
 """PersistentVolumeClaims and PersistentVolumes: binding, reclaim, protection, expansion."""
 
-from quorate.simulator.controllers.volumes import binding, class_protection, ephemeral, expansion, protection
+from quorate.simulator.controllers.volumes import class_protection, ephemeral, expansion, protection
+from quorate.simulator.controllers.volumes import decide as binding
 from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS: tuple[Controller, ...] = (

@@ -9,7 +9,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
-from quorate.simulator.controllers.volumes.writes import phase
+from quorate.simulator.controllers.volumes.decide import phase
 from quorate.simulator.runtime.controller import Controller, Watch
 from quorate.simulator.runtime.plan import NOTHING, Key, Plan, RecordEvent
 

@@ -7,8 +7,7 @@ from quorate.kube.api_resources import RESTMapper
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.ports import Reader, Writer
 from quorate.simulator.apiserver.admission.simulated_webhooks import WebhookRule
-from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.random_streams import RandomStreams
+from quorate.simulator.loop import RandomStreams, SimulationLoop
 from quorate.simulator.runtime.controller import Controller
 
 

@@ -4,8 +4,7 @@ Volumes of `disk.csi.sim.quorate.dev` must be attached. To use it, create a Stor
 """
 
 from quorate.simulator.nodes.csi import attacher, provisioner, resizer, snapshotter
-from quorate.simulator.nodes.csi.classes import csi_driver, storage_classes
-from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
+from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, csi_driver, storage_classes
 from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS: tuple[Controller, ...] = (

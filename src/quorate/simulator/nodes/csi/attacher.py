@@ -9,15 +9,15 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.attachments import (
+from quorate.kube.claims import (
     ATTACHMENTS_BY_VOLUME,
     VOLUME_ATTACHMENTS,
+    annotation,
     by_volume,
     is_attached,
     node_of,
     volume_of,
 )
-from quorate.kube.claims import annotation
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader, Subresource
 from quorate.kube.times import time_text

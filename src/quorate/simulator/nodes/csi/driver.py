@@ -4,10 +4,10 @@ import hashlib
 from functools import lru_cache
 
 from quorate.kube import Obj
-from quorate.kube.claims import annotation
+from quorate.kube.claims import DEFAULT_CLASS, annotation
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.times import parse_duration
-from quorate.simulator.backoff import Backoff
+from quorate.simulator.loop import Backoff
 
 DRIVER = "csi.sim.quorate.dev"
 DISK_DRIVER = "disk.csi.sim.quorate.dev"
@@ -53,3 +53,38 @@ def duration(claim: Obj, name: str, default: Duration = 0) -> Duration:
         return parse_duration(text)
     except ValueError:
         return default
+
+
+# The storage objects that every world starts with.
+
+
+def storage_classes() -> list[Obj]:
+    return [
+        _storage_class("standard", "Immediate", "Delete", {DEFAULT_CLASS: "true"}),
+        _storage_class("topology-aware", "WaitForFirstConsumer", "Delete"),
+        _storage_class("retained", "Immediate", "Retain"),
+    ]
+
+
+def _storage_class(name: str, binding: str, reclaim: str, annotations: dict[str, str] | None = None) -> Obj:
+    meta: Obj = {"name": name}
+    if annotations:
+        meta["annotations"] = annotations
+    return {
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "metadata": meta,
+        "provisioner": DRIVER,
+        "reclaimPolicy": reclaim,
+        "volumeBindingMode": binding,
+        "allowVolumeExpansion": True,
+    }
+
+
+def csi_driver() -> Obj:
+    return {
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "CSIDriver",
+        "metadata": {"name": DRIVER},
+        "spec": {"attachRequired": False},
+    }

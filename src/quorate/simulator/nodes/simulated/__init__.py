@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from quorate.kube import Obj
-from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, node_of, volume_of
+from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, node_of, volume_of
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader

@@ -5,16 +5,15 @@ TaintToleration, UnexpectedAdmissionError.
 """
 
 from quorate.kube import Obj
-from quorate.kube.identity_cache import by_identity
-from quorate.kube.pod import is_finished
-from quorate.kube.pod_resources import host_ports, pod_requests
+from quorate.kube.caches import by_identity
+from quorate.kube.pod import host_ports, is_finished, pod_requests
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import milli, value
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import tolerated
 from quorate.simulator.nodes.simulated.allocations import NodeAllocations
 from quorate.simulator.nodes.simulated.annotations import behaviour
-from quorate.simulator.nodes.simulated.needs import needs_of
+from quorate.simulator.nodes.simulated.mounts import needs_of
 
 DEVICE_ERROR = "UnexpectedAdmissionError"
 DEVICE_UNAVAILABLE = (

@@ -6,14 +6,13 @@ from functools import lru_cache
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
 from quorate.kube.pod import grace_period, is_finished
-from quorate.simulator.backoff import Backoff
-from quorate.simulator.nodes.simulated import hooks
+from quorate.simulator.loop import Backoff
+from quorate.simulator.nodes.simulated import sync as hooks
 from quorate.simulator.nodes.simulated.allocations import NO_IMAGES
 from quorate.simulator.nodes.simulated.annotations import END_FAULTS
-from quorate.simulator.nodes.simulated.containers import step
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
-from quorate.simulator.nodes.simulated.restarts import exit_reason
-from quorate.simulator.nodes.simulated.sync import Role, SyncContext
+from quorate.simulator.nodes.simulated.status import step
+from quorate.simulator.nodes.simulated.sync import Role, SyncContext, exit_reason
 from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, Delete, Ref
 
 MOUNT_BACKOFF = Backoff(500 * MILLISECOND, 122 * SECOND)

@@ -3,9 +3,8 @@
 from collections import defaultdict
 
 from quorate.kube import Obj
-from quorate.kube.images import full_name
-from quorate.kube.pod import is_finished
-from quorate.kube.pod_resources import pod_requests
+from quorate.kube.names import full_name
+from quorate.kube.pod import is_finished, pod_requests
 from quorate.simulator.nodes.simulated.node import ORDINAL
 
 FIRST_SUBNET = 244 * 256

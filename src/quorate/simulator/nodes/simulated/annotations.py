@@ -45,8 +45,8 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from quorate.kube import Obj
+from quorate.kube.caches import by_identity
 from quorate.kube.clock import Duration, Instant
-from quorate.kube.identity_cache import by_identity
 from quorate.kube.times import parse_duration, parse_time
 from quorate.simulator.nodes.simulated.clients import WORDS, Call, parse_calls
 

@@ -4,15 +4,20 @@ As with kube-proxy's iptables: a Service without endpoints refuses connections, 
 """
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from ipaddress import ip_address
 
 from quorate.kube import Obj
+from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
+from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished, is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
 from quorate.simulator.nodes.simulated.clients import Call, CallFailure
+from quorate.simulator.nodes.simulated.lifecycle import Container, FailedCall
+from quorate.simulator.nodes.simulated.sync import SyncContext
 
 SLICES = "endpointslices.discovery.k8s.io"
 SERVICE_NAME = "kubernetes.io/service-name"
@@ -209,3 +214,82 @@ def _listens(pod: Obj, port: int, protocol: str) -> bool:
     return any(
         name in running and (p["containerPort"], p.get("protocol") or "TCP") == (port, protocol) for name, p in declared
     )
+
+
+# The connections of a running container: what it logs while one fails, and when it gives up.
+
+RETRY_INTERVAL: Duration = 5 * SECOND
+"""No event tells the pod about the others, so it tries again."""
+CHECK_INTERVAL: Duration = 30 * SECOND
+"""The same while all calls succeed."""
+PATIENCE: Duration = 10 * SECOND
+"""How long a container tries before it exits."""
+PEERS = "peers"
+"""In place of a URL: the connections to the peers that the pod needs."""
+KEPT: Duration = 30 * MINUTE
+"""How long the logs keep errors that are over."""
+
+
+def check_calls(sync: SyncContext, container: Container) -> Container:
+    """Return the container with the error that it logs now."""
+    urls = {PEERS, *(call.url for call in sync.behaviour.calls)}
+    message = next((error for url, error in sync.snapshot.call_errors if url in urls), "")
+    sync.requeue(sync.now + (RETRY_INTERVAL if message else CHECK_INTERVAL))
+    last = _present(container)
+    if message == (last.message if last is not None else ""):
+        return container
+    old = [f for f in container.failed_calls if f.until is None or f.until > sync.now - KEPT]
+    if last is not None:
+        old[-1] = replace(last, until=sync.now)
+    new = (FailedCall(message, sync.now),) if message else ()
+    return replace(container, failed_calls=(*old, *new))
+
+
+def _present(container: Container) -> FailedCall | None:
+    last = container.failed_calls[-1] if container.failed_calls else None
+    return last if last is not None and last.until is None else None
+
+
+def is_calling_in_vain(container: Container) -> bool:
+    return _present(container) is not None
+
+
+def has_given_up(sync: SyncContext, container: Container) -> bool:
+    last = _present(container)
+    return last is not None and sync.now >= max(last.since, container.since) + PATIENCE
+
+
+# The peers that a member of a clustered application finds by DNS: ready pods, or all if their Service publishes them.
+#
+# Those that NetworkPolicies keep from it do not count.
+
+
+def find_peers(reader: Reader, pod: Obj, client: str) -> tuple[int, str]:
+    """Return how many pods of its workload the pod finds, itself included, and what its client logs about the others."""
+    owner, meta = controller_of(pod), pod["metadata"]
+    if owner is None:
+        return 1, ""
+    name = str(pod["spec"].get("subdomain") or "")
+    service = reader.get("services", meta["namespace"], name)
+    port = next((int(p["port"]) for p in (service or {"spec": {}})["spec"].get("ports") or ()), 80)
+    unresolved = Call("", f"{name or owner['name']}.{meta['namespace']}.svc.cluster.local", port, client)
+    error = unresolved.error("unresolved", "", dns_address(reader))
+    if service is None:
+        return 1, error
+    unready_too, found = bool(service["spec"].get("publishNotReadyAddresses")), 1
+    for other in reader.indexed("pods", "owner", owner["uid"]):
+        if other["metadata"]["uid"] == meta["uid"] or is_terminating(other):
+            continue
+        if not is_ready(other) and not (unready_too and _runs(other)):
+            continue
+        if can_reach(reader, pod, other):
+            found += 1
+        else:
+            host = f"{other['metadata']['name']}.{unresolved.host}"
+            error = Call("", host, port, client).error("timeout", other["status"]["podIP"], "")
+    return found, error
+
+
+def _runs(pod: Obj) -> bool:
+    states = [c.get("state") or {} for c in (pod.get("status") or {}).get("containerStatuses") or ()]
+    return bool(states) and all("running" in state for state in states)

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from quorate.kube import Obj
-from quorate.kube.attachments import CSI_DRIVERS, driver_of, is_attach_required
+from quorate.kube.claims import CSI_DRIVERS, driver_of, is_attach_required
 
 
 class VolumeDrivers:

@@ -3,7 +3,7 @@
 import hashlib
 from functools import lru_cache
 
-from quorate.kube.images import full_name, registry_host
+from quorate.kube.names import full_name, registry_host
 
 NOT_FOUND = (
     'rpc error: code = NotFound desc = failed to pull and unpack image "{image}": '

@@ -9,8 +9,8 @@ from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import bad_request
 from quorate.kube.times import micro_time_text, parse_time
 from quorate.simulator.nodes.simulated.annotations import PREFIX
-from quorate.simulator.nodes.simulated.containers import CANNOT_EXECUTE
 from quorate.simulator.nodes.simulated.lifecycle import FailedCall, PodLifecycle
+from quorate.simulator.nodes.simulated.status import CANNOT_EXECUTE
 
 LOG, ARCHITECTURE = PREFIX + "log", PREFIX + "architecture"
 LOG_INTERVAL: Duration = 30 * SECOND

@@ -5,9 +5,9 @@ import re
 from functools import lru_cache
 
 from quorate.kube import Obj
+from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
-from quorate.kube.identity_cache import by_identity
-from quorate.kube.node_labels import HOSTNAME, REGION, ZONE
+from quorate.kube.names import HOSTNAME, REGION, ZONE
 from quorate.kube.times import time_text
 
 ARCHITECTURE = "kubernetes.io/arch"

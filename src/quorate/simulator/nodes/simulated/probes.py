@@ -9,11 +9,10 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.simulator.nodes.simulated import hooks
-from quorate.simulator.nodes.simulated.calls import is_calling_in_vain
+from quorate.simulator.nodes.simulated import sync as hooks
+from quorate.simulator.nodes.simulated.connections import is_calling_in_vain
 from quorate.simulator.nodes.simulated.lifecycle import Container, ProbeResult
-from quorate.simulator.nodes.simulated.restarts import kill_after_probe
-from quorate.simulator.nodes.simulated.sync import Role, SyncContext
+from quorate.simulator.nodes.simulated.sync import Role, SyncContext, kill_after_probe
 
 PEERS_INTERVAL = 5 * SECOND
 NOT_YET = 24 * HOUR

@@ -5,13 +5,12 @@ from functools import lru_cache
 
 from quorate.kube import Obj
 from quorate.kube.clock import Duration
-from quorate.kube.images import registry
+from quorate.kube.names import registry
 from quorate.kube.times import duration_text
 from quorate.simulator.nodes.simulated.annotations import registry_down
 from quorate.simulator.nodes.simulated.images import name_error, pull_error, size, unreachable
 from quorate.simulator.nodes.simulated.lifecycle import Container
-from quorate.simulator.nodes.simulated.restarts import BACKOFF, EXIT_DETECTION_DELAY
-from quorate.simulator.nodes.simulated.sync import Role, SyncContext
+from quorate.simulator.nodes.simulated.sync import BACKOFF, EXIT_DETECTION_DELAY, Role, SyncContext
 
 QUICK_PULL: Duration = 300_000
 """Duration in the Pulled event if the manifest gives none."""

@@ -9,13 +9,12 @@ from dataclasses import replace
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.conditions import find_condition
-from quorate.kube.pod_resources import pod_requests
+from quorate.kube.pod import pod_requests
 from quorate.kube.ports import Reader
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.simulated.admission import capacity_of, insufficient_resources
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle
-from quorate.simulator.nodes.simulated.restarts import handle_exit
-from quorate.simulator.nodes.simulated.sync import Resize, SyncContext
+from quorate.simulator.nodes.simulated.sync import Resize, SyncContext, handle_exit
 
 RETRY_INTERVAL: Duration = 10 * SECOND
 """While a resize waits for room. A kubelet also tries as soon as another pod leaves."""

@@ -8,15 +8,12 @@ from quorate.simulator.nodes.simulated.admission import rejection_of
 from quorate.simulator.nodes.simulated.allocations import NodeAllocations
 from quorate.simulator.nodes.simulated.annotations import Behaviour, is_unreachable
 from quorate.simulator.nodes.simulated.annotations import behaviour as behaviour_of
-from quorate.simulator.nodes.simulated.calls import PEERS
-from quorate.simulator.nodes.simulated.connections import call_error
+from quorate.simulator.nodes.simulated.connections import PEERS, call_error, find_peers
+from quorate.simulator.nodes.simulated.decide import recover
 from quorate.simulator.nodes.simulated.drivers import VolumeDrivers
 from quorate.simulator.nodes.simulated.lifecycle import PodLifecycle
-from quorate.simulator.nodes.simulated.mounts import config_problem, find_unattached, mount_problem
-from quorate.simulator.nodes.simulated.needs import needs_of
+from quorate.simulator.nodes.simulated.mounts import config_problem, find_unattached, mount_problem, needs_of
 from quorate.simulator.nodes.simulated.node import address_of
-from quorate.simulator.nodes.simulated.peers import find_peers
-from quorate.simulator.nodes.simulated.recover import recover
 from quorate.simulator.nodes.simulated.resize import requested_resize
 from quorate.simulator.nodes.simulated.sync import Idle, Snapshot
 from quorate.simulator.runtime.plan import Key

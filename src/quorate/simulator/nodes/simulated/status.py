@@ -1,19 +1,134 @@
 """A pod's status as its kubelet posts it (Kubernetes: kubelet_pods.go, generateAPIPodStatus)."""
 
 import hashlib
+from collections.abc import Sequence
+from dataclasses import replace
 from functools import lru_cache
 
 from quorate.kube import Obj
+from quorate.kube.caches import by_identity
 from quorate.kube.clock import SECOND
-from quorate.kube.identity_cache import by_identity
-from quorate.kube.images import full_name
+from quorate.kube.names import full_name
 from quorate.kube.times import time_text
-from quorate.simulator.nodes.simulated.conditions import conditions
+from quorate.simulator.nodes.simulated.connections import check_calls, has_given_up
 from quorate.simulator.nodes.simulated.images import image_id
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
-from quorate.simulator.nodes.simulated.node import address_of
+from quorate.simulator.nodes.simulated.node import address_of, can_execute
+from quorate.simulator.nodes.simulated.probes import run_probes
+from quorate.simulator.nodes.simulated.pulling import record_pull, wait_for_config, wait_for_image
 from quorate.simulator.nodes.simulated.resize import allocated_containers, with_resize_condition
-from quorate.simulator.nodes.simulated.sync import SyncContext
+from quorate.simulator.nodes.simulated.sync import BACKOFF, Role, SyncContext, exit_reason, handle_exit
+
+# The pod conditions that the kubelet sets (Kubernetes: pkg/kubelet/status/generate.go).
+
+KUBELET_CONDITIONS = ("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled")
+
+State = tuple[str, str, str]
+"""(status, reason, message) of a condition."""
+TRUE: State = ("True", "", "")
+FALSE: State = ("False", "", "")
+
+
+def conditions(sync: SyncContext, lifecycle: PodLifecycle, phase: str, generation: int | None) -> list[Obj]:
+    """Return other writers' conditions unchanged, then the kubelet's. A transition time changes only with its status."""
+    spec, old = sync.pod["spec"], (sync.pod.get("status") or {}).get("conditions") or ()
+    others, before = {}, []
+    for condition in old:
+        kind = condition["type"]
+        if kind in KUBELET_CONDITIONS:
+            before.append((kind, condition["status"], condition.get("lastTransitionTime")))
+        else:
+            others[kind] = condition
+    containers = _containers_ready(spec, lifecycle, phase)
+    states = (
+        TRUE if lifecycle.address and not lifecycle.phase else FALSE,
+        _initialized(spec, lifecycle, phase),
+        _gates(spec["readinessGates"], old) if containers is TRUE and spec.get("readinessGates") else containers,
+        containers,
+        TRUE,
+    )
+    own = _own_conditions(states, tuple(before), time_text(sync.now), generation)
+    return [*others.values(), *own] if others else own
+
+
+@lru_cache(maxsize=256)
+def _own_conditions(
+    states: tuple[State, ...], before: tuple[tuple[str, str, str | None], ...], stamp: str, generation: int | None
+) -> list[Obj]:
+    """`before`: (type, status, transition time) of the old ones. Pods with the same history share the list."""
+    old = {kind: (status, since) for kind, status, since in before}
+    out = []
+    for kind, state in zip(KUBELET_CONDITIONS, states, strict=True):
+        status, since = old.get(kind, (None, None))
+        out.append(_condition(kind, state, since if since and status == state[0] else stamp, generation))
+    return out
+
+
+@lru_cache(maxsize=2048)
+def _condition(kind: str, state: State, since: str, generation: int | None) -> Obj:
+    status, reason, message = state
+    out: Obj = {"type": kind, "status": status, "lastProbeTime": None, "lastTransitionTime": since}
+    if generation:
+        out["observedGeneration"] = generation
+    if reason:
+        out["reason"] = reason
+    if message:
+        out["message"] = message
+    return out
+
+
+def _containers_ready(spec: Obj, lifecycle: PodLifecycle, phase: str) -> State:
+    if phase == "Failed":
+        return "False", "PodFailed", ""
+    if phase == "Succeeded":
+        return "False", "PodCompleted", ""
+    containers = (
+        (*_sidecars(spec, lifecycle), *lifecycle.containers) if lifecycle.init_containers else lifecycle.containers
+    )
+    unready = [c.name for c in containers if not c.ready]
+    if not unready:
+        return TRUE
+    return "False", "ContainersNotReady", f"containers with unready status: [{' '.join(unready)}]"
+
+
+def _sidecars(spec: Obj, lifecycle: PodLifecycle) -> list[Container]:
+    init_containers = spec.get("initContainers") or ()
+    return [
+        c
+        for c, s in zip(lifecycle.init_containers, init_containers, strict=False)
+        if s.get("restartPolicy") == "Always"
+    ]
+
+
+def _gates(gates: list[Obj], old: Sequence[Obj]) -> State:
+    """Return the state of Ready for a pod whose containers are ready."""
+    old_conditions = {c["type"]: c for c in old}
+    messages = []
+    for gate in gates:
+        kind = gate["conditionType"]
+        found = old_conditions.get(kind)
+        if found is None:
+            messages.append(f'corresponding condition of pod readiness gate "{kind}" does not exist.')
+        elif found["status"] != "True":
+            messages.append(f'the status of pod readiness gate "{kind}" is not "True", but {found["status"]}')
+    return ("False", "ReadinessGatesNotReady", ", ".join(messages)) if messages else TRUE
+
+
+def _initialized(spec: Obj, lifecycle: PodLifecycle, phase: str) -> State:
+    if phase == "Succeeded":
+        return "True", "PodCompleted", ""
+    if not lifecycle.init_containers or any(c.has_run for c in lifecycle.containers):
+        return TRUE
+    init_containers = spec.get("initContainers") or ()
+    incomplete = [
+        c.name
+        for c, s in zip(lifecycle.init_containers, init_containers, strict=False)
+        if (c.startup_passed_at is None if s.get("restartPolicy") == "Always" else not c.ready)
+    ]
+    if not incomplete:
+        return TRUE
+    return "False", "ContainersNotInitialized", f"containers with incomplete status: [{' '.join(incomplete)}]"
+
 
 NO_STATE: Obj = {}
 
@@ -159,3 +274,126 @@ def _mount(volume_mount: Obj) -> Obj:
     if volume_mount.get("readOnly"):
         out |= {"readOnly": True, "recursiveReadOnly": "Disabled"}
     return out
+
+
+# The state machine of one container: waiting, running, terminated, restarted.
+
+CANNOT_EXECUTE = 255
+"""Exit code of a container whose program is built for another architecture (runc)."""
+MAX_STEPS = 8
+"""One sync needs few steps per container: start, crash, start, crash, wait."""
+
+
+def step(sync: SyncContext, spec: Obj, container: Container, role: Role, announced_images: frozenset[str]) -> Container:
+    """Advance the container to the present time. `announced_images` have a Pulling event already."""
+    of_pod = sync.behaviour
+    if not of_pod.containers:
+        return _step(sync, spec, container, role, announced_images)
+    sync.behaviour = of_pod.of_container(container.name)
+    container = _step(sync, spec, container, role, announced_images)
+    sync.behaviour = of_pod
+    return container
+
+
+def _step(
+    sync: SyncContext, spec: Obj, container: Container, role: Role, announced_images: frozenset[str]
+) -> Container:
+    for _ in range(MAX_STEPS):
+        if container.state == "running":
+            new = _run(sync, spec, container, role)
+            if new.state == "running":
+                return new
+            container = new
+            continue
+        if sync.stopping:
+            return container
+        if container.state == "waiting" and container.fault and container.fault != _fault(sync, role):
+            # The fault it waited for is gone: the backoff ends early.
+            container = replace(container, due=sync.now, fault="")
+        if container.due is None:
+            return container
+        if container.due > sync.now:
+            sync.requeue(container.due)
+            return container
+        container = _start(sync, spec, container, role, announced_images)
+    return container
+
+
+def _fault(sync: SyncContext, role: Role) -> str:
+    """Return the simulated fault. Init containers have none."""
+    return sync.behaviour.fault if role == "main" else ""
+
+
+def _start(
+    sync: SyncContext, spec: Obj, container: Container, role: Role, announced_images: frozenset[str]
+) -> Container:
+    fault = _fault(sync, role)
+    waiting = wait_for_image(sync, spec, container, fault, role)
+    if waiting is not None:
+        return waiting
+    record_pull(sync, spec, container, role, announced_images)
+    waiting = wait_for_config(sync, container, fault, role)
+    if waiting is not None:
+        return waiting
+    sync.record_event("Normal", "Created", "Container created", container.name, role)
+    sync.record_event("Normal", "Started", "Container started", container.name, role)
+    is_restart = container.has_run
+    return replace(
+        container,
+        state="running",
+        reason="",
+        message="",
+        fault="",
+        since=sync.now,
+        due=None,
+        image=spec["image"],
+        attempt=container.attempt + 1 if is_restart else 0,
+        last_termination=container.termination or container.last_termination,
+        termination=None,
+        ready=False,
+        startup_passed_at=None if spec.get("startupProbe") else sync.now,
+        readiness=None,
+        liveness=None,
+        crash_backoff=BACKOFF.next_delay(container.crash_backoff) if is_restart else 0,
+        crash_backoff_since=sync.now,
+        pull_backoff=0,
+    )
+
+
+def _run(sync: SyncContext, spec: Obj, container: Container, role: Role) -> Container:
+    behaviour = sync.behaviour
+    if role == "init":
+        done_at = container.since + behaviour.init_after
+        if sync.now >= done_at and not sync.stopping:
+            return handle_exit(sync, spec, container, role, 0, "Completed")
+        sync.requeue(done_at)
+        return container
+    if not sync.stopping:
+        if role == "main":
+            crash_at = sync.now if behaviour.fault == "CrashLoopBackOff" else None
+            if crash_at is None and behaviour.crash_after is not None:
+                crash_at = container.since + behaviour.crash_after
+            if crash_at is not None:
+                if sync.now >= crash_at:
+                    return handle_exit(
+                        sync, spec, container, role, behaviour.exit_code, exit_reason(behaviour.exit_code)
+                    )
+                sync.requeue(crash_at)
+            if behaviour.architecture and not can_execute(sync.snapshot.node, behaviour.architecture):
+                return handle_exit(sync, spec, container, role, CANNOT_EXECUTE, "Error")
+            if behaviour.calls or behaviour.needs_peers:
+                container = check_calls(sync, container)
+                if behaviour.on_failed_call == "crash" and has_given_up(sync, container):
+                    return handle_exit(
+                        sync, spec, container, role, behaviour.exit_code, exit_reason(behaviour.exit_code)
+                    )
+            if behaviour.killed_at is not None and container.since < behaviour.killed_at:
+                if sync.now >= behaviour.killed_at:
+                    return handle_exit(sync, spec, container, role, 137, exit_reason(137))
+                sync.requeue(behaviour.killed_at)
+        if spec["image"] != container.image:
+            message = f"Container {container.name} definition changed, will be restarted"
+            sync.record_event("Normal", "Killing", message, container.name, role)
+            terminated = handle_exit(sync, spec, replace(container, crash_backoff=0), role, 0, "Completed")
+            return replace(terminated, due=sync.now)
+    return run_probes(sync, spec, container, role)

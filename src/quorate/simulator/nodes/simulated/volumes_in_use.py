@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.attachments import unique_volume_name
+from quorate.kube.claims import unique_volume_name
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader

@@ -1,13 +1,12 @@
 """InterPodAffinity: the pod's required affinity and anti-affinity, and the anti-affinity of existing pods."""
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.terms import NamespaceLabels, Term
+from quorate.simulator.scheduler.view import Cluster
 
 Counts = dict[tuple[str, str], int]
 """(topology key, value) -> number of pods."""
@@ -57,13 +56,13 @@ class Affinity(Check):
     def check(self, node: NodeInfo) -> FilterStatus | None:
         labels = node.labels
         if self.pod.affinity and not self._affinity_holds(labels):
-            return FilterStatus((reasons.AFFINITY,), unresolvable=True)
+            return FilterStatus((framework.AFFINITY,), unresolvable=True)
         for term in self.pod.anti_affinity:
             value = labels.get(term.topology_key)
             if value is not None and self.anti_affinity.get((term.topology_key, value), 0) > 0:
-                return FilterStatus((reasons.ANTI_AFFINITY,))
+                return FilterStatus((framework.ANTI_AFFINITY,))
         if self.existing and any(self.existing.get(pair, 0) > 0 for pair in labels.items()):
-            return FilterStatus((reasons.THEIR_ANTI_AFFINITY,))
+            return FilterStatus((framework.THEIR_ANTI_AFFINITY,))
         return None
 
     def _affinity_holds(self, labels: dict[str, str]) -> bool:

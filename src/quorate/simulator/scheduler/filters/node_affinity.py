@@ -3,16 +3,16 @@
 If every term of a pod names nodes (matchFields metadata.name, as a DaemonSet's pods do), only those nodes are checked.
 """
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.cluster import fits_selector
-from quorate.simulator.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo, required_node_selector
+from quorate.simulator.scheduler.view import fits_selector
 
 
 def check(pod: PodInfo, node: NodeInfo) -> FilterStatus | None:
     if not fits_selector(pod, node):
-        return FilterStatus((reasons.OTHER_SELECTOR,), unresolvable=True)
+        return FilterStatus((framework.OTHER_SELECTOR,), unresolvable=True)
     return None
 
 
@@ -32,4 +32,4 @@ def named_nodes(pod: PodInfo) -> frozenset[str] | PreFilterStatus | None:
         if of_term is None:
             return None
         names |= of_term
-    return frozenset(names) if names else PreFilterStatus(reasons.NAMES_CONFLICT)
+    return frozenset(names) if names else PreFilterStatus(framework.NAMES_CONFLICT)

@@ -1,13 +1,11 @@
 """NodePorts: a host port can be used once per node, protocol and address (0.0.0.0 means all addresses)."""
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.requests import Port
+from quorate.simulator.scheduler.podinfo import PodInfo, Port
+from quorate.simulator.scheduler.view import Cluster
 
 ALL = "0.0.0.0"
 
@@ -23,7 +21,7 @@ class Ports(Check):
         self.wanted = wanted
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
-        return None if _are_free(self.wanted, node) else FilterStatus((reasons.PORTS_TAKEN,))
+        return None if _are_free(self.wanted, node) else FilterStatus((framework.PORTS_TAKEN,))
 
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
         return nodes & table.by_usage(nodes, _are_free, self.wanted).get(True, 0)

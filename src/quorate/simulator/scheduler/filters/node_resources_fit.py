@@ -1,13 +1,11 @@
 """NodeResourcesFit: the pod's requests must fit the node's free resources. All shortages are reported."""
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.requests import Requests
+from quorate.simulator.scheduler.podinfo import PodInfo, Requests
+from quorate.simulator.scheduler.view import Cluster
 
 
 def pre_filter(pod: PodInfo, cluster: Cluster) -> Check:
@@ -40,7 +38,7 @@ def _shortages(requests: Requests, node: NodeInfo) -> FilterStatus | None:
     messages: list[str] = []
     unresolvable = False
     if len(node.pods) >= node.max_pods:
-        messages.append(reasons.TOO_MANY_PODS)
+        messages.append(framework.TOO_MANY_PODS)
     for name, requested, allocatable, used in (
         ("cpu", cpu, node.cpu, node.used_cpu),
         ("memory", memory, node.memory, node.used_memory),
@@ -48,6 +46,6 @@ def _shortages(requests: Requests, node: NodeInfo) -> FilterStatus | None:
         *[(n, a, node.scalars.get(n, 0), node.used_scalars.get(n, 0)) for n, a in scalars],
     ):
         if requested and requested > allocatable - used:
-            messages.append(f"{reasons.INSUFFICIENT}{name}")
+            messages.append(f"{framework.INSUFFICIENT}{name}")
             unresolvable = unresolvable or requested > allocatable
     return FilterStatus(tuple(messages), unresolvable) if messages else None

@@ -1,8 +1,8 @@
 """NodeUnschedulable: a cordoned node accepts only pods that tolerate node.kubernetes.io/unschedulable."""
 
 from quorate.kube.taints import tolerated
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.filter_status import FilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import FilterStatus
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
 
@@ -11,5 +11,5 @@ CORDONED = {"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}
 
 def check(pod: PodInfo, node: NodeInfo) -> FilterStatus | None:
     if node.unschedulable and not tolerated(CORDONED, pod.pod["spec"].get("tolerations") or ()):
-        return FilterStatus((reasons.UNSCHEDULABLE,), unresolvable=True)
+        return FilterStatus((framework.UNSCHEDULABLE,), unresolvable=True)
     return None

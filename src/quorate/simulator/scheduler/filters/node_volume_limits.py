@@ -4,12 +4,11 @@ from collections.abc import Iterable
 
 from quorate.kube.claims import storage_class_name
 from quorate.kube.ports import Reader
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
+from quorate.simulator.scheduler.view import Cluster
 
 CSI_NODES = "csinodes.storage.k8s.io"
 
@@ -65,5 +64,5 @@ class Limits(Check):
         for driver, max_volumes in limits.items():
             added = sum(d == driver for d, _ in new)
             if added and sum(d == driver for d, _ in attached) + added > max_volumes:
-                return FilterStatus((reasons.TOO_MANY_VOLUMES,))
+                return FilterStatus((framework.TOO_MANY_VOLUMES,))
         return None

@@ -1,15 +1,14 @@
 """PodTopologySpread: no domain may exceed the emptiest one by more than maxSkew (DoNotSchedule constraints)."""
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster, fits_selector
-from quorate.simulator.scheduler.filter_status import FilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.spread import Constraint, constraints, counts
+from quorate.simulator.scheduler.view import Cluster, fits_selector
 
-SKEWED = FilterStatus((reasons.SPREAD,))
+SKEWED = FilterStatus((framework.SPREAD,))
 
 
 def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | None:
@@ -54,7 +53,7 @@ class Spread(Check):
         for number, constraint in enumerate(self.all_constraints):
             value = node.labels.get(constraint.key)
             if value is None:
-                return FilterStatus((reasons.SPREAD_LABEL,), unresolvable=True)
+                return FilterStatus((framework.SPREAD_LABEL,), unresolvable=True)
             skew = self.per_domain[number].get(value, 0) + self.self_match[number] - self.min_match[number]
             if skew > constraint.max_skew:
                 return SKEWED

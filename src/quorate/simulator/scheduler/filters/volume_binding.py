@@ -1,18 +1,18 @@
 """VolumeBinding: the node must reach the bound volumes, and the unbound claims must be satisfiable there."""
 
 from quorate.kube.ports import Reader
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable, node_set
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.volumes.claims import Claims, claims_of
+from quorate.simulator.scheduler.view import Cluster
 from quorate.simulator.scheduler.volumes.matching import (
     NO_VOLUMES,
+    Claims,
     PodVolumes,
     claim_options,
+    claims_of,
     find_pod_volumes,
     reachable,
     reaching_nodes,
@@ -26,7 +26,7 @@ def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | None
     if isinstance(claims, PreFilterStatus):
         return claims
     if claims.immediate:
-        return PreFilterStatus(reasons.UNBOUND)
+        return PreFilterStatus(framework.UNBOUND)
     if not claims.delayed and all(v is not None and not v["spec"].get("nodeAffinity") for _, v in claims.bound):
         return None
     return Binding(claims, cluster.reader)
@@ -45,12 +45,12 @@ class Binding(Check):
         messages: list[str] = []
         for volume in self.volumes:
             if volume is not None and not reachable(volume, node):
-                messages.append(reasons.VOLUME_ELSEWHERE)
+                messages.append(framework.VOLUME_ELSEWHERE)
                 break
         if self.options and self.pod_volumes(node) is None:
-            messages.append(reasons.NO_VOLUME)
+            messages.append(framework.NO_VOLUME)
         if None in self.volumes:
-            messages.append(reasons.VOLUME_MISSING)
+            messages.append(framework.VOLUME_MISSING)
         return FilterStatus(tuple(messages), unresolvable=True) if messages else None
 
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:

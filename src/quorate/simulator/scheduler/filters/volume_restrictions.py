@@ -3,13 +3,12 @@
 (Kubernetes' plugin also protects in-tree disks, which are not simulated.)
 """
 
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
+from quorate.simulator.scheduler.view import Cluster
 
 
 def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | None:
@@ -22,7 +21,7 @@ def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | None
         name = volume["persistentVolumeClaim"]["claimName"]
         claim = cluster.reader.get("persistentvolumeclaims", pod.namespace, name)
         if claim is None:
-            return PreFilterStatus(reasons.claim_missing(name))
+            return PreFilterStatus(framework.claim_missing(name))
         if "ReadWriteOncePod" in (claim["spec"].get("accessModes") or ()):
             exclusive.add(f"{pod.namespace}/{name}")
     if not exclusive:
@@ -37,7 +36,7 @@ class OnePodOnly(Check):
         self.claims, self.users = claims, users
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
-        return FilterStatus((reasons.ONE_POD_ONLY,)) if self.users > 0 else None
+        return FilterStatus((framework.ONE_POD_ONLY,)) if self.users > 0 else None
 
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
         return 0 if self.users > 0 else nodes

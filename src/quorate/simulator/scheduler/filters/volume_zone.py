@@ -1,13 +1,12 @@
 """VolumeZone: the zone and region labels of a bound volume must match the node's, if the node has any."""
 
-from quorate.kube.node_labels import REGION, ZONE
-from quorate.simulator.scheduler import reasons
-from quorate.simulator.scheduler.check import Check
-from quorate.simulator.scheduler.cluster import Cluster
-from quorate.simulator.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.kube.names import REGION, ZONE
+from quorate.simulator.scheduler import framework
+from quorate.simulator.scheduler.framework import Check, FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
+from quorate.simulator.scheduler.view import Cluster
 
 LABELS = {
     "failure-domain.beta.kubernetes.io/zone": ZONE,
@@ -32,7 +31,7 @@ def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | None
             continue
         bound = cluster.reader.get("persistentvolumes", "", name)
         if bound is None:
-            return PreFilterStatus(reasons.volume_gone(name))
+            return PreFilterStatus(framework.volume_gone(name))
         labels = bound["metadata"].get("labels") or {}
         if labels:
             # "a__b": a volume that several zones can reach.
@@ -47,7 +46,7 @@ class Zones(Check):
         self.wanted = wanted
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
-        return None if _is_in(self.wanted, node) else FilterStatus((reasons.OTHER_ZONE,), unresolvable=True)
+        return None if _is_in(self.wanted, node) else FilterStatus((framework.OTHER_ZONE,), unresolvable=True)
 
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
         return nodes & table.by_node(("zones", self.wanted), nodes, _is_in, self.wanted).get(True, 0)

@@ -3,12 +3,11 @@
 Pods without requests are not scored.
 """
 
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.node_table import NodeSet, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.requests import Requests
+from quorate.simulator.scheduler.podinfo import PodInfo, Requests
 from quorate.simulator.scheduler.scores.points import Points
+from quorate.simulator.scheduler.view import Cluster
 
 WEIGHT = 1
 

@@ -3,11 +3,11 @@
 Required affinity of an existing pod attracts matching pods with weight 1 (hardPodAffinityWeight).
 """
 
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.node_table import NodeSet
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.scores.normalize import MAX_SCORE
 from quorate.simulator.scheduler.scores.points import Points, added, rescaled, with_rest
+from quorate.simulator.scheduler.view import Cluster
 
 WEIGHT = 2
 

@@ -3,12 +3,11 @@
 Containers without requests count with a default request, so that they spread too.
 """
 
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.node_table import NodeSet, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import PodInfo
-from quorate.simulator.scheduler.requests import Requests
+from quorate.simulator.scheduler.podinfo import PodInfo, Requests
 from quorate.simulator.scheduler.scores.points import Points
+from quorate.simulator.scheduler.view import Cluster
 
 WEIGHT = 1
 

@@ -4,12 +4,12 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.selectors import node_term_matches
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.node_table import NodeSet, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PREFERRED, PodInfo
 from quorate.simulator.scheduler.scores.normalize import normalized
 from quorate.simulator.scheduler.scores.points import Points, rescaled
+from quorate.simulator.scheduler.view import Cluster
 
 WEIGHT = 2
 

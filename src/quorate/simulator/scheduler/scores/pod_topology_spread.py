@@ -5,13 +5,13 @@ A pod without constraints gets the default ones: its siblings are spread over ho
 
 from math import floor, log
 
-from quorate.simulator.scheduler.cluster import Cluster, fits_selector
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo, selects_nodes
 from quorate.simulator.scheduler.scores.normalize import MAX_SCORE
 from quorate.simulator.scheduler.scores.points import Points, added, rescaled, with_rest
 from quorate.simulator.scheduler.spread import HOSTNAME, Constraint, constraints, counts, default_constraints
+from quorate.simulator.scheduler.view import Cluster, fits_selector
 
 WEIGHT = 2
 

@@ -1,12 +1,12 @@
 """TaintToleration's score: the fewer PreferNoSchedule taints that the pod does not tolerate, the better."""
 
 from quorate.kube.taints import tolerated
-from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.node_table import NodeSet, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.scores.normalize import normalized
 from quorate.simulator.scheduler.scores.points import Points, rescaled
+from quorate.simulator.scheduler.view import Cluster
 
 WEIGHT = 3
 SOFT = "PreferNoSchedule"

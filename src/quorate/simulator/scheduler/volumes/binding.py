@@ -17,8 +17,7 @@ from quorate.kube.ports import Reader
 from quorate.simulator.runtime.plan import Action, Patch, Ref, Update
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import ClusterView
-from quorate.simulator.scheduler.volumes.claims import CLASSES
-from quorate.simulator.scheduler.volumes.matching import PodVolumes, reachable
+from quorate.simulator.scheduler.volumes.matching import CLASSES, PodVolumes, reachable
 
 BIND_TIMEOUT: Duration = 600 * SECOND
 """bindTimeoutSeconds of the default profile."""

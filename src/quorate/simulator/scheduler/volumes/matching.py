@@ -16,17 +16,78 @@ from quorate.kube.claims import (
     annotation,
     capacity,
     is_available_for,
+    is_fully_bound,
     requested_storage,
     satisfies_claim,
     storage_class_name,
+    waits_for_consumer,
 )
 from quorate.kube.indexer import key_of
+from quorate.kube.owners import is_controlled_by
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
 from quorate.kube.selectors import node_selector_matches
+from quorate.simulator.scheduler import framework as reasons
+from quorate.simulator.scheduler.framework import PreFilterStatus
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo
-from quorate.simulator.scheduler.volumes.claims import CLASSES
+from quorate.simulator.scheduler.podinfo import PodInfo
+
+# A pod's claims, grouped by what the scheduler has to do for them (Kubernetes: volumebinding, GetPodVolumeClaims).
+
+CLASSES = "storageclasses.storage.k8s.io"
+
+
+@dataclass(frozen=True, slots=True)
+class Claims:
+    """The claims of a pod by state.
+
+    bound       with their volumes; None if the volume is deleted
+    delayed     unbound, waiting for their first consumer
+    immediate   unbound, and the volume controller binds them without waiting
+    """
+
+    bound: tuple[tuple[Obj, Obj | None], ...] = ()
+    delayed: tuple[Obj, ...] = ()
+    immediate: tuple[Obj, ...] = ()
+
+
+def claims_of(pod: PodInfo, reader: Reader) -> Claims | PreFilterStatus:
+    """Return PreFilterStatus if a claim is missing, lost, terminating, or (for a generic ephemeral volume) not the pod's own."""
+    found: list[Obj] = []
+    for volume in pod.pod["spec"].get("volumes") or ():
+        if "persistentVolumeClaim" in volume:
+            name, ephemeral = volume["persistentVolumeClaim"]["claimName"], False
+        elif "ephemeral" in volume:
+            name, ephemeral = f"{pod.key[1]}-{volume['name']}", True
+        else:
+            continue
+        claim = reader.get("persistentvolumeclaims", pod.namespace, name)
+        if claim is None:
+            return PreFilterStatus(reasons.claim_not_made(name) if ephemeral else reasons.claim_missing(name))
+        if (claim.get("status") or {}).get("phase") == "Lost":
+            return PreFilterStatus(reasons.claim_lost(name, claim["spec"].get("volumeName") or ""))
+        if claim["metadata"].get("deletionTimestamp"):
+            return PreFilterStatus(reasons.claim_deleted(name))
+        if ephemeral and not is_controlled_by(claim, pod.pod):
+            return PreFilterStatus(reasons.claim_of_another(pod.namespace, name, pod.key[1]))
+        found.append(claim)
+    return _sorted(found, reader)
+
+
+def _sorted(claims: list[Obj], reader: Reader) -> Claims:
+    bound, delayed, immediate = [], [], []
+    for claim in claims:
+        if is_fully_bound(claim):
+            bound.append((claim, reader.get("persistentvolumes", "", claim["spec"]["volumeName"])))
+        elif not claim["spec"].get("volumeName") and waits_for_consumer(
+            reader.get(CLASSES, "", storage_class_name(claim))
+        ):
+            delayed.append(claim)
+        else:
+            immediate.append(claim)
+    return Claims(tuple(bound), tuple(delayed), tuple(immediate))
+
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
 

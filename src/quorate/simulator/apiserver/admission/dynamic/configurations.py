@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
-from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.apiserver.store import Change
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something
-    from quorate.simulator.apiserver.admission.dynamic.match_conditions import Expression
+    from quorate.simulator.apiserver.admission.dynamic.matching import Expression
     from quorate.simulator.apiserver.admission.dynamic.mutating_policy import MutatingPolicy
     from quorate.simulator.apiserver.admission.dynamic.validating_policy import ValidatingPolicy
 
@@ -148,7 +148,7 @@ def _compile_webhooks(configurations: list[Obj]) -> tuple[Webhook, ...]:
     if not configurations:
         return ()
     from quorate.simulator.apiserver.admission.dynamic.expressions import of_webhooks
-    from quorate.simulator.apiserver.admission.dynamic.match_conditions import compile_conditions
+    from quorate.simulator.apiserver.admission.dynamic.matching import compile_conditions
 
     known = of_webhooks()
     return tuple(

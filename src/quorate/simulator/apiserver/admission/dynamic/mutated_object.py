@@ -4,7 +4,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import DecodeError
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic.responses import internal_error
+from quorate.simulator.apiserver.admission.dynamic.review import internal_error
 from quorate.simulator.apiserver.decoding import convert_to_stored
 from quorate.simulator.apiserver.prepare import PREPARE
 from quorate.simulator.apiserver.strategies.registry import strategy_of

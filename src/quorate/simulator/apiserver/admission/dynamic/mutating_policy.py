@@ -7,14 +7,13 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
-from quorate.kube.cel import messages
+from quorate.kube.cel import compiler
 from quorate.kube.cel.program import CelError
 from quorate.kube.decode import DecodeError
 from quorate.kube.errors import StatusError
 from quorate.kube.patch import typed
-from quorate.kube.patch.errors import PatchError
-from quorate.kube.patch.json_patch import apply_json_patch, first_failure
-from quorate.kube.patch.shape import Shape, shape_of
+from quorate.kube.patch.fieldset import Shape, shape_of
+from quorate.kube.patch.json_patch import PatchError, apply_json_patch, first_failure
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.dynamic import review
@@ -25,13 +24,13 @@ from quorate.simulator.apiserver.admission.dynamic.expressions import (
     compiled,
     of_policies,
 )
-from quorate.simulator.apiserver.admission.dynamic.match_conditions import (
+from quorate.simulator.apiserver.admission.dynamic.matching import (
     Expression,
     MatchConditionError,
     all_true,
     compile_conditions,
+    is_exempt,
 )
-from quorate.simulator.apiserver.admission.dynamic.matching import is_exempt
 from quorate.simulator.apiserver.admission.dynamic.mutated_object import with_mutated_object
 from quorate.simulator.apiserver.admission.dynamic.policies import (
     BindingError,
@@ -39,7 +38,7 @@ from quorate.simulator.apiserver.admission.dynamic.policies import (
     expression_variables,
     match_constraints,
 )
-from quorate.simulator.apiserver.admission.dynamic.responses import internal_error
+from quorate.simulator.apiserver.admission.dynamic.review import internal_error
 from quorate.simulator.apiserver.admission.dynamic.validating_policy import compile_variables
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
@@ -176,7 +175,7 @@ class MutatingPolicyDispatcher:
             try:
                 value = expression.value(all_variables)
                 obj = _patched(resource, shown, value) if is_patch else _applied(resource, shown, value)
-            except (CelError, messages.TypeMismatchError) as error:
+            except (CelError, compiler.TypeMismatchError) as error:
                 raise MutationError(str(error)) from None
             if obj != shown:
                 attributes = with_mutated_object(attributes, resource, obj, self.rest_mapper)
@@ -189,7 +188,7 @@ def _patched(resource: APIResource, shown: Obj, value: Any) -> Obj:
     Raises MutationError, TypeMismatchError, and StatusError (500) if the result does not match the kind.
     """
     operations = [
-        {field: messages.to_json(inner) if field == "value" else inner for field, inner in operation.items()}
+        {field: compiler.to_json(inner) if field == "value" else inner for field, inner in operation.items()}
         for operation in value
     ]
     try:
@@ -212,7 +211,7 @@ def _patched(resource: APIResource, shown: Obj, value: Any) -> Obj:
 def _applied(resource: APIResource, shown: Obj, value: Any) -> Obj:
     """Merge an apply configuration as server-side apply does. Raises MutationError, TypeMismatchError."""
     shape = shape_of(strategy_of(resource).field_ownership(resource)[0])
-    given = {**messages.to_json(value, messages.OBJECT), "apiVersion": resource.api_version, "kind": resource.kind}
+    given = {**compiler.to_json(value, compiler.OBJECT), "apiVersion": resource.api_version, "kind": resource.kind}
     problems = typed.validation_errors(shape, given)
     if problems:
         text = problems[0] if len(problems) == 1 else "\n".join(["errors:", *(f"  {one}" for one in problems)])

@@ -9,7 +9,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic import expression_authorizer, review
+from quorate.simulator.apiserver.admission.dynamic import expressions, review
 from quorate.simulator.apiserver.admission.dynamic.matching import (
     is_exempt,
     matching_kind,
@@ -131,13 +131,13 @@ def expression_variables(
     mutating: bool = False,
 ) -> dict[str, Any]:
     """Return the values that a policy's expressions can use, without its own variables."""
-    request = review.request(attributes, resource, mutating)
+    request = review.review_request(attributes, resource, mutating)
     variables: dict[str, Any] = {
         "object": request.pop("object"),
         "oldObject": request.pop("oldObject"),
         "request": request,
     }
-    variables |= expression_authorizer.authorizer_variables(attributes)
+    variables |= expressions.authorizer_variables(attributes)
     namespace = attributes.namespace if attributes.resource.group_resource != "namespaces" else ""
     namespace_object = reader.get("namespaces", "", namespace) if namespace else None
     variables["namespaceObject"] = namespace_object

@@ -15,7 +15,7 @@ from quorate.simulator.apiserver.admission.dynamic.expressions import (
     with_variables,
     without_authorizer,
 )
-from quorate.simulator.apiserver.admission.dynamic.match_conditions import (
+from quorate.simulator.apiserver.admission.dynamic.matching import (
     Expression,
     MatchConditionError,
     all_true,

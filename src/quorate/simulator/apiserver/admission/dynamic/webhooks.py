@@ -5,25 +5,27 @@ are called together; the first denial in their order is returned.
 """
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.errors import StatusError, bad_request, forbidden
-from quorate.kube.patch.errors import PatchError
-from quorate.kube.patch.json_patch import apply_json_patch
+from quorate.kube.patch.json_patch import PatchError, apply_json_patch
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic import expression_authorizer, review
-from quorate.simulator.apiserver.admission.dynamic.calls import new_call
+from quorate.simulator.apiserver.admission.dynamic import expressions as expression_authorizer
+from quorate.simulator.apiserver.admission.dynamic import review
 from quorate.simulator.apiserver.admission.dynamic.configurations import Webhook
-from quorate.simulator.apiserver.admission.dynamic.match_conditions import MatchConditionError, all_true
 from quorate.simulator.apiserver.admission.dynamic.matching import (
+    MatchConditionError,
+    all_true,
     is_exempt,
     matching_kind,
     selects_namespace,
     selects_object,
 )
 from quorate.simulator.apiserver.admission.dynamic.mutated_object import with_mutated_object
-from quorate.simulator.apiserver.admission.dynamic.responses import (
+from quorate.simulator.apiserver.admission.dynamic.review import (
     WebhookFailedError,
     WebhookResponse,
     internal_error,
@@ -31,6 +33,91 @@ from quorate.simulator.apiserver.admission.dynamic.responses import (
 )
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookClient
+
+# Builds webhook calls: the URL, the endpoint behind it and the AdmissionReview (Kubernetes: apiserver/pkg/util/webhook).
+
+TIMEOUT = 10
+PORT = 443
+SERVED_AT = "sim.quorate.dev/served-at"
+"""Annotation of a Service: the URL where its webhook really runs, e.g. "https://127.0.0.1:9443"."""
+
+
+@dataclass(frozen=True, slots=True)
+class ServiceEndpoint:
+    """A ready endpoint of a Service.
+
+    address     "host:port"; "" if there is none
+    error       why there is none
+    served_at   the URL from the Service's annotation, or ""
+    simulated   whether the endpoint is a simulated pod, which runs no process
+    """
+
+    address: str = ""
+    error: str = ""
+    served_at: str = ""
+    simulated: bool = False
+
+
+def new_call(
+    webhook: Webhook, attributes: AdmissionAttributes, matched: APIResource, reader: Reader, mutating: bool
+) -> WebhookCall:
+    client, timeout = webhook.spec.get("clientConfig") or {}, webhook.spec.get("timeoutSeconds") or TIMEOUT
+    body = {"uid": review.uid(attributes), **review.review_request(attributes, matched, mutating)}
+    admission_review = {"kind": "AdmissionReview", "apiVersion": review.API_VERSION, "request": body}
+    name, endpoint = "", ServiceEndpoint()
+    service = client.get("service")
+    if service is not None:
+        name = f"{service['name']}.{service['namespace']}"
+        url = f"https://{name}.svc:{service.get('port') or PORT}"
+        path = service.get("path") or ""
+        url += path if path.startswith("/") else f"/{path}"
+        endpoint = resolve_endpoint(service, reader)
+    else:
+        url = client.get("url") or ""
+    url += f"{'&' if '?' in url else '?'}timeout={timeout}s"
+    return WebhookCall(
+        webhook.name,
+        url,
+        endpoint.address,
+        endpoint.error,
+        client.get("caBundle") or "",
+        timeout,
+        admission_review,
+        name,
+        endpoint.served_at,
+        endpoint.simulated,
+    )
+
+
+def resolve_endpoint(reference: Obj, reader: Reader) -> ServiceEndpoint:
+    """Return the endpoint for the Service reference of a clientConfig."""
+    name, namespace, port = reference["name"], reference["namespace"], reference.get("port") or PORT
+    service = reader.get("services", namespace, name)
+    if service is None:
+        return ServiceEndpoint(error=f'service "{name}" not found')
+    at = (service["metadata"].get("annotations") or {}).get(SERVED_AT) or ""
+    spec = service.get("spec") or {}
+    if spec.get("type") == "ExternalName":
+        return ServiceEndpoint(f"{spec.get('externalName')}:{port}", served_at=at)
+    service_port = next((p for p in spec.get("ports") or () if p.get("port") == port), None)
+    if service_port is None:
+        return ServiceEndpoint(error=f'no service port {port} found for service "{name}"', served_at=at)
+    for endpoint_slice in reader.list("endpointslices.discovery.k8s.io", namespace):
+        if (endpoint_slice["metadata"].get("labels") or {}).get("kubernetes.io/service-name") != name:
+            continue
+        target_port = next(
+            (p for p in endpoint_slice.get("ports") or () if (p.get("name") or "") == (service_port.get("name") or "")),
+            None,
+        )
+        for endpoint in endpoint_slice.get("endpoints") or ():
+            ready = (endpoint.get("conditions") or {}).get("ready")
+            if target_port is not None and ready is not False and endpoint.get("addresses"):
+                simulated = (endpoint.get("targetRef") or {}).get("kind") == "Pod"
+                return ServiceEndpoint(
+                    f"{endpoint['addresses'][0]}:{target_port.get('port')}", served_at=at, simulated=simulated
+                )
+    return ServiceEndpoint(error=f'no endpoints available for service "{name}"', served_at=at)
+
 
 HARMLESS = ("None", "NoneOnDryRun")
 """Values of sideEffects with which a webhook is called for a dry run."""
@@ -63,7 +150,7 @@ def matches(
     kind = matching_kind(mapper, attributes, spec.get("rules") or (), spec.get("matchPolicy") or "Equivalent")
     if kind is None or not webhook.conditions:
         return kind
-    request = review.request(attributes, kind, mutating)
+    request = review.review_request(attributes, kind, mutating)
     variables = {
         "object": request.pop("object"),
         "oldObject": request.pop("oldObject"),

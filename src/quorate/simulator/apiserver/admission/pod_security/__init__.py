@@ -15,8 +15,8 @@ from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
-from quorate.simulator.apiserver.admission.pod_security.levels import violations
 from quorate.simulator.apiserver.admission.pod_security.policy import LEVELS, MODES, PREFIX, Policy, Standard, policy_of
+from quorate.simulator.apiserver.admission.pod_security.standards import violations
 from quorate.simulator.apiserver.strategies.registry import STRATEGIES, strategy_of
 from quorate.simulator.apiserver.validation.errors import status_error
 

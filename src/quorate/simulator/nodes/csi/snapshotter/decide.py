@@ -3,32 +3,219 @@
 Order of a sync: class, release of the claim, deletion, finalizers, create or find the content, status.
 """
 
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
 from quorate.kube import Obj
+from quorate.kube.claims import is_volume_bound_to
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.patch.golang import quoted
-from quorate.simulator.nodes.csi.snapshotter import source, writes
+from quorate.kube.patch.json_patch import quoted
+from quorate.kube.ports import Reader
+from quorate.kube.quantity import from_value, is_zero
+from quorate.kube.times import time_text
+from quorate.simulator.nodes.csi.snapshotter import writes
 from quorate.simulator.nodes.csi.snapshotter.names import (
     BEING_DELETED,
     BOUND_FINALIZER,
     CLAIM_FINALIZER,
+    CLASSES,
     CONTENT_FINALIZER,
     CONTENTS,
     GROUP,
+    OF_CLAIM,
+    RESTORING,
     SNAPSHOTS,
     SOURCE_FINALIZER,
     bound_content,
     content_ref,
     dynamic_content,
     finalizers,
+    is_default,
     is_ready,
     key_text,
     refers_to,
     source_claim,
     source_content,
+    status_of,
 )
-from quorate.simulator.nodes.csi.snapshotter.status import copy_status
-from quorate.simulator.nodes.csi.snapshotter.sync import CLAIMS, ContentSyncContext, SyncContext
-from quorate.simulator.runtime.plan import IGNORE_EXISTING, IGNORE_NOT_FOUND, NOTHING, Action, Create, Delete, Plan, Ref
+from quorate.simulator.runtime.controller import Watch, own_key
+from quorate.simulator.runtime.plan import (
+    IGNORE_EXISTING,
+    IGNORE_NOT_FOUND,
+    NOTHING,
+    Action,
+    Create,
+    Delete,
+    Key,
+    Plan,
+    Ref,
+)
+
+# The state for one sync of a VolumeSnapshot or VolumeSnapshotContent, and the watches of the snapshot controller.
+
+CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
+
+
+@dataclass(frozen=True, slots=True)
+class SyncContext:
+    """The state for one sync of a VolumeSnapshot.
+
+    claim, volume    its source; None if missing
+    content          created for it, or named in its spec
+    bound            the content that its status names
+    snapshot_class   None if it names none, or none of that name exists
+    defaults         classes marked as default
+    siblings         all snapshots of the claim
+    restoring        claims that are being restored from it
+    """
+
+    volume_snapshot: Obj
+    claim: Obj | None
+    volume: Obj | None
+    content: Obj | None
+    bound: Obj | None
+    snapshot_class: Obj | None
+    defaults: Sequence[Obj]
+    siblings: Sequence[Obj]
+    restoring: Sequence[Obj]
+
+
+@dataclass(frozen=True, slots=True)
+class ContentSyncContext:
+    """`volume_snapshot` is the one that the content refers to by name, whatever its uid."""
+
+    content: Obj
+    volume_snapshot: Obj | None
+
+
+def take_snapshot(reader: Reader, key: Key, _: Any) -> SyncContext | ContentSyncContext | None:
+    namespace, name = key
+    if not namespace:
+        content = reader.get(CONTENTS, "", name)
+        if content is None:
+            return None
+        ref = content_ref(content)
+        return ContentSyncContext(content, reader.get(SNAPSHOTS, ref.get("namespace") or "", ref.get("name") or ""))
+    volume_snapshot = reader.get(SNAPSHOTS, namespace, name)
+    if volume_snapshot is None:
+        return None
+    of = source_claim(volume_snapshot)
+    claim = reader.get(CLAIMS, namespace, of) if of else None
+    volume = reader.get(VOLUMES, "", claim["spec"].get("volumeName") or "") if claim is not None else None
+    restoring = [c for c in reader.indexed(CLAIMS, RESTORING, f"{namespace}/{name}") if _is_pending(c)]
+    class_name = volume_snapshot["spec"].get("volumeSnapshotClassName")
+    return SyncContext(
+        volume_snapshot,
+        claim,
+        volume,
+        reader.get(CONTENTS, "", source_content(volume_snapshot) or dynamic_content(volume_snapshot)),
+        reader.get(CONTENTS, "", bound_content(volume_snapshot)),
+        reader.get(CLASSES, "", class_name) if class_name else None,
+        [] if class_name else [c for c in reader.list(CLASSES) if is_default(c)],
+        reader.indexed(SNAPSHOTS, OF_CLAIM, f"{namespace}/{of}") if of else (),
+        restoring,
+    )
+
+
+def _is_pending(claim: Obj) -> bool:
+    return (claim.get("status") or {}).get("phase") == "Pending"
+
+
+def content_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the content and the snapshot that it refers to."""
+    some = new if new is not None else old
+    assert some is not None
+    keys: list[Key] = [("", some["metadata"]["name"])] if new is not None else []
+    ref = content_ref(some)
+    if ref.get("namespace") and ref.get("name"):
+        keys.append((ref["namespace"], ref["name"]))
+    return keys
+
+
+def snapshot_gone(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the content of a snapshot that is being deleted."""
+    some = new if new is not None else old
+    assert some is not None
+    name = bound_content(some)
+    return (("", name),) if name and (new is None or new["metadata"].get("deletionTimestamp")) else ()
+
+
+WATCHES = (Watch(SNAPSHOTS, own_key), Watch(SNAPSHOTS, snapshot_gone), Watch(CONTENTS, content_changed))
+"""Changes of claims, volumes and classes enqueue nothing: the next retry reads them."""
+
+
+# The source claim and volume of a snapshot, or the error if they are missing.
+
+_FAILED = "snapshot controller failed to update {} on API server: {}"
+
+
+class SourceError(Exception):
+    """The snapshot's source cannot be used; the message says why."""
+
+
+def protected_claim(sync: SyncContext) -> Obj:
+    """Return the claim, which must be kept until the snapshot is ready. Raises SourceError."""
+    claim = sync.claim
+    if claim is None:
+        raise SourceError(_FAILED.format(sync.volume_snapshot["metadata"]["name"], "cannot get claim from snapshot"))
+    meta = claim["metadata"]
+    if meta.get("deletionTimestamp") and CLAIM_FINALIZER not in finalizers(claim):
+        cause = "cannot add finalizer on claim because it is being deleted"
+        raise SourceError(_FAILED.format(meta["name"], cause))
+    return claim
+
+
+def volume_of(sync: SyncContext) -> Obj | str:
+    """Return the claim's volume, or an error message."""
+    claim, name = sync.claim, source_claim(sync.volume_snapshot)
+    if claim is None:
+        missing = f'persistentvolumeclaim "{name}" not found'
+        return f"failed to retrieve PVC {name} from the lister: {quoted(missing)}"
+    if (claim.get("status") or {}).get("phase") != "Bound":
+        return f"the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot"
+    if sync.volume is None:
+        volume = claim["spec"].get("volumeName") or ""
+        missing = f'persistentvolumes "{volume}" not found'
+        return f"failed to retrieve PV {volume} from the API server: {quoted(missing)}"
+    if not is_volume_bound_to(sync.volume, claim):
+        return "claim in dataSource not bound or invalid"
+    return sync.volume
+
+
+# Copies the content's status to the VolumeSnapshot (external-snapshotter: updateSnapshotStatus).
+
+
+def copy_status(volume_snapshot: Obj, content: Obj, now: Instant) -> list[Action]:
+    """Return the status update and its events; nothing if the status is up to date."""
+    old_status, content_status = status_of(volume_snapshot), status_of(content)
+    ready = bool(content_status.get("readyToUse"))
+    fields: dict[str, Any] = {}
+    if not old_status.get("boundVolumeSnapshotContentName"):
+        fields["boundVolumeSnapshotContentName"] = content["metadata"]["name"]
+    if content_status.get("creationTime") is not None and not old_status.get("creationTime"):
+        fields["creationTime"] = time_text(content_status["creationTime"] // 1000)
+    if old_status.get("readyToUse") is not ready:
+        fields["readyToUse"] = ready
+    size = content_status.get("restoreSize")
+    if size is not None and (
+        old_status.get("restoreSize") is None or (is_zero(old_status["restoreSize"]) and size > 0)
+    ):
+        fields["restoreSize"] = from_value(size, "binary")
+    error = None if ready else content_status.get("error")
+    if old_status.get("error") != error:
+        fields["error"] = error
+    if not fields:
+        return []
+    actions: list[Action] = []
+    if "creationTime" in fields:
+        text = f"Snapshot {key_text(volume_snapshot)} was successfully created by the CSI driver."
+        actions.append(writes.event(volume_snapshot, "Normal", "SnapshotCreated", text))
+    if ready and not is_ready(volume_snapshot):
+        text = f"Snapshot {key_text(volume_snapshot)} is ready to use."
+        actions.append(writes.event(volume_snapshot, "Normal", "SnapshotReady", text))
+    return [*actions, writes.patch_status(SNAPSHOTS, volume_snapshot, fields)]
+
 
 RESYNC = 15 * MINUTE
 """--resync-period: when a snapshot whose deletion must wait is synced again."""
@@ -122,7 +309,7 @@ def _sync(sync: SyncContext, actions: list[Action], now: Instant) -> None:
 def _default_class(sync: SyncContext) -> str:
     """Return the default class for the driver of the claim's volume."""
     volume_snapshot, cause = sync.volume_snapshot, ""
-    volume = source.volume_of(sync)
+    volume = volume_of(sync)
     if isinstance(volume, str):
         cause = volume
     elif not volume["spec"].get("csi"):
@@ -198,16 +385,14 @@ def _create_content(sync: SyncContext) -> list[Action]:
     assert snapshot_class is not None
     actions: list[Action] = []
     try:
-        claim = source.protected_claim(sync)
+        claim = protected_claim(sync)
         actions += writes.set_finalizers(CLAIMS, claim, (CLAIM_FINALIZER,))
-        volume = source.volume_of(sync)
+        volume = volume_of(sync)
         if isinstance(volume, str):
-            raise source.SourceError(
-                f"failed to get input parameters to create snapshot {meta['name']}: {quoted(volume)}"
-            )
+            raise SourceError(f"failed to get input parameters to create snapshot {meta['name']}: {quoted(volume)}")
         if not volume["spec"].get("csi"):
-            raise source.SourceError(f"cannot find CSI PersistentVolumeSource for volume {volume['metadata']['name']}")
-    except source.SourceError as error:
+            raise SourceError(f"cannot find CSI PersistentVolumeSource for volume {volume['metadata']['name']}")
+    except SourceError as error:
         message = f"Failed to create snapshot content with error {error}"
         raise SyncError("SnapshotContentCreationFailed", message) from None
     ref = {

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from quorate.kube import Obj
 from quorate.kube.claims import annotation, capacity
 from quorate.kube.clock import Duration, Instant
-from quorate.kube.patch.golang import quoted
+from quorate.kube.patch.json_patch import quoted
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
 from quorate.simulator.nodes.csi.driver import DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid

@@ -1,0 +1,122 @@
+"""What the plugins of the scheduler share: their interface, their results and the reasons that they give."""
+
+from dataclasses import dataclass
+
+from quorate.simulator.scheduler.node_table import NodeSet, NodeTable, node_set
+from quorate.simulator.scheduler.nodeinfo import NodeInfo
+from quorate.simulator.scheduler.podinfo import PodInfo
+
+# Why a node, or every node, does not fit a pod.
+
+
+@dataclass(frozen=True, slots=True)
+class FilterStatus:
+    """Why one node does not fit. `unresolvable`: preemption would not help (UnschedulableAndUnresolvable)."""
+
+    reasons: tuple[str, ...]
+    unresolvable: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class PreFilterStatus:
+    """Why no node fits, found by a PreFilter before the nodes are checked."""
+
+    reason: str
+
+
+# A filter prepared for one pod, which then checks nodes: a set of them to find those that fit, or one to say why it does not.
+
+
+class Check:
+    """A filter for one pod.
+
+    Preemption tries out changes on a node: `add_pod` and `remove_pod` update the filter's counts (PreFilterExtensions).
+    """
+
+    __slots__ = ()
+
+    def check(self, node: NodeInfo) -> FilterStatus | None:
+        """Return None if the node fits."""
+        raise NotImplementedError
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        """Return those of the nodes that `check` accepts. Most filters can tell without going through them."""
+        return node_set([node for node in table.members(nodes) if self.check(node) is None])
+
+    def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
+        """Count a pod that was added to the node. Filters that count no pods ignore it."""
+
+    def remove_pod(self, pod: PodInfo, node: NodeInfo) -> None:
+        """Stop counting a pod that was removed from the node."""
+
+    def copy(self) -> "Check":
+        """Return a copy whose counts can change without changing these."""
+        return self
+
+
+# Plugin names, and the messages with which plugins reject a node, exactly as kube-scheduler 1.36 writes them.
+
+NODE_UNSCHEDULABLE = "NodeUnschedulable"
+NODE_NAME = "NodeName"
+TAINT_TOLERATION = "TaintToleration"
+NODE_AFFINITY = "NodeAffinity"
+NODE_PORTS = "NodePorts"
+NODE_RESOURCES_FIT = "NodeResourcesFit"
+VOLUME_RESTRICTIONS = "VolumeRestrictions"
+NODE_VOLUME_LIMITS = "NodeVolumeLimits"
+VOLUME_BINDING = "VolumeBinding"
+VOLUME_ZONE = "VolumeZone"
+POD_TOPOLOGY_SPREAD = "PodTopologySpread"
+INTER_POD_AFFINITY = "InterPodAffinity"
+
+UNSCHEDULABLE = "node(s) were unschedulable"
+OTHER_NAME = "node(s) didn't match the requested node name"
+UNTOLERATED = "node(s) had untolerated taint(s)"
+OTHER_SELECTOR = "node(s) didn't match Pod's node affinity/selector"
+NAMES_CONFLICT = "pod affinity terms conflict"
+OTHER_NODES = f"node(s) didn't satisfy plugin(s) [{NODE_AFFINITY}]"
+PORTS_TAKEN = "node(s) didn't have free ports for the requested pod ports"
+TOO_MANY_PODS = "Too many pods"
+INSUFFICIENT = "Insufficient "
+ONE_POD_ONLY = (
+    "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"
+)
+TOO_MANY_VOLUMES = "node(s) exceed max volume count"
+UNBOUND = "pod has unbound immediate PersistentVolumeClaims"
+VOLUME_ELSEWHERE = "node(s) didn't match PersistentVolume's node affinity"
+NO_VOLUME = "node(s) didn't find available persistent volumes to bind"
+VOLUME_MISSING = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)"
+OTHER_ZONE = "node(s) had no available volume zone"
+SPREAD = "node(s) didn't match pod topology spread constraints"
+SPREAD_LABEL = f"{SPREAD} (missing required label)"
+AFFINITY = "node(s) didn't match pod affinity rules"
+ANTI_AFFINITY = "node(s) didn't match pod anti-affinity rules"
+THEIR_ANTI_AFFINITY = "node(s) didn't satisfy existing pods anti-affinity rules"
+
+NO_VICTIMS = "No preemption victims found for incoming pod"
+NOT_HELPFUL = "Preemption is not helpful for scheduling"
+NO_NODES = "no nodes available to schedule pods"
+
+
+def claim_missing(name: str) -> str:
+    return f'persistentvolumeclaim "{name}" not found'
+
+
+def volume_gone(name: str) -> str:
+    return f'persistentvolume "{name}" not found'
+
+
+def claim_not_made(name: str) -> str:
+    return f'waiting for ephemeral volume controller to create the persistentvolumeclaim "{name}"'
+
+
+def claim_lost(name: str, volume: str) -> str:
+    return f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
+
+
+def claim_deleted(name: str) -> str:
+    return f'persistentvolumeclaim "{name}" is being deleted'
+
+
+def claim_of_another(namespace: str, name: str, pod: str) -> str:
+    return f"PVC {namespace}/{name} was not created for pod {namespace}/{pod} (pod is not owner)"
