@@ -19,7 +19,7 @@ from quorate.model.kubectl import shell_lines
 Data = dict[str, Any]
 
 API_VERSION, KIND = "quorate.dev/v1", "DiagnosisReport"
-SCHEMA_VERSION = "1.3"
+SCHEMA_VERSION = "1.4"
 
 
 def schema() -> str:

@@ -1,0 +1,215 @@
+"""`audit`, `rehearse`, `diagnose` and `watch` are asked about the same cluster, and say the same.
+
+One served cluster has a StatefulSet for each combination. The commands are asked through their command lines.
+"""
+
+import json
+from collections.abc import Iterator
+from contextlib import redirect_stdout, suppress
+from dataclasses import dataclass
+from io import StringIO
+from itertools import cycle, product
+from pathlib import Path
+from typing import Any
+
+import pytest
+from tests.watch.live_cluster import apart_from
+
+from quorate.cli.main import main
+from quorate.software.entry import catalogue
+from quorate.testing.cluster import Cluster
+
+Obj = dict[str, Any]
+
+SOFTWARE = {
+    "etcd": ("etcd", {2: 2, 3: 2, 5: 3}),
+    "patroni": ("patroni", {2: 1, 3: 1}),
+    "memcached": ("memcached", {2: 1, 3: 1}),
+    "cassandra": ("cassandra", {3: 2, 5: 3}),
+    "unknown": ("example.org/store", {2: 1, 3: 2, 5: 3}),
+}
+"""id -> (image, replicas -> quorum)."""
+UNKNOWN = "unknown software"
+BUDGETS = (
+    ({}, lambda replicas: 0),
+    ({"maxUnavailable": 1}, lambda replicas: 1),
+    ({"minAvailable": "100%"}, lambda replicas: 0),
+    ({"minAvailable": 1}, lambda replicas: replicas - 1),
+    ({"maxUnavailable": "50%"}, lambda replicas: (replicas + 1) // 2),
+)
+"""(limit, the evictions that it allows while all pods are ready)."""
+
+
+@dataclass(frozen=True)
+class Generated:
+    """A StatefulSet with a budget, in a namespace of its name, and what is right about it."""
+
+    software: str
+    replicas: int
+    ready: int
+    limit: Obj
+    quorum: int
+    allowed_when_healthy: int
+
+    @property
+    def name(self) -> str:
+        return f"{self.software}-{self.ready}-of-{self.replicas}"
+
+    @property
+    def allowed(self) -> int:
+        return max(0, self.allowed_when_healthy - (self.replicas - self.ready))
+
+    def manifests(self) -> list[Obj]:
+        meta, labels = {"name": "db", "namespace": self.name}, {"app": "db"}
+        container = {
+            "name": "db",
+            "image": f"{SOFTWARE[self.software][0]}:1",
+            "readinessProbe": {"tcpSocket": {"port": 1}},
+        }
+        claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        spec = {
+            "replicas": self.replicas,
+            "podManagementPolicy": "Parallel",
+            "selector": {"matchLabels": labels},
+            "template": {
+                "metadata": {"labels": labels},
+                "spec": {"containers": [container], "affinity": apart_from("db")},
+            },
+            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+        }
+        budget = {"selector": {"matchLabels": labels}, **self.limit}
+        return [
+            {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.name}},
+            {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec},
+            {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": meta, "spec": budget},
+        ]
+
+
+def generate() -> Iterator[Generated]:
+    """Every software at each size, with all members ready and with one; the budgets take turns, so each software meets most."""
+    budgets = cycle(BUDGETS)
+    for software, (_, quorums) in SOFTWARE.items():
+        for (replicas, quorum), is_whole in product(quorums.items(), (True, False)):
+            limit, allowed = next(budgets)
+            yield Generated(software, replicas, replicas if is_whole else 1, limit, quorum, allowed(replicas))
+
+
+GENERATED = list(generate())
+
+
+@pytest.fixture
+def cluster() -> Iterator[Cluster]:
+    with Cluster(nodes=5, tls=False) as served:
+        served.apply([obj for case in GENERATED for obj in case.manifests()])
+        served.advance("1m")
+        unready = {"metadata": {"annotations": {"sim.quorate.dev/ready": "false"}}}
+        for case in GENERATED:
+            for ordinal in range(case.ready, case.replicas):
+                served.world.client().patch("pods", case.name, f"db-{ordinal}", unready)
+        served.advance("16m")  # a new StatefulSet has 15 minutes to reach its quorum
+        yield served
+
+
+def run(*words: str) -> str:
+    with redirect_stdout(StringIO()) as output, suppress(SystemExit):
+        main(list(words))
+    return output.getvalue()
+
+
+def ask(*words: str) -> Any:
+    return json.loads(run(*words, "-o", "json"))
+
+
+def rehearsed(case: Generated, folder: Path) -> Obj:
+    """Each is rehearsed alone: the budget of another would hold up the drain."""
+    path = folder / f"{case.name}.yaml"
+    path.write_text("\n---\n".join(map(json.dumps, case.manifests())))
+    report = ask("rehearse", str(path), "--drill", "node-drain", "--no-fixes")
+    (workload,), (drill,) = report["workloads"], report["drills"]
+    return {
+        "software": catalogue()[workload["software"]].name,
+        "quorum": workload["quorum"],
+        "blocks drains": "would forever" in drill["why"],
+        "lets two go": not any("cannot be evicted" in fact for fact in drill["facts"]),
+    }
+
+
+def diagnosed(diagnosis: Obj) -> Obj:
+    blast = diagnosis["blast"]
+    return {
+        "software": blast["software"],
+        "quorum": blast["quorum"],
+        "has quorum": blast["hasQuorum"],
+        "blocks drains": any(finding["cause"] == "budget-blocks" for finding in diagnosis["findings"]),
+    }
+
+
+def watched(workload: Obj) -> Obj:
+    return {
+        "software": workload["software"] or UNKNOWN,
+        "quorum": workload["needed"],
+        "has quorum": workload["state"] != "down",
+        "evictions now": workload["budget"]["allowed"],
+    }
+
+
+def audited(entry: Obj, findings: list[Obj]) -> Obj:
+    checks = {finding["check"] for finding in findings if finding["object"]["namespace"] == entry["namespace"]}
+    return {
+        "software": entry["software"] or UNKNOWN,
+        "blocks drains": "budget-blocks" in checks,
+        "budget costs the quorum": "budget-too-loose" in checks,
+    }
+
+
+def expected(case: Generated) -> Obj:
+    software = catalogue()[case.software]
+    # Of unknown software audit does not claim a quorum. Cassandra loses writes before it, as each piece of data has three copies.
+    spare = {"unknown": case.replicas, "cassandra": 1}.get(case.software, case.replicas - case.quorum)
+    return {
+        "software": software.name,
+        "quorum": case.quorum,
+        "has quorum": case.ready >= case.quorum,
+        "blocks drains": case.allowed_when_healthy == 0,
+        "lets two go": case.allowed_when_healthy >= 2,
+        "budget costs the quorum": case.allowed_when_healthy > max(1, spare),
+        "evictions now": case.allowed,
+    }
+
+
+def test_all_commands_say_the_same(cluster: Cluster, tmp_path: Path) -> None:
+    live = ("--kubeconfig", str(cluster.kubeconfig))
+    findings = ask("audit", "-A", "--check", "budget-blocks", "--check", "budget-too-loose", *live)["findings"]
+    answers = {
+        "audit": {w["namespace"]: audited(w, findings) for w in ask("inventory", "-A", *live)["workloads"]},
+        "rehearse": {case.name: rehearsed(case, tmp_path) for case in GENERATED},
+        "diagnose": {d["object"]["namespace"]: diagnosed(d) for d in ask("diagnose", "-A", *live)["diagnoses"]},
+        "watch": {w["namespace"]: watched(w) for w in ask("watch", "--once", *live)["workloads"]},
+    }
+    wrong = [
+        f"{case.name}, budget {case.limit}: {command} says {question}: {answer}"
+        for case in GENERATED
+        for command, of_command in answers.items()
+        for question, answer in of_command[case.name].items()
+        if answer != expected(case)[question]
+    ]
+    assert not wrong, "\n".join(wrong)
+
+    def deletion(namespace: str) -> str:
+        return run(
+            "diagnose",
+            "sts/db",
+            "-n",
+            namespace,
+            "--fix",
+            "--dry-run",
+            "--remedy",
+            "delete-pod",
+            "--set",
+            "pod=db-0",
+            *live,
+        )
+
+    cluster.world.client().delete("poddisruptionbudgets.policy", "memcached-2-of-2", "db")
+    assert "its majority is 2" in deletion("etcd-2-of-2")
+    assert "would be ready" not in (allowed := deletion("memcached-2-of-2")) and "db-0" in allowed
