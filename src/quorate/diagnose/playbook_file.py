@@ -14,6 +14,8 @@ mitigation [...]
 from collections.abc import Iterable
 from typing import Any, Literal
 
+import msgspec
+
 from quorate.diagnose import causes, checks
 from quorate.diagnose.playbook import Playbook, Rule, Step, Suspect
 from quorate.diagnose.symptoms import SYMPTOMS
@@ -64,7 +66,7 @@ class _Playbook(Section):
     meaning: str = ""
     steps: tuple[_Step, ...] = ()
     rules: tuple[_Rule, ...] = ()
-    widen: _Widen = _Widen()
+    widen: _Widen = msgspec.field(default_factory=_Widen)
     suspects: tuple[_Suspect, ...] = ()
     mitigation: Texts = ()
 

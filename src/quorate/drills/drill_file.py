@@ -75,7 +75,8 @@ def _step(item: Field) -> Step:
         given = replace(given, value={definition.arguments[0].name: given.value})
     used = [a for a in definition.arguments if a.required or a.name in (given.value or ())]
     parts: list[Callable[[], Any]] = [partial(given.only, *(a.name for a in definition.arguments))]
-    _, *values = _read_all([*parts, *(partial(_argument, a, given[a.name]) for a in used)])
+    parts += [partial(_argument, argument, given[argument.name]) for argument in used]
+    _, *values = _read_all(parts)
     return Step(definition.name, definition.run, {a.parameter: value for a, value in zip(used, values, strict=True)})
 
 

@@ -25,7 +25,7 @@ Texts = str | tuple[str, ...]
 _KINDS = {str: "a text", bool: "true or false", int: "a whole number", float: "a number", dict: "a map", list: "a list"}
 
 
-class Section(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True, rename="kebab"):
+class Section(msgspec.Struct, forbid_unknown_fields=True, kw_only=True, rename="kebab"):
     """The base of the maps in a file. A ValueError of `__post_init__` is reported at the map."""
 
 

@@ -342,7 +342,9 @@ def parse(text: str | bytes, where: str, *, checked: bool = True) -> tuple[Phras
 
 def _phrase(entry: Field, file: _PhraseFile, checked: bool) -> Phrase:
     entry["kind"].names("kind", KINDS)
-    fields = {key: value.strip() if isinstance(value, str) else value for key, value in entry.value.items()}
+    fields: dict[str, Any] = {
+        key: value.strip() if isinstance(value, str) else value for key, value in entry.value.items()
+    }
     fields["examples"] = tuple(example.value.strip() for example in entry["examples"].each())
     phrase = Phrase(software=file.software, servers=listed(file.servers), is_own=checked, **fields)
     pattern = phrase.pattern
