@@ -28,10 +28,8 @@ def test_a_change_of_a_file_or_of_its_parser_is_noticed(tmp_path: Path) -> None:
 def test_built_files_are_valid_and_equal_to_parsed_ones(files: CompiledFolder[Any]) -> None:
     """A playbook that was compiled is not checked again when a cause that it names is renamed."""
     assert files.values() == [files.parse(name, files.content(name)) for name in files.names]
-    assert list(map(files.summary_of, files.names)) == list(map(files.summary, files.values()))
 
 
-def test_the_catalogue_has_its_entries_by_rank_and_loads_each_once() -> None:
-    catalogue = entry.Catalogue(entry.FILES)
+def test_the_catalogue_has_its_entries_by_rank() -> None:
+    catalogue = entry.catalogue()
     assert list(catalogue.values()) == sorted(entry.FILES.values(), key=lambda one: (one.rank, one.id))
-    assert catalogue["etcd"] is catalogue["etcd"] and "../etcd" not in catalogue

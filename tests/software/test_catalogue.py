@@ -64,7 +64,7 @@ def test_recognition(case: Case) -> None:
     assert found.probe_tells() == (case.tells if case.probe else None)
     assert found.hands_over == case.hands_over
     if case.group:
-        group = found.configuration.find(found.software.groups_by)
+        group = found.configuration.find(found.software.members.groups_by)
         assert group is not None and case.group in group[0].groups()
 
 
@@ -90,15 +90,15 @@ MEASURED = [(id, loss) for id, entry in catalogue().items() for loss in entry.me
 def test_the_range_covers_what_was_measured(id: str, loss: str) -> None:
     """With the default settings, within a second: the measurements ran on a busy machine."""
     entry = catalogue()[id]
-    wait = entry.handover_takes if loss == "handed over" else entry.takeover[loss]  # type: ignore[index]
+    wait = entry.failover.switchover_takes if loss == "handed over" else entry.failover.takes[loss]  # type: ignore[index]
     low, high = as_software(entry, Configuration((), frozenset(), ()), "").seconds(wait)
     lowest, highest = entry.measured[loss]
     assert low == pytest.approx(lowest, abs=1)
     assert high == pytest.approx(highest, abs=1)
 
 
-@pytest.mark.parametrize("id", [id for id, entry in catalogue().items() if entry.handover_hook.script])
+@pytest.mark.parametrize("id", [id for id, entry in catalogue().items() if entry.failover.switchover_hook.script])
 def test_a_hook_is_printed_as_it_is(id: str) -> None:
     """A hook in which the redaction had taken a variable for a password could not log in."""
-    script = catalogue()[id].handover_hook.script
+    script = catalogue()[id].failover.switchover_hook.script
     assert redact(script) == script

@@ -110,7 +110,7 @@ class Servers:
 
     def run_hook(self, software: str, host: str, **environment: str) -> None:
         """Run the hook to its end as in the container of this server, where redis-cli needs no address."""
-        script = catalogue()[software].handover_hook.script
+        script = catalogue()[software].failover.switchover_hook.script
         cli = self.folder / "redis-cli"
         cli.write_text(f'#!/bin/sh\nexec "{shutil.which("redis-cli")}" -h {host} "$@"\n')
         cli.chmod(0o755)

@@ -5,7 +5,6 @@ from typing import Any
 import pytest
 
 from quorate.software.configuration import configuration_of
-from quorate.software.entry import EntryError, parse, read
 from quorate.software.recognition import SettingError, number_of, recognise
 
 
@@ -61,7 +60,7 @@ def test_a_setting_is_read_where_it_stands() -> None:
     other = {**config, "metadata": {"name": "patroni", "namespace": "elsewhere"}, "data": {"patroni.yml": "ttl: 99"}}
     found = recognise(configuration_of(stateful_set("example.org/patroni:4"), [other, config]))
     assert (found.settings["ttl"].number, found.settings["ttl"].where) == (45, "ConfigMap patroni")
-    assert found.seconds(found.software.takeover["killed"]) == (36, 47)
+    assert found.seconds(found.software.failover.takes["killed"]) == (36, 47)
     assert found.with_settings({"ttl": "25s"}).settings["ttl"].number == 25
 
 
@@ -121,25 +120,3 @@ def test_numbers(text: str, unit: str, number: float) -> None:
 def test_no_numbers(text: str, unit: str) -> None:
     with pytest.raises(SettingError):
         number_of(text, unit)
-
-
-@pytest.mark.parametrize(
-    ("data", "message"),
-    [
-        (
-            {"name": "X", "leadership": "chaos"},
-            "software x: leadership must be one of elected, fixed, shared, separate",
-        ),
-        ({"name": "X", "leadership": "fixed", "form": {"of": "ttl"}}, "software x: there is no setting ttl"),
-        ({"name": "X"}, "leadership"),
-        ({"name": "X", "leadership": "fixed", "start": [3, 1]}, "not a range"),
-    ],
-)
-def test_invalid_entries(data: dict[str, Any], message: str) -> None:
-    with pytest.raises(EntryError, match=message):
-        parse("x", data)
-
-
-def test_an_entry_that_is_not_yaml() -> None:
-    with pytest.raises(EntryError, match="software x: line 2: "):
-        read("x", b"name: X\nsource: a: b\n")

@@ -6,8 +6,10 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
+from msgspec import structs
 from tests.watch.live_cluster import answer_to, cluster, node_of, objects_of, stateful_set
 
+from quorate.software.entry import adding, catalogue
 from quorate.system.child_process import ChildError, ChildProcess
 from quorate.watch.questions.asking import WhatIf
 from quorate.watch.what_if import Question, QuestionError
@@ -22,6 +24,14 @@ def test_the_child_answers_as_this_process_does() -> None:
             what_if(Question("node-dies", "node"))
     with pytest.raises(QuestionError, match="it was stopped"):
         what_if(Question("node-dies", node))
+
+
+def test_the_child_has_the_entries_of_the_user() -> None:
+    world = cluster(stateful_set())
+    question = Question("node-dies", node_of(world, "db-0"))
+    own = structs.replace(catalogue()["etcd"], name="Example DB")
+    with adding([own]), closing(WhatIf(lambda: (objects_of(world), world.now), seconds=600)) as what_if:
+        assert "Example DB" in repr(what_if(question))
 
 
 def test_a_child_is_killed_at_its_time_limit_and_by_close(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

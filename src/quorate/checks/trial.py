@@ -305,7 +305,7 @@ def third_voter(peers: Sequence[AuditedWorkload], application: Application) -> t
 
 def separate_servers(application: Application) -> str:
     """Return the first half of a sentence. Several pods of a web application may well be a cluster."""
-    if application.software.web_application:
+    if application.software.clients.web_application:
         return "if they are separate servers, not copies (no cluster is recognised)"
     return "they are separate servers, not copies"
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from quorate.cli.audit import config_option, read_configuration
 from quorate.cli.inputs import Source, monitoring_options, source_options
-from quorate.cli.options import output_option
+from quorate.cli.options import output_option, software_option
 from quorate.cli.parsing import OneOf, argument, command, refuse_if
 from quorate.report.output import progress, warn
 
@@ -38,6 +38,7 @@ NAMES = ("pre-production", "production", "incident")
 @monitoring_options
 @config_option
 @output_option("table", "json", "yaml", "markdown")
+@software_option
 def checklist(list_name: str, source: Source, config: Path | None, output: str) -> int:
     """Go through a checklist for stateful workloads: each item is ticked by evidence, or says what is missing."""
     from quorate.audit.checklist.report import ChecklistReport, checklist_formats

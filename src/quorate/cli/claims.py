@@ -4,7 +4,15 @@ from collections.abc import Sequence
 
 import click
 
-from quorate.cli.options import KubeOptions, all_namespaces, check_consent, kube_options, output_option, target_argument
+from quorate.cli.options import (
+    KubeOptions,
+    all_namespaces,
+    check_consent,
+    kube_options,
+    output_option,
+    software_option,
+    target_argument,
+)
 from quorate.cli.parsing import DURATION, command, flag, option, refuse_if
 from quorate.report.output import progress
 
@@ -36,6 +44,7 @@ VERBS = ("mark", "unmark", "backup", "delete")
 @flag("-y", "--yes", help="With delete: do not ask.")
 @flag("--dry-run", help="With delete: only show what would be lost.")
 @output_option("table", "json", "yaml", "csv")
+@software_option
 def claims(
     target: Sequence[str],
     kube: KubeOptions,

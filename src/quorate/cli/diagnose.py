@@ -19,6 +19,7 @@ from quorate.cli.options import (
     kube_options,
     output_option,
     prometheus_option,
+    software_option,
     target_argument,
 )
 from quorate.cli.parsing import DURATION, PATH, Parsed, command, flag, gathered, option, pair, refuse_if, repeatable
@@ -145,6 +146,7 @@ def _remedies(_: Typed) -> Iterable[str]:
 @option("--timeout", type=DURATION, default="5m", help="With --fix: how long to wait until everything is healthy.")
 @flag("--schema", help="Print the JSON schema of -o json and exit.")
 @gathered("options", Options)
+@software_option
 def diagnose(
     target: Sequence[str],
     kube: KubeOptions,

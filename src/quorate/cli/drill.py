@@ -2,7 +2,14 @@
 
 from collections.abc import Sequence
 
-from quorate.cli.options import KubeOptions, change_options, check_consent, statefulset_name, target_argument
+from quorate.cli.options import (
+    KubeOptions,
+    change_options,
+    check_consent,
+    software_option,
+    statefulset_name,
+    target_argument,
+)
 from quorate.cli.parsing import DURATION, flag, group, option, refuse_if, repeatable
 
 EPILOG = """\
@@ -37,6 +44,7 @@ def drill() -> None:
 @flag("--abort", help="Only remove what earlier drills have left.")
 @flag("--list", "past", help="Show the results of earlier drills.")
 @change_options
+@software_option
 def restore(
     target: Sequence[str],
     check_command: str,

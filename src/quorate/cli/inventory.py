@@ -1,7 +1,7 @@
 """quorate inventory: every stateful workload on one page, and the commands for the rest of a seven-day plan."""
 
 from quorate.cli.inputs import Source, source_options
-from quorate.cli.options import all_namespaces, output_option
+from quorate.cli.options import all_namespaces, output_option, software_option
 from quorate.cli.parsing import command
 from quorate.report.output import progress, warn
 
@@ -20,6 +20,7 @@ Exit code: 0 the inventory is complete, 2 workloads could not be read.
 @source_options
 @all_namespaces
 @output_option("table", "json", "yaml", "markdown", "html")
+@software_option
 def inventory(source: Source, output: str) -> int:
     """List every stateful workload with software, volumes, budget, spread and newest backup, and what to do next."""
     from quorate.audit.inventory.days import further_days

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial, wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -13,6 +13,7 @@ import click
 
 from quorate.cli.parsing import (
     FILE,
+    FOLDER,
     PATH,
     PORT,
     Decorator,
@@ -192,6 +193,30 @@ def listen_options(port: int) -> Decorator:
 def prometheus_option(purpose: str) -> Decorator:
     login = "For a login set PROMETHEUS_TOKEN, PROMETHEUS_TOKEN_FILE, or PROMETHEUS_USER and PROMETHEUS_PASSWORD."
     return option("--prometheus", metavar="URL", help=f"Address of a Prometheus, {purpose}. {login}")
+
+
+def software_option(function: Callable[..., Any]) -> Callable[..., Any]:
+    """--software-dir. Its entries are in use while the command runs, also in its worker processes."""
+
+    @repeatable(
+        "--software-dir",
+        type=FOLDER,
+        envvar="QUORATE_SOFTWARE_DIR",
+        help="Add the catalogue entries ID.yaml in this folder, or replace built-in ones (repeatable); by default "
+        "$QUORATE_SOFTWARE_DIR.",
+    )
+    @wraps(function)
+    def call(software_dir: Sequence[Path], **given: Any) -> Any:
+        if not software_dir:
+            return function(**given)
+        from quorate.software import entry
+        from quorate.sources.software_dir import read
+        from quorate.system.parallel import around_tasks
+
+        with entry.adding(read(software_dir)), around_tasks(partial(entry.call_with, entry.added())):
+            return function(**given)
+
+    return call
 
 
 text_output = output_option("text", "json", "yaml")

@@ -10,7 +10,7 @@ from shlex import quote
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import Typed, output_option
+from quorate.cli.options import Typed, output_option, software_option
 from quorate.cli.parsing import (
     PATH,
     POSITIVE,
@@ -168,6 +168,7 @@ judging_options = combined(
     metavar="DIR",
     help="Write the manifests with all fixes as a kustomization to this new folder.",
 )
+@software_option
 def rehearse(
     given: RehearsalInput,
     drill: Sequence[str],

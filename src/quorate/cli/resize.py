@@ -9,6 +9,7 @@ from quorate.cli.options import (
     check_consent,
     silence_options,
     silencer_for,
+    software_option,
     statefulset_name,
     target_argument,
 )
@@ -70,6 +71,7 @@ def _volume(text: str) -> tuple[str, str, str]:
 @flag("--abort", help="Go back: the old fields again. Claims that have grown stay so.")
 @silence_options
 @change_options
+@software_option
 def resize(
     target: Sequence[str],
     storage: Sequence[str],

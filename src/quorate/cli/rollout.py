@@ -14,6 +14,7 @@ from quorate.cli.options import (
     prometheus_option,
     silence_options,
     silencer_for,
+    software_option,
     statefulset_name,
     target_argument,
 )
@@ -83,6 +84,7 @@ VERBS = ("status", "pause", "resume", "promote", "abort")
 @flag("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
 @silence_options
 @change_options
+@software_option
 def rollout(
     target: Sequence[str],
     image: Sequence[str],

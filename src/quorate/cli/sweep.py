@@ -13,7 +13,7 @@ import click
 
 from quorate import __version__
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import output_option
+from quorate.cli.options import output_option, software_option
 from quorate.cli.parsing import ARGUMENTS, PATH, POSITIVE, command, gathered, option, refuse_if, repeatable
 from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, chosen_drills, drill_names, judging_options
 from quorate.errors import UsageError
@@ -133,6 +133,7 @@ def _number(name: str, text: str) -> int:
 )
 @option("--plot", type=PATH, metavar="FILE", help="Draw how long the outages are, to this file (.html or .svg).")
 @gathered("options", Options)
+@software_option
 def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], output: str, plot: Path | None) -> int:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
     from quorate.rehearse.sweep.plot import plot_file
@@ -171,6 +172,7 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     from quorate.rehearse.sweep.results import from_data, input_hash, to_data
     from quorate.rehearse.sweep.summary import summarise
     from quorate.rehearse.sweep.sweeping import sweep as rehearse_all
+    from quorate.software.entry import added
     from quorate.system.parallel import ParallelMap, WorkerError
     from quorate.system.signals import exit_on_signals
 
@@ -179,7 +181,7 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     variants = {combination: options.variant(combination) for combination in combinations}
     known = known_drills(options.own_drills, given.read())
     drills = chosen_drills(known, options.drill)
-    shared = input_hash([m.obj for m in known.manifests], drills, options.quorum, options.software)
+    shared = input_hash([m.obj for m in known.manifests], drills, options.quorum, options.software, *map(repr, added()))
     results: dict[Case, CaseResult] = {}
     stopped = 0
     with ExitStack() as stack:

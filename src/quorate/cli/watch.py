@@ -28,6 +28,7 @@ from quorate.cli.options import (
     prometheus_option,
     silence_options,
     silencer_for,
+    software_option,
     target_argument,
     text_output,
     zones,
@@ -143,6 +144,7 @@ def _kept_for(text: str) -> int:
 )
 @flag("--once", help="Print the state and exit.")
 @output_option("text", "json", "yaml", help="With --once: text, json or yaml.")
+@software_option
 def watch(
     kube: KubeOptions,
     slo: Sequence[Path],
@@ -461,6 +463,7 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
 @dump_option
 @text_output
 @gathered("source", Source)
+@software_option
 def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
     from quorate.watch.questions.answer import answer as ask

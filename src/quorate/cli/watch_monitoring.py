@@ -9,7 +9,7 @@ from shlex import quote
 from typing import Any
 
 from quorate.cli.inputs import RehearsalInput, Source, rehearsal_input, source_options
-from quorate.cli.options import Typed, all_namespaces, output_option
+from quorate.cli.options import Typed, all_namespaces, output_option, software_option
 from quorate.cli.parsing import PATH, OneOf, Parsed, argument, command, flag, option, refuse_if, repeatable
 from quorate.cli.rules import LABEL, RuleOptions, rule_options
 from quorate.errors import UsageError
@@ -148,6 +148,7 @@ def _drill_names(_: Typed) -> list[str]:
 @option("--unit-tests", type=PATH, metavar="DIR", help="Write the rules, and unit tests for promtool, to this folder.")
 @repeatable("--workload", metavar="NAME", help="Only this workload of the manifests (repeatable).")
 @output_option("table", "json", "yaml", "markdown", "junit")
+@software_option
 def test(
     given: RehearsalInput,
     rules: Sequence[str],
@@ -209,6 +210,7 @@ def test(
 @period_option
 @option("--output-file", type=PATH, metavar="FILE", help="Write this file instead of standard output.")
 @flag("--overwrite", help="Replace the file if it exists.")
+@software_option
 def init(
     source: Source, form: str, objective: float | None, period: int, output_file: Path | None, overwrite: bool
 ) -> None:

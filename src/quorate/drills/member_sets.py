@@ -45,7 +45,7 @@ def _without(strangers: Sequence[dict[str, str]], selector: Obj, labels: dict[st
 
 def sets_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> list[Obj]:
     """Return the StatefulSets that one rule must concern: those of the application whose members this set's can stand in for."""
-    if spec.software.watchers:
+    if spec.software.failover.watchers:
         return [stateful_set]
     titles = {w.title for w in spec.workloads}
     tasks = {m.workload.title: (i in spec.rules.arbiters, i in spec.rules.no_vote) for i, m in enumerate(spec.members)}

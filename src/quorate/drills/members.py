@@ -137,7 +137,7 @@ class Members:
 
     def locked_out_by(self, pod: Obj) -> str:
         """The name of the pod whose server has locked the data of this one; "" if there is none."""
-        return self.data_in_use_by(pod) if self.spec.software.second_server == "refuses" else ""
+        return self.data_in_use_by(pod) if self.spec.software.storage.second_server == "refuses" else ""
 
     def data_in_use_by(self, pod: Obj) -> str:
         """The name of the pod whose server had the data of this one before, and still runs; "" if there is none."""

@@ -222,7 +222,7 @@ class SimulatedApplication(Members):
 
     def _shares_data(self, pod: Obj) -> bool:
         """Whether its server writes to the data of another one that still runs."""
-        return self.spec.software.second_server == "writes" and self.data_in_use_by(pod) != ""
+        return self.spec.software.storage.second_server == "writes" and self.data_in_use_by(pod) != ""
 
     def _probe_passes(self, member: Member, pod: Obj) -> bool:
         """Whether the member's readiness probe passes.

@@ -22,5 +22,5 @@ def effects_on_dependents(store: SimulatedApplication, end: Instant) -> Iterator
         if stopped and outage >= NOTICED:
             lacked = "accepted none" if spec.holds_data else "did not serve"
             yield f"{spec.title}, which depends on it, {lacked} for {short_duration(outage)}"
-        elif outage < NOTICED and spec.can_take_over and spec.software.votes == "elsewhere":
+        elif outage < NOTICED and spec.can_take_over and spec.software.failover.votes == "elsewhere":
             yield f"{spec.title}, which depends on it, went on, but meanwhile nobody could have taken over there"

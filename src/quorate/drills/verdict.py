@@ -111,7 +111,7 @@ def _verdict(
         return "skipped", log.skipped
     outage = report.longest_outage
     max_outage = _max_outage(spec, drill, unavailabilities)
-    unnoticed = MAX_UNPLANNED_OUTAGE if drill.restarts_all or spec.software.without_it else MAX_TAKEOVER_OUTAGE
+    unnoticed = MAX_UNPLANNED_OUTAGE if drill.restarts_all or spec.software.clients.without_it else MAX_TAKEOVER_OUTAGE
     outage_reason = _outage_reason(spec, report, unavailabilities) if outage > unnoticed else ""
     newest_lost = _newest_lost(spec, report)
     if report.lost_writes:
@@ -134,7 +134,7 @@ def _verdict(
 
 def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavailability]) -> Duration:
     """The longest outage that is no "fail"."""
-    if spec.software.without_it:
+    if spec.software.clients.without_it:
         return NO_LIMIT  # the others go on
     if drill.restarts_all:
         return MAX_RESTART_OUTAGE
@@ -209,8 +209,8 @@ def _outage_reason(spec: Application, report: GroupReport, unavailabilities: lis
             f"{len(members)} of {len(spec.members)} members at once did not run for {duration}{down}; whether it works with the "
             "others is not known"
         )
-    if spec.software.without_it:
-        return f"the others went on without it for {duration}: {spec.software.without_it}{down and f'; {down[2:]}'}"
+    if spec.software.clients.without_it:
+        return f"the others went on without it for {duration}: {spec.software.clients.without_it}{down and f'; {down[2:]}'}"
     if not spec.holds_data:
         return f"nothing served for {duration}{down}"
     stores = dict.fromkeys(s for u in unavailabilities if since <= u.at < until for s in u.stores)
@@ -235,7 +235,7 @@ def _outage_reason(spec: Application, report: GroupReport, unavailabilities: lis
 def _concerns_a_part(spec: Application, away: int, are_enough: bool) -> bool:
     """Whether other data took writes: that with other leaders, or with enough copies on the members that were left."""
     rules, left = spec.rules, len(spec.members) - away
-    if not spec.software.copies or not away:
+    if not spec.software.replication.factor_setting or not away:
         return False
     return are_enough or (left >= rules.votes and left >= rules.copies - (len(spec.members) - rules.quorum) > 0)
 
@@ -262,8 +262,8 @@ def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, dow
 def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration) -> str:
     if log.refused_evictions:
         return "the budget delayed evictions until they were safe"
-    if outage > MAX_TAKEOVER_OUTAGE and spec.software.without_it:
-        return f"the others went on without it for {short_duration(outage)}: {spec.software.without_it}"
+    if outage > MAX_TAKEOVER_OUTAGE and spec.software.clients.without_it:
+        return f"the others went on without it for {short_duration(outage)}: {spec.software.clients.without_it}"
     if outage and drill.restarts_all:
         kept = ", with all data" if spec.is_known and spec.holds_data else ""
         return f"it came back by itself after {short_duration(outage)}{kept}"

@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable, Iterable
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Generic, TypeVar
 from zlib import crc32
 
 T = TypeVar("T")
@@ -24,28 +24,16 @@ class CompiledFolder(Generic[T]):
 
     parse        (name of the file, its content) -> its value, which can be pickled
     includes     the other data files that `parse` reads
-    summary      value -> the little that is needed of all files, in order to find the few whose values are needed
     """
 
-    def __init__(
-        self,
-        folder: Path,
-        parse: Callable[[str, bytes], T],
-        includes: Iterable[Path] = (),
-        summary: Callable[[T], Any] = lambda _: None,
-    ) -> None:
+    def __init__(self, folder: Path, parse: Callable[[str, bytes], T], includes: Iterable[Path] = ()) -> None:
         self.folder = folder
-        self.parse, self.summary = parse, summary
+        self.parse = parse
         self._includes = tuple(includes)
 
     @cached_property
     def names(self) -> list[str]:
         return sorted(name for name in os.listdir(self.folder) if name.endswith(".yaml"))
-
-    @property
-    def is_compiled(self) -> bool:
-        """Whether a build has parsed the files with the present parser, as far as the first file tells."""
-        return any(self._key(name, self.content(name)) in self._compiled for name in self.names[:1])
 
     def content(self, name: str) -> bytes:
         with open(os.path.join(self.folder, name), "rb", buffering=0) as file:
@@ -55,22 +43,16 @@ class CompiledFolder(Generic[T]):
         """Return the value of a file. Raises what `parse` raises."""
         content = self.content(name)
         compiled = self._compiled.get(self._key(name, content))
-        return self.parse(name, content) if compiled is None else pickle.loads(compiled[0])
+        return self.parse(name, content) if compiled is None else pickle.loads(compiled)
 
     def values(self) -> list[T]:
         return [self.value(name) for name in self.names]
-
-    def summary_of(self, name: str) -> Any:
-        """Return the summary of a file's value. Raises what `parse` raises."""
-        content = self.content(name)
-        compiled = self._compiled.get(self._key(name, content))
-        return self.summary(self.parse(name, content)) if compiled is None else compiled[1]
 
     def compile(self) -> bytes:
         """Return the content of the folder's file COMPILED."""
         files = [(name, self.content(name)) for name in self.names]
         values = {self._key(*file): self.parse(*file) for file in files}
-        return pickle.dumps({key: (pickle.dumps(value), self.summary(value)) for key, value in values.items()})
+        return pickle.dumps({key: pickle.dumps(value) for key, value in values.items()})
 
     def _key(self, name: str, content: bytes) -> tuple[str, int]:
         return name, crc32(content, self._of_dependencies)
@@ -84,9 +66,9 @@ class CompiledFolder(Generic[T]):
         return crc32(b"".join(file.read_bytes() for file in sorted([*ours, *self._includes])))
 
     @cached_property
-    def _compiled(self) -> dict[tuple[str, int], tuple[bytes, Any]]:
+    def _compiled(self) -> dict[tuple[str, int], bytes]:
         try:
-            compiled: dict[tuple[str, int], tuple[bytes, Any]] = pickle.loads(self.content(COMPILED))
-        except (OSError, EOFError, pickle.UnpicklingError):
+            compiled: dict[tuple[str, int], bytes] = pickle.loads(self.content(COMPILED))
+        except (OSError, EOFError, AttributeError, pickle.UnpicklingError):  # missing, or of another version
             return {}
         return compiled

@@ -28,7 +28,7 @@ from quorate.model.replication import (
 )
 from quorate.model.wording import join_words, short_duration
 from quorate.model.workload import START, TAKEOVER, Workload
-from quorate.software.entry import Software
+from quorate.software.entry import Software, settings_in
 from quorate.software.recognition import Recognised, SettingError, Value
 
 COPIES_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
@@ -140,7 +140,7 @@ class Application:
 
     @property
     def _counts_votes(self) -> bool:
-        return bool(self.rules.arbiters) and self.rules.has_leader and not self.software.watchers
+        return bool(self.rules.arbiters) and self.rules.has_leader and not self.software.failover.watchers
 
     @cached_property
     def _quorums(self) -> tuple[Quorum, ...]:
@@ -289,7 +289,7 @@ class Application:
     def start(self) -> Duration:
         """How long a member's process opens its data and joins the others before it takes part."""
         stated = self.workloads[0].stated_duration(START)
-        opens = max(MIN_START, self.recognised.seconds(self.software.start)[1])
+        opens = max(MIN_START, self.recognised.seconds(self.software.members.start_takes)[1])
         return round(opens * SECOND) if stated is None else stated
 
     @property
@@ -300,7 +300,7 @@ class Application:
     @property
     def loses_host_name(self) -> bool:
         """Whether its data is in a directory with the name of the host, and each new pod has another one."""
-        main, named = self.workloads[0], self.software.host_data_unless
+        main, named = self.workloads[0], self.software.storage.host_data_unless
         has_name = main.kind == "StatefulSet" or main.pod_spec.get("hostname")
         return bool(named and main.shared_claim and not has_name and not self.recognised.found(named))
 
@@ -356,13 +356,15 @@ class Application:
     @property
     def unavoidable_outage(self) -> Duration:
         """How long a takeover after a planned stop can take with any preStop hook."""
-        return 0 if self.software.handover else self.rules.takeover.get("stopped", (0, 0))[1]
+        return 0 if self.software.failover.switchover_if else self.rules.takeover.get("stopped", (0, 0))[1]
 
     @property
     def grows(self) -> bool:
         """Whether more members would join by themselves."""
         software, found = self.software, self.recognised.found
-        return (software.grows or bool(found(software.grows_if))) and not found(software.grows_unless)
+        return (software.members.grows or bool(found(software.members.grows_if))) and not found(
+            software.members.grows_unless
+        )
 
     @property
     def needs_other_software(self) -> str:
@@ -372,7 +374,7 @@ class Application:
             return ""
         is_group = self.is_known and self.software.leadership in ("elected", "shared") and self.is_single
         group = f"three members that form a group, as the manual of {self.software.name} says" if is_group else ""
-        return self.software.replicate_with or group
+        return self.software.replication.enable_with or group
 
     @cached_property
     def judged_as(self) -> str:
@@ -412,7 +414,7 @@ def _judged_as(application: Application) -> str:
         kept = " and keep their volumes" if application.has_volumes else "; without volumes they keep nothing"
         hint = "--as names it, --quorum says how many must serve"
         return f"{application.software.name}: only by whether its members run{kept} ({hint})"
-    if application.software.without_it:
+    if application.software.clients.without_it:
         return f"{application.software.name}; it holds no data, and the others go on without it"
     parts = [who_must_serve(application)]
     if application.recognised.cache_by:
@@ -432,7 +434,7 @@ def _judged_as(application: Application) -> str:
 
 def _assumption(application: Application) -> str:
     """What is assumed of the software since nothing in the manifests and no setting of the user tells it."""
-    copies = application.recognised.settings.get(application.software.copies)
+    copies = application.recognised.settings.get(application.software.replication.factor_setting)
     if (
         application.is_single
         or (copies is not None and copies.where)
@@ -458,7 +460,7 @@ def who_must_serve(application: Application) -> str:
         return _shards(total, rules.shards)
     if rules.shrinks:
         return f"a majority of {total} must serve, without those that stopped cleanly"
-    if rules.arbiters and application.software.watchers:
+    if rules.arbiters and application.software.failover.watchers:
         return f"{_needed(rules.quorum, data)} ({voters_needed(application)} for a takeover)"
     if rules.arbiters and rules.has_leader:
         return _needed(rules.votes, total)
@@ -466,12 +468,12 @@ def who_must_serve(application: Application) -> str:
     if rules.arbiters:
         voters = total - len(rules.no_vote)
         text = f"{_number(rules.quorum)} of the {data} with data and {rules.votes} of the {voters} that vote must serve"
-    if application.software.writes_anywhere:
+    if application.software.replication.writes_anywhere:
         text += " for new data"
     if (rules.has_leader or rules.takeover) and rules.votes > rules.quorum and not rules.arbiters:
         text += f" ({rules.votes} for a takeover)"
     if rules.copies:
-        whole = "" if application.software.writes_anywhere else " for all data"
+        whole = "" if application.software.replication.writes_anywhere else " for all data"
         text += f"{whole} (each piece has {_copies(rules.copies)})"
     return text
 
@@ -530,8 +532,8 @@ def _settings(application: Application) -> str:
     if application.is_single:
         return ""
     found = {name: value for name, value in application.recognised.settings.items() if value.where}
-    used = {name for wait in application.software.takeover.values() for name in wait.settings} | {
-        application.software.copies
+    used = {name for wait in application.software.failover.takes.values() for name in settings_in(wait)} | {
+        application.software.replication.factor_setting
     }
     shown = {**{n: application.recognised.settings[n] for n in sorted(used - {""})}, **found}
     texts = {

@@ -53,9 +53,8 @@ def _groups(workloads: Sequence[Workload]) -> list[list[Workload]]:
 
 def _with_watchers(groups: list[list[Workload]]) -> list[list[Workload]]:
     """Join groups with those that watch them and decide on their failovers, unless these watch several."""
-    for summary in (s for s in catalogue().summaries.values() if s.watchers):
-        for watchers in [g for g in groups if g[0].recognised.software.id == summary.watchers]:
-            software = catalogue()[summary.id]
+    for software in (s for s in catalogue().values() if s.failover.watchers):
+        for watchers in [g for g in groups if g[0].recognised.software.id == software.failover.watchers]:
             watched = [g for g in groups if any(_is_watched(one, w, software) for one in g for w in watchers)]
             for one in (one for group in watched for one in group):
                 found = as_software(software, one.own.configuration, watchers[0].name)
@@ -120,4 +119,4 @@ def _same_instance(one: Workload, other: Workload) -> bool:
 
 def _order(one: Workload) -> tuple[bool, bool, int]:
     """The primary first, arbiters last, and those with more members before those with fewer."""
-    return not (one.is_copied or one.plays(one.recognised.software.primary)), one.is_arbiter, -one.size
+    return not (one.is_copied or one.plays(one.recognised.software.members.primary_if)), one.is_arbiter, -one.size

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
 from quorate.kube.pod import Obj
 from quorate.model.workload import CHOSEN, TAKEOVER, Judgement, Workload, with_template
-from quorate.software.entry import Leadership, Loss, Software, Wait, catalogue
+from quorate.software.entry import Leadership, Loss, Software, Time, catalogue
 from quorate.software.recognition import Recognised
 
 MIN_SHARDS = 3
@@ -117,7 +117,11 @@ def members_of(workloads: Sequence[Workload]) -> tuple[Member, ...]:
     """Return the members in the order in which `GroupRules` numbers them."""
     has_data = any(not w.is_arbiter for w in workloads)  # else their data is in other manifests
     others_decide = any(w.watches for w in workloads)
-    voting = [w for w in workloads if not w.plays(w.recognised.software.no_vote) and (w.watches or not others_decide)]
+    voting = [
+        w
+        for w in workloads
+        if not w.plays(w.recognised.software.members.no_vote_if) and (w.watches or not others_decide)
+    ]
     roles = [(w, has_data and w.is_arbiter, w in voting or not voting) for w in workloads]
     return tuple(Member(w.pod_name(o), w, o, arbiter, votes) for w, arbiter, votes in roles for o in w.ordinals)
 
@@ -135,7 +139,9 @@ def members_needed(workload: Workload, members: int) -> int:
     if software.leadership in ("separate", "fixed"):
         return 1
     # Whoever runs two members of software that goes on without a vote has the voters elsewhere.
-    votes_count = members > 2 or (_stops_without_votes(recognised) == 0 and not workload.plays(software.no_vote))
+    votes_count = members > 2 or (
+        _stops_without_votes(recognised) == 0 and not workload.plays(software.members.no_vote_if)
+    )
     return max(copies_needed(recognised, members), _votes(software, members) if votes_count else 0)
 
 
@@ -144,7 +150,7 @@ def depends_on_config_maps(stateful_set: Obj) -> bool:
     workload = Workload(with_template(stateful_set))
     if workload.replicas < 2 or not workload.config_map_names or workload.own.by == CHOSEN:
         return False
-    possible = (id for id, entry in catalogue().summaries.items() if workload.may_run(entry.recognise))
+    possible = (id for id, entry in catalogue().items() if workload.may_run(entry.recognise))
     variants = (Workload(workload.obj, judgement=Judgement(software=id)) for id in possible)
     return len({members_needed(variant, workload.replicas) for variant in variants}) > 1
 
@@ -152,11 +158,11 @@ def depends_on_config_maps(stateful_set: Obj) -> bool:
 def copies_needed(recognised: Recognised, data: int, has_arbiters: bool = False) -> int:
     """Return how many copies of a piece of data a write needs, if so many members hold data."""
     software, copies = recognised.software, _copies(recognised, data)
-    if software.needed_setting:
-        return min(copies, round(recognised.settings[software.needed_setting].number))
-    if software.needed == "majority" and has_arbiters:
+    if software.replication.needed_setting:
+        return min(copies, round(recognised.settings[software.replication.needed_setting].number))
+    if software.replication.needed == "majority" and has_arbiters:
         return 1
-    return {"majority": majority(copies), "one": 1, "all": copies}[software.needed]
+    return {"majority": majority(copies), "one": 1, "all": copies}[software.replication.needed]
 
 
 def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
@@ -174,10 +180,10 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
     shards = 0
     if main.quorum is not None:
         quorum = votes = min(main.quorum, main.size)
-    elif software.members_copy and data >= MIN_SHARDS:
+    elif software.replication.sharded and data >= MIN_SHARDS:
         shards = max(MIN_SHARDS, data // copies)
         quorum = data + 1 - min(map(len, shards_of(data, shards)))
-    may_be_synchronous = software.synchronous or bool(recognised.found(software.synchronous_if))
+    may_be_synchronous = software.replication.synchronous or bool(recognised.found(software.replication.synchronous_if))
     synchronous = may_be_synchronous and not (arbiters and needed == 1)
     every_member_has_all = copies == data
     risk_level = quorum if every_member_has_all and synchronous else data - copies + 1
@@ -188,26 +194,26 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
         copies=0 if every_member_has_all and data > 1 else copies,
         risk_level=risk_level if recognised.holds_data and software.known else -1,
         synchronous=synchronous,
-        acknowledging=data if software.waits_for_all else max(2, quorum) if data > 1 else 1,
+        acknowledging=data if software.replication.waits_for_all else max(2, quorum) if data > 1 else 1,
         arbiters=arbiters,
         no_vote=no_vote,
         shards=shards,
-        parts_go_on=bool(recognised.found(software.parts_go_on)),
-        watched=software.watched,
+        parts_go_on=bool(recognised.found(software.replication.partial_writes_if)),
+        watched=software.failover.watched,
         stops_without_votes=stops,
         takeover=_takeover(main),
-        form=(0, 0) if software.leadership == "separate" else _range(recognised, software.form),
-        resumes=software.resumes,
-        by_address=software.by_address,
-        shrinks=software.shrinks,
-        by_zone=bool(recognised.found(software.zone_aware)),
+        form=(0, 0) if software.leadership == "separate" else _range(recognised, software.failover.recovery_takes),
+        resumes=software.failover.resumes,
+        by_address=software.failover.by_address,
+        shrinks=software.members.shrinks,
+        by_zone=bool(recognised.found(software.replication.zone_aware_if)),
         needs_bootstrap=recognised.manual_step("full stop", "lost majority") is not None,
         stays_blocked=recognised.manual_step("lost majority") is not None,
         joins_empty=recognised.manual_step("lost disk") is None and not needs_names(main, len(members)),
-        copies_stay=software.leadership == "fixed" and not software.wipes_copies,
-        unsaved=0 if recognised.found(software.saved_if) else round(software.unsaved * SECOND),
-        stale_leader=_range(recognised, software.stale_leader),
-        fences=software.synchronous or software.votes == "elsewhere",
+        copies_stay=software.leadership == "fixed" and not software.replication.wipes_replicas,
+        unsaved=0 if recognised.found(software.storage.saved_if) else round(software.storage.unsaved * SECOND),
+        stale_leader=_range(recognised, software.failover.stale_leader),
+        fences=software.replication.synchronous or software.failover.votes == "elsewhere",
         replication_lag=0 if main.quorum is not None and quorum < majority(data) else GroupRules().replication_lag,
     )
 
@@ -225,25 +231,25 @@ def needs_names(main: Workload, members: int) -> bool:
     """Whether the members know each other by names that the pods of a Deployment do not keep."""
     software = main.recognised.software
     is_group = members > 1 and software.leadership in ("elected", "shared")
-    return is_group and main.kind == "Deployment" and not software.any_name
+    return is_group and main.kind == "Deployment" and not software.members.any_name
 
 
 def _votes(software: Software, voters: int, has_arbiters: bool = False) -> int:
     """How many voters a failover needs; 0 if there is no group, or somebody else decides."""
-    if software.leadership == "separate" or (software.votes == "elsewhere" and not has_arbiters):
+    if software.leadership == "separate" or (software.failover.votes == "elsewhere" and not has_arbiters):
         return 0
-    return {"one": 1, "all": voters}.get(software.votes, majority(voters))
+    return {"one": 1, "all": voters}.get(software.failover.votes, majority(voters))
 
 
 def _stops_without_votes(recognised: Recognised) -> Duration | None:
-    wait = recognised.software.stops_without_votes
+    wait = recognised.software.failover.stops_without_votes
     return None if wait is None else _range(recognised, wait)[1]
 
 
 def _write_quorum(recognised: Recognised, data: int, copies: int, needed: int) -> int:
     """How many members must serve so that all writes go on."""
     software = recognised.software
-    if software.writes_anywhere:
+    if software.replication.writes_anywhere:
         return needed
     if software.leadership != "separate":
         return data - (copies - needed)
@@ -256,15 +262,15 @@ def _copies(recognised: Recognised, data: int) -> int:
     """How many members hold each piece of data."""
     if recognised.software.leadership == "separate":
         return 1
-    setting = recognised.software.copies
+    setting = recognised.software.replication.factor_setting
     return max(1, min(data, round(recognised.settings[setting].number))) if setting else data
 
 
 def _takeover(main: Workload) -> dict[Loss, Range]:
     recognised, software = main.recognised, main.recognised.software
-    out: dict[Loss, Range] = {loss: _range(recognised, wait) for loss, wait in software.takeover.items()}
+    out: dict[Loss, Range] = {loss: _range(recognised, wait) for loss, wait in software.failover.takes.items()}
     if recognised.hands_over:
-        out["stopped"] = _range(recognised, software.handover_takes)
+        out["stopped"] = _range(recognised, software.failover.switchover_takes)
     if main.failover:
         out["hung"] = (main.failover + SECOND, main.failover + 2 * SECOND)
     if (takes := main.stated_duration(TAKEOVER)) is not None:
@@ -272,6 +278,6 @@ def _takeover(main: Workload) -> dict[Loss, Range]:
     return out
 
 
-def _range(recognised: Recognised, wait: Wait) -> Range:
+def _range(recognised: Recognised, wait: Time) -> Range:
     low, high = recognised.seconds(wait)
     return round(low * SECOND), round(high * SECOND)

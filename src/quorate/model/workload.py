@@ -6,6 +6,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from msgspec import structs
+
 from quorate.kube import Obj
 from quorate.kube.budgets import budgets_selecting
 from quorate.kube.clock import SECOND, Duration
@@ -141,7 +143,7 @@ class Workload:
     @cached_property
     def size(self) -> int:
         """How many members it has: its replicas, unless they share data on which only one server can work."""
-        shares_data = self.kind == "Deployment" and self.shared_claim and self.own.software.second_server
+        shares_data = self.kind == "Deployment" and self.shared_claim and self.own.software.storage.second_server
         return min(1, self.replicas) if shares_data else self.replicas
 
     @cached_property
@@ -238,7 +240,7 @@ class Workload:
         """Whether its readiness probe passes only with the help of other members."""
         software = self.own.software
         starts_alone = software.known and (
-            software.starts_alone or software.votes in ("one", "elsewhere") or not _is_group(software)
+            software.members.starts_alone or software.failover.votes in ("one", "elsewhere") or not _is_group(software)
         )
         return self.probe_tells in ("joined", "member", "group") and not starts_alone
 
@@ -275,7 +277,9 @@ class Workload:
         name, software = self.obj["spec"].get("serviceName") or "", self.own.software
         if not name or self.governing_service is not None:
             return ""
-        is_group = software.known and software.leadership != "separate" and not software.any_name and self.replicas > 1
+        is_group = (
+            software.known and software.leadership != "separate" and not software.members.any_name and self.replicas > 1
+        )
         pattern = rf"[\w)}}]\.{re.escape(name)}(?![-\w])|hostname\s+(?:-[fd]|--fqdn|--domain)\b"
         return name if (is_group and self.services) or self._mentions(pattern) else ""
 
@@ -309,8 +313,9 @@ class Workload:
         if found.software.id == UNKNOWN and self.quorum is not None:
             entry = catalogue()[CONSENSUS if self.quorum > 1 else INTERCHANGEABLE]
             found = as_software(entry, configuration, "its quorum")
-        if found.software.only_in_volumes and not self.has_volumes:
-            found = replace(found, software=replace(found.software, holds_data=False))
+        if found.software.storage.only_in_volumes and not self.has_volumes:
+            storage = structs.replace(found.software.storage, holds_data=False)
+            found = replace(found, software=structs.replace(found.software, storage=storage))
         with suppress(SettingError):
             found = found.with_settings(self.settings)
         return found
@@ -405,7 +410,7 @@ class Workload:
 
     @property
     def is_arbiter(self) -> bool:
-        return self.watches or self.plays(self.recognised.software.arbiter)
+        return self.watches or self.plays(self.recognised.software.members.arbiter_if)
 
     @cached_property
     def own_text(self) -> str:
@@ -415,7 +420,7 @@ class Workload:
     @cached_property
     def cluster_name(self) -> tuple[str, bool]:
         """The name of its cluster, and whether the configuration gives it, not only the name of the StatefulSet."""
-        pattern, find = self.recognised.software.groups_by, self.recognised.configuration.find
+        pattern, find = self.recognised.software.members.groups_by, self.recognised.configuration.find
         found = (find(pattern, own=True) or find(pattern)) if pattern else None
         if found is None:
             return "", False
@@ -426,13 +431,15 @@ class Workload:
         """Of a Deployment: whether its software is known and holds data; of unknown software, whether it mounts a PVC."""
         if self.kind != "Deployment" or self._annotation(JUDGED_AS) is not None:
             return True
-        found = recognise(self.own.configuration) if self.quorum or self.own.software.only_in_volumes else self.own
+        found = (
+            recognise(self.own.configuration) if self.quorum or self.own.software.storage.only_in_volumes else self.own
+        )
         if not found.software.known:
             return bool(self.shared_claim)
         # A script that looks after a database often has its image, but no port and no Service.
         is_server = any(c.get("ports") or not c.get("command") for c in self.pod_spec["containers"])
         serves = is_server or bool(self.shared_claim or self.services)
-        return found.holds_data and not found.software.web_application and serves
+        return found.holds_data and not found.software.clients.web_application and serves
 
 
 def _is_group(software: Software) -> bool:

@@ -1,311 +1,344 @@
-"""The entries of the catalogue, read and checked."""
+"""The entries of the catalogue: their format, the built-in ones, and those that a user adds.
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+tools/make_software_schema.py makes entry.schema.json and the table in docs/software.md of these types and their docstrings.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, Literal, NamedTuple, get_args
+from typing import Annotated, Literal, TypeVar
+
+from msgspec import Meta, field, structs
 
 from quorate.kube.compiled import CompiledFolder
+from quorate.kube.config import Section, Text, Texts, document, listed
+
+T = TypeVar("T")
+R = TypeVar("R")
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
-"""elected: one leader, and another member can take over. fixed: the same member always. shared: every member leads a part of
-the data. separate: the members do not know each other."""
 Loss = Literal["stopped", "killed", "hung"]
-"""How a member is lost. stopped: its process was asked to end. killed: it died, so its connections broke. hung: it hangs, or its
-machine has lost power, so its connections stay open."""
 Tells = Literal["process", "joined", "member", "group", "leader"]
-"""What a passing readiness probe tells. process: the process answers. joined: it found the others when it started. member: it has
-joined and has the data. group: the group accepts writes, too. leader: this member is the leader."""
 Needed = Literal["majority", "one", "all"]
-SecondServer = Literal["refuses", "writes", ""]
-"""What a second server does that is started on the data of a running one: it stops, or it does not notice the first one and writes,
-too, so that data is lost. "": it does no harm, or that is not known."""
+Pattern = Annotated[str, Meta(description="a regular expression")]
+"""Searched for in the configuration, whatever its case. ^ and $ match at lines."""
+Capture = Annotated[str, Meta(description="a regular expression with a group")]
+SettingName = Annotated[str, Meta(description="the name of a setting")]
+EntryId = Annotated[str, Meta(description="the id of an entry")]
+Name = Annotated[str, Meta(pattern="^[a-z0-9][a-z0-9._-]*$", description="a name of small letters, digits and .-_")]
+Port = Annotated[int, Meta(ge=1, le=65535, description="a port")]
+Range = float | tuple[float, float]
+HOOKS = Path(__file__).with_name("hooks")
 
 
-class EntryError(ValueError):
-    """An entry is invalid. The message names the file and the field."""
+class Sign(Section):
+    """A way to recognise the software. All conditions that are set must hold."""
+
+    images: tuple[Name, ...] = ()
+    """Names of images, of which one must match: `kafka` is in cp-kafka, but not in kafka-exporter."""
+    text: Pattern = ""
+    """In the commands, environment or configuration files of the pods."""
+    ports: tuple[Port, ...] = ()
+    """Container ports, all of them."""
 
 
-@dataclass(frozen=True, slots=True)
-class Sign:
-    """A way to recognise the software. All conditions that are set must hold.
+class Setting(Section):
+    """A number that the manifests may contain, and that `--set` replaces."""
 
-    images   names of images: "kafka" is in cp-kafka, but not in kafka-exporter
-    text     a pattern in the commands, environment or configuration of the pods
-    ports    container ports, all of them
-    """
-
-    images: tuple[str, ...] = ()
-    text: str = ""
-    ports: tuple[int, ...] = ()
-
-
-@dataclass(frozen=True, slots=True)
-class Setting:
-    """A number that the manifests may contain.
-
-    read      pattern whose only group is the number, perhaps with a unit
-    default   what the software does without it, as text such as "30s" or "3"
-    unit      unit of a number without one: "ms", "s", or "" for a plain number
-    add       added to a number that was read, e.g. 1 where only the further copies are counted
-    least     what the software uses in place of a smaller number, in seconds or as a plain number
-    """
-
-    read: str
-    default: str
-    unit: str = ""
+    default: Text
+    """What the software does without it, such as `30s` or `"3"`."""
+    read: Capture = ""
+    """Its group is the number, perhaps with a unit."""
+    unit: Literal["ms", "s", ""] = ""
+    """The unit of a duration that is written without one. Unset for a plain number."""
     add: float = 0
+    """Added to a number that was read, e.g. 1 where the primary is not counted."""
     least: float = 0
+    """What the software uses in place of a smaller number, in seconds or as a plain number."""
 
 
-@dataclass(frozen=True, slots=True)
-class Wait:
-    """A range of time in seconds: the product of the settings times `times`, plus `plus`."""
+class Wait(Section):
+    """Seconds that depend on settings: their product times `times`, plus `plus`."""
 
-    settings: tuple[str, ...] = ()
-    times: tuple[float, float] = (1, 1)
-    plus: tuple[float, float] = (0, 0)
-
-
-@dataclass(frozen=True, slots=True)
-class Probe:
-    """What a readiness probe tells whose text matches the pattern. `where`: only if this pattern is in the configuration."""
-
-    read: str
-    tells: Tells
-    where: str = ""
+    of: Texts = ()
+    """The name of a setting, or several."""
+    times: Range = 1
+    """A number, or `[lowest, highest]`."""
+    plus: Range = 0
+    """Seconds, or `[shortest, longest]`."""
 
 
-@dataclass(frozen=True, slots=True)
-class ManualStep:
-    """Something that a person must do.
-
-    after    "restart" of a member; "lost disk" of a member; "full stop": after all members were stopped cleanly; "lost majority":
-             after that, and after a crash of the majority
-    only_if  a pattern in the configuration without which it is unnecessary
-    unless   a pattern in the configuration that makes it unnecessary
-    do       what to do, e.g. "unseal it: vault operator unseal"
-    avoid    what makes it unnecessary, in words
-    """
-
-    after: Literal["restart", "lost disk", "full stop", "lost majority"]
-    do: str
-    only_if: str = ""
-    unless: str = ""
-    avoid: str = ""
+Time = Range | Wait
+"""Seconds, [shortest, longest], or a Wait."""
 
 
-@dataclass(frozen=True, slots=True)
-class Hook:
-    """A preStop hook that moves the leadership to another member before this one stops.
+def settings_in(time: Time) -> tuple[str, ...]:
+    """Return the names of the settings on which a time depends."""
+    return listed(time.of) if isinstance(time, Wait) else ()
 
-    It must stop writes first and leave them stopped if it fails: docs/decisions/031-a-hook-stops-writes-first.md.
 
-    script   for sh; the entry names its file in the folder hooks
-    unless   a pattern in the configuration with which the script does not work, e.g. TLS
-    """
+class Replication(Section):
+    """Where the data is, and what a write needs."""
+
+    needed: Needed = "majority"
+    """Members with the data that a write needs."""
+    needed_setting: SettingName = ""
+    """The setting that has this number instead."""
+    factor_setting: SettingName = ""
+    """The setting that says how many members have each piece of data. Without it all have everything."""
+    sharded: bool = False
+    """Each shard has a primary and replicas, and fails over by itself. A majority of the primaries decides."""
+    partial_writes_if: Pattern = ""
+    """The other shards accept writes while one is away as a whole."""
+    writes_anywhere: bool = False
+    """New data goes to the members that are there, so that writes need no others."""
+    zone_aware_if: Pattern = ""
+    """Replicas are spread over zones."""
+    waits_for_all: bool = False
+    """A write is acknowledged when all replicas have it that are in sync, not only those that it needs."""
+    synchronous: bool = True
+    """A write is acknowledged only when the needed members have it."""
+    synchronous_if: Pattern = ""
+    """A setting that makes it so."""
+    wipes_replicas: bool = False
+    """The replicas of a fixed primary that is back without its data drop theirs, too."""
+    enable_with: str = ""
+    """What to use for replication if this software alone has none, in words."""
+
+
+class Hook(Section):
+    """A preStop hook that the fix `handover` proposes. It must stop writes first, and leave them stopped if it fails."""
 
     script: str = ""
-    unless: str = ""
+    """The name of a script for sh in the folder `hooks` beside the entry, or of a built-in one. Once read, its text."""
+    unless: Pattern = ""
+    """Settings with which the script does not work, e.g. TLS."""
 
 
-@dataclass(frozen=True, slots=True)
-class Software:
-    """One entry of the catalogue. docs/software.md describes the fields."""
+class Failover(Section):
+    """What happens when a member that leads is lost."""
 
-    id: str
-    name: str
-    leadership: Leadership
-    recognise: tuple[Sign, ...] = ()
-    rank: int = 50
-    needed: Needed = "majority"
-    needed_setting: str = ""
-    votes: Needed | Literal["elsewhere"] = "majority"
+    votes: Literal[Needed, "elsewhere"] = "majority"
+    """Members that a failover needs; `elsewhere` if another system decides."""
     all_vote: bool = False
+    """With `shared` leadership: the members decide as one group, so that their number should be odd."""
     watched: bool = False
-    stops_without_votes: Wait | None = None
-    copies: str = ""
-    members_copy: bool = False
-    parts_go_on: str = ""
-    writes_anywhere: bool = False
-    zone_aware: str = ""
-    waits_for_all: bool = False
-    synchronous: bool = True
-    synchronous_if: str = ""
-    holds_data: bool = True
-    only_in_volumes: bool = False
-    without_it: str = ""
-    cache_if: str = ""
-    takeover: Mapping[Loss, Wait] = field(default_factory=dict)
-    handover: str = ""
-    handover_takes: Wait = Wait()
-    handover_hook: Hook = Hook()
-    form: Wait = Wait(plus=(1, 2))
-    start: Wait = Wait(plus=(10, 10))
-    starts_alone: bool = False
-    settings: Mapping[str, Setting] = field(default_factory=dict)
-    probes: tuple[Probe, ...] = ()
-    hand: tuple[ManualStep, ...] = ()
+    """Processes beside the members vote, such as Sentinels. They need no data."""
+    watchers: EntryId = ""
+    """Software that decides from a StatefulSet of its own. If one's configuration names the other, both are one application."""
+    stops_without_votes: Time | None = None
+    """Seconds until writes stop when the voters are missing. Without it they go on until a leader is lost."""
+    takes: dict[Loss, Time] = field(default_factory=dict)
+    """Seconds without writes after the leader is `stopped`, `killed` or `hung`."""
+    switchover_if: Pattern = ""
+    """In a preStop hook that moves the leadership before the member stops."""
+    switchover_takes: Time = 0
+    """Seconds without writes then."""
+    switchover_hook: Hook = Hook()
+    recovery_takes: Time = (1, 2)
+    """Seconds until a group that had too few members accepts writes again."""
     resumes: bool = False
+    """A leader that is back before the failover leads again."""
     by_address: bool = False
-    shrinks: bool = False
-    unsaved: float = 0
-    saved_if: str = ""
-    wipes_copies: bool = False
-    stale_leader: Wait = Wait()
-    second_server: SecondServer = ""
+    """The members know each other by address: a new pod of the former leader is a stranger to them."""
+    stale_leader: Time = 0
+    """Seconds for which a leader that hung and goes on accepts writes that will be lost."""
+
+
+class ManualStep(Section):
+    """Something that a person must do."""
+
+    after: Literal["restart", "lost disk", "full stop", "lost majority"]
+    """`full stop`: all members were stopped cleanly. `lost majority`: that, or a crash of the majority."""
+    do: Text
+    """What to do, e.g. `unseal it: vault operator unseal`."""
+    only_if: Pattern = ""
+    """Settings without which it is unnecessary."""
+    unless: Pattern = ""
+    """Settings that make it unnecessary."""
+    avoid: str = ""
+    """What makes it unnecessary, in words."""
+
+
+class Members(Section):
+    """Which pods form a group, and how they start, join and leave."""
+
+    groups_by: Capture = ""
+    """Its group names the cluster: StatefulSets with the same name form one."""
+    primary_if: Pattern = ""
+    """The StatefulSet is the fixed primary. This and the next two are also searched for in its name."""
+    arbiter_if: Pattern = ""
+    """Its members have no data."""
+    no_vote_if: Pattern = ""
+    """Its members have no vote."""
     any_name: bool = False
-    host_data_unless: str = ""
-    web_application: bool = False
-    groups_by: str = ""
-    arbiter: str = ""
-    no_vote: str = ""
-    primary: str = ""
-    depends_on: tuple[str, ...] = ()
-    watchers: str = ""
-    grows: bool = False
-    grows_if: str = ""
-    grows_unless: str = ""
+    """A new member replaces a lost one whatever its name is, so that pods of a Deployment can be members."""
+    start_takes: Time = 10
+    """Seconds from the start of the containers until a member takes part."""
+    starts_alone: bool = False
+    """A member becomes ready without the others. Always so if one member is enough for a failover."""
     starts_in_order: bool = False
-    starts_together_if: str = ""
-    replicate_with: str = ""
-    assumes: str = ""
-    known_if: str = ""
+    """Members that start at the same time would claim the same data, or form two groups."""
+    starts_together_if: Pattern = ""
+    """Settings with which they may, so that `quorate audit` accepts `Parallel`."""
+    grows: bool = False
+    """More replicas join by themselves."""
+    grows_if: Pattern = ""
+    """Settings with which they do."""
+    grows_unless: Pattern = ""
+    """Settings with which each stays alone."""
+    shrinks: bool = False
+    """Members that stop cleanly leave the count of the quorum."""
+    manual_steps: tuple[ManualStep, ...] = ()
+
+
+class Storage(Section):
+    """What a member keeps, and where."""
+
+    holds_data: bool = True
+    """Acknowledged writes can be lost with it."""
+    only_in_volumes: bool = False
+    """Its data is elsewhere if its pods have no volumes, as that of many web applications."""
+    cache_if: Pattern = ""
+    """It saves nothing, or drops any data when its memory is full: it is a cache, unless `saved-if` matches."""
+    unsaved: float = 0
+    """Seconds of writes that a killed member loses from its own disk."""
+    saved_if: Pattern = ""
+    """Settings with which it loses none."""
+    second_server: Literal["refuses", "writes", ""] = ""
+    """A second server on the data of a running one `refuses` to start, or `writes` too, and data is lost."""
+    host_data_unless: Pattern = ""
+    """Without these settings its directory has the name of the host, so a new pod of a Deployment does not find the data."""
+
+
+class Clients(Section):
+    """What the software is to those who use it."""
+
+    without_it: str = ""
+    """What its absence means if the others go on: `its metrics have a gap`. Then no outage is a failure."""
+    web_application: bool = False
+    """A Deployment of it is rehearsed only if there is nothing else: its database matters more."""
+
+
+class Probe(Section):
+    """What a readiness probe tells. The first that matches counts; without one, `process`."""
+
+    read: Pattern
+    """In the command or path of the probe, or in `port 5432`."""
+    tells: Tells
+    """`process`: it answers. `joined`: it found the others at its start. `member`: it has joined and has the data. `group`: the
+    group accepts writes, too. `leader`: this member leads."""
+    where: Pattern = ""
+    """Only with these settings."""
+
+
+class Health(Section):
+    """How a member is asked whether it serves."""
+
+    probes: tuple[Probe, ...] = ()
+
+
+class Entry(Section):
+    """What Quorate knows about a database, broker or cache. The name of the file without .yaml is its id."""
+
+    name: Text
+    """As people call it."""
+    leadership: Leadership
+    """`elected`: one member leads, and another can take over. `fixed`: always the same. `shared`: every member leads a part of the
+    data, or takes all writes. `separate`: the members do not know each other."""
+    rank: int = 50
+    """Entries with a lower one are tried first: variants before the plain software."""
     known: bool = True
+    """Whether its rules are described. If not, only what Kubernetes can tell counts."""
+    recognise: tuple[Sign, ...] = ()
+    depends_on: tuple[EntryId, ...] = ()
+    """Software that decides on its failovers or has its data. If the configuration names its host, both are judged together."""
+    settings: dict[str, Setting] = field(default_factory=dict)
+    replication: Replication = Replication()
+    failover: Failover = Failover()
+    members: Members = Members()
+    storage: Storage = Storage()
+    clients: Clients = Clients()
+    health: Health = Health()
+    assumes: str = ""
+    """What reports say is assumed, with the way to correct it, unless the replication factor was read or given."""
+    known_if: Pattern = ""
+    """Settings with which that need not be assumed."""
     source: str = ""
-    measured: Mapping[str, Any] = field(default_factory=dict)
+    """Where the figures are from."""
+    measured: dict[Literal[Loss, "handed over"], tuple[float, float]] = field(default_factory=dict)
+    """The shortest and the longest seconds of real trials, by the kind of loss, or `handed over`."""
 
 
-def read(id: str, content: bytes) -> Software:
-    """Return the entry of a file. Raises EntryError."""
-    from quorate.kube import go_yaml
+class Software(Entry, frozen=True, kw_only=True):
+    """An entry that was read."""
 
-    try:
-        return parse(id, go_yaml.load(content))
-    except go_yaml.YamlError as error:
-        raise EntryError(f"software {id}: line {error.line}: {error}") from None
-
-
-def parse(id: str, data: Any) -> Software:
-    """Return the entry that the data of a file describes. Raises EntryError."""
-    try:
-        fields = {key.replace("-", "_"): value for key, value in data.items()}
-        parsed = {key: _PARSERS[key](value) if key in _PARSERS else value for key, value in fields.items()}
-        entry = Software(id, **parsed)
-    except (TypeError, ValueError, AttributeError, KeyError, OSError) as error:
-        raise EntryError(f"software {id}: {error}") from None
-    _check(entry)
-    return entry
-
-
-def _check(entry: Software) -> None:
-    if entry.leadership not in get_args(Leadership):
-        raise EntryError(f"software {entry.id}: leadership must be one of {', '.join(get_args(Leadership))}")
-    stop = entry.stops_without_votes or Wait()
-    waits = (*entry.takeover.values(), entry.handover_takes, entry.form, entry.start, entry.stale_leader, stop)
-    used = {name for wait in waits for name in wait.settings} | {entry.copies, entry.needed_setting} - {""}
-    for name in sorted(used - set(entry.settings)):
-        raise EntryError(f"software {entry.id}: there is no setting {name}")
-    if entry.second_server not in get_args(SecondServer):
-        raise EntryError(f"software {entry.id}: second-server must be refuses or writes")
-    for loss in set(entry.takeover) - set(get_args(Loss)):
-        raise EntryError(f"software {entry.id}: takeover: {loss}: choose {', '.join(get_args(Loss))}")
-
-
-def _signs(value: Sequence[Any]) -> tuple[Sign, ...]:
-    return tuple(Sign(_texts(s.get("image", ())), s.get("text", ""), tuple(s.get("ports", ()))) for s in value)
-
-
-def _hook(value: Mapping[str, str]) -> Hook:
-    script = Path(__file__).with_name("hooks") / value["script"]
-    return Hook(script.read_text("utf-8"), value.get("unless", ""))
-
-
-def _manual_step(**fields: str) -> ManualStep:
-    return ManualStep(**{key.replace("-", "_"): value for key, value in fields.items()})  # type: ignore[arg-type]
-
-
-def _texts(value: Any) -> tuple[str, ...]:
-    return (value,) if isinstance(value, str) else tuple(value)
-
-
-def _wait(value: Any) -> Wait:
-    """Read 5, [1, 2], or {of: ttl, times: [1, 2], plus: [0, 1]}."""
-    if not isinstance(value, dict):
-        return Wait(plus=_range(value))
-    return Wait(_texts(value.get("of", ())), _range(value.get("times", 1)), _range(value.get("plus", 0)))
-
-
-def _range(value: Any) -> tuple[float, float]:
-    low, high = value if isinstance(value, list) else (value, value)
-    if not high - low >= 0:
-        raise ValueError(f"{value} is not a range")
-    return float(low), float(high)
-
-
-_PARSERS: Mapping[str, Any] = {
-    "recognise": _signs,
-    "depends_on": _texts,
-    "takeover": lambda value: {loss: _wait(wait) for loss, wait in value.items()},
-    "handover_takes": _wait,
-    "form": _wait,
-    "start": _wait,
-    "stale_leader": _wait,
-    "stops_without_votes": _wait,
-    "handover_hook": _hook,
-    "settings": lambda value: {name: Setting(**setting) for name, setting in value.items()},
-    "probes": lambda value: tuple(Probe(**probe) for probe in value),
-    "hand": lambda value: tuple(_manual_step(**step) for step in (value if isinstance(value, list) else [value])),
-}
-
-
-def _entry_of_file(name: str, content: bytes) -> Software:
-    return read(name.removesuffix(".yaml"), content)
-
-
-class Summary(NamedTuple):
-    """What a rehearsal needs to know of all entries."""
-
-    rank: int
     id: str
-    recognise: tuple[Sign, ...]
-    watchers: str
 
 
-def _summary(entry: Software) -> Summary:
-    return Summary(entry.rank, entry.id, entry.recognise, entry.watchers)
+def software_of(id: str, entry: Entry, script: str) -> Software:
+    """Return the entry with its id, and with the text of its hook's script in place of the name."""
+    hook = structs.replace(entry.failover.switchover_hook, script=script)
+    return Software(
+        id=id, **structs.asdict(entry) | {"failover": structs.replace(entry.failover, switchover_hook=hook)}
+    )
 
 
-FILES = CompiledFolder(
-    Path(__file__).with_name("catalogue"), _entry_of_file, Path(__file__).with_name("hooks").glob("*"), _summary
-)
+def _built_in(name: str, content: bytes) -> Software:
+    entry = document(content, name).read(Entry)
+    script = entry.failover.switchover_hook.script
+    return software_of(name.removesuffix(".yaml"), entry, script and (HOOKS / script).read_text("utf-8"))
 
 
-class Catalogue(Mapping[str, Software]):
-    """Entries by id. Each is loaded when it is first used."""
+FILES = CompiledFolder(Path(__file__).with_name("catalogue"), _built_in, HOOKS.glob("*"))
 
-    def __init__(self, files: CompiledFolder[Software]) -> None:
-        self._files = files
-        self._loaded: dict[str, Software] = {}
-        if not files.is_compiled:  # parse each file once
-            self._loaded = {entry.id: entry for entry in files.values()}
-        found = map(_summary, self._loaded.values()) if self._loaded else map(files.summary_of, files.names)
-        self.summaries: dict[str, Summary] = {summary.id: summary for summary in sorted(found)}
 
-    def __getitem__(self, id: str) -> Software:
-        if id in self._loaded or id not in self.summaries:
-            return self._loaded[id]
-        return self._loaded.setdefault(id, self._files.value(f"{id}.yaml"))
+class Catalogue(dict[str, Software]):
+    """Entries by id, the most special first: Redis Cluster before Redis. It never changes, so it can be the key of a cache."""
 
-    def __iter__(self) -> Iterator[str]:
-        return iter(self.summaries)
+    def __init__(self, entries: Iterable[Software]) -> None:
+        """A later entry replaces an earlier one with its id."""
+        by_id = {entry.id: entry for entry in entries}
+        super().__init__((entry.id, entry) for entry in sorted(by_id.values(), key=lambda one: (one.rank, one.id)))
 
-    def __len__(self) -> int:
-        return len(self.summaries)
+    __hash__ = object.__hash__  # type: ignore[assignment]
+
+
+_of_process: list[Catalogue] = []
+_of_task: ContextVar[Catalogue | None] = ContextVar("catalogue", default=None)
 
 
 @lru_cache(maxsize=1)
+def built_in() -> Catalogue:
+    return Catalogue(FILES.values())
+
+
 def catalogue() -> Catalogue:
-    """Return all entries by id, the most special first: Redis Cluster before Redis."""
-    return Catalogue(FILES)
+    """Return the entries in use: the built-in ones, with those of `adding` or `call_with`."""
+    return _of_task.get() or (_of_process[-1] if _of_process else built_in())
+
+
+@contextmanager
+def adding(entries: Iterable[Software]) -> Iterator[None]:
+    """Add or replace entries meanwhile, for all threads of this process."""
+    _of_process.append(Catalogue([*catalogue().values(), *entries]))
+    try:
+        yield
+    finally:
+        _of_process.pop()
+
+
+def added() -> tuple[Software, ...]:
+    """Return the entries in use that are not built in."""
+    return tuple(entry for entry in catalogue().values() if entry is not built_in().get(entry.id))
+
+
+def call_with(entries: Iterable[Software], call: Callable[[T], R], task: T) -> R:
+    """Run a task with these entries beside the built-in ones, in a worker whose other threads may work for other users."""
+    token = _of_task.set(Catalogue([*built_in().values(), *entries]))
+    try:
+        return call(task)
+    finally:
+        _of_task.reset(token)

@@ -3,9 +3,11 @@
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
+from math import prod
 
+from quorate.kube.config import listed
 from quorate.software.configuration import Configuration, accompanies, names_server
-from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Wait, catalogue
+from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Time, Wait, catalogue, settings_in
 
 UNKNOWN = "unknown"
 """The entry for software that is not recognised: only what Kubernetes can tell counts."""
@@ -38,13 +40,12 @@ class Recognised:
     settings: Mapping[str, Value]
     configuration: Configuration
 
-    def seconds(self, wait: Wait) -> tuple[float, float]:
-        """Return the range of a wait with these settings, in seconds."""
-        product = 1.0 if wait.settings else 0.0
-        for name in wait.settings:
-            product *= self.settings[name].number
-        low, high = (product * t + p for t, p in zip(wait.times, wait.plus, strict=True))
-        return max(0.0, low), max(0.0, high)
+    def seconds(self, time: Time) -> tuple[float, float]:
+        """Return the shortest and the longest time with these settings, in seconds."""
+        wait = time if isinstance(time, Wait) else Wait(plus=time)
+        product = prod(self.settings[name].number for name in settings_in(wait)) if wait.of else 0.0
+        times, plus = listed(wait.times), listed(wait.plus)
+        return max(0.0, product * times[0] + plus[0]), max(0.0, product * times[-1] + plus[-1])
 
     def found(self, pattern: str) -> str:
         """Return where the pattern stands in the configuration; "" if nowhere."""
@@ -54,22 +55,22 @@ class Recognised:
     @property
     def cache_by(self) -> str:
         """Return where its configuration says that it is a cache, whose data may go; "" if it does not."""
-        return "" if self.found(self.software.saved_if) else self.found(self.software.cache_if)
+        return "" if self.found(self.software.storage.saved_if) else self.found(self.software.storage.cache_if)
 
     @property
     def holds_data(self) -> bool:
         """Whether acknowledged writes can be lost with it."""
-        return self.software.holds_data and not self.cache_by
+        return self.software.storage.holds_data and not self.cache_by
 
     @property
     def hands_over(self) -> bool:
         """Whether a preStop hook moves the leadership away before a member stops."""
-        pattern = self.software.handover
+        pattern = self.software.failover.switchover_if
         return bool(pattern and re.search(pattern, self.configuration.pre_stop, re.IGNORECASE))
 
     def manual_step(self, *after: str) -> ManualStep | None:
         """Return the first step that a person must do after one of these events, with this configuration."""
-        for step in self.software.hand:
+        for step in self.software.members.manual_steps:
             if step.after in after and (not step.only_if or self.found(step.only_if)) and not self.found(step.unless):
                 return step
         return None
@@ -79,7 +80,7 @@ class Recognised:
         text = self.configuration.probe
         if text is None:
             return None
-        for probe in self.software.probes:
+        for probe in self.software.health.probes:
             if re.search(probe.read, text, re.IGNORECASE) and (not probe.where or self.found(probe.where)):
                 return probe.tells
         return "process"
@@ -111,7 +112,7 @@ def recognise(configuration: Configuration) -> Recognised:
     The image of the server counts. Texts and ports alone count only if no image is known: else they may be those of a cache or
     database that accompanies an application. Ports are a guess, which counts only if there is no other sign.
     """
-    entries = catalogue().summaries.values()
+    entries = catalogue().values()
     known = {name for software in entries for sign in software.recognise for name in sign.images}
     images = [image for i, image in enumerate(configuration.images) if i == 0 or not accompanies(image)]
     servers = [image for image in images if any(names_server(image, name) for name in known)]
@@ -121,7 +122,7 @@ def recognise(configuration: Configuration) -> Recognised:
     signs = [(software, sign) for software in entries for sign in software.recognise]
     for software, sign in sorted(signs, key=lambda s: not (s[1].images or s[1].text)):
         if by := _matches(sign, server, configuration):
-            return as_software(catalogue()[software.id], configuration, by)
+            return as_software(software, configuration, by)
     return as_software(catalogue()[UNKNOWN], configuration, "")
 
 

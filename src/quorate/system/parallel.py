@@ -6,6 +6,7 @@ import signal
 import threading
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -29,6 +30,24 @@ class _Worker:
 
     process: "BaseProcess"
     pipe: "Connection"
+
+
+_around: list[Callable[[Callable[[Any], Any], Any], Any]] = []
+
+
+@contextlib.contextmanager
+def around_tasks(around: Callable[[Callable[[Any], Any], Any], Any]) -> Iterator[None]:
+    """Meanwhile let workers run `around(call, task)`. It brings them a state of this process, which only a fork would inherit."""
+    _around.append(around)
+    try:
+        yield
+    finally:
+        _around.pop()
+
+
+def for_worker(call: Callable[[T], R]) -> Callable[[T], R]:
+    """Return what to send to a worker in place of `call`."""
+    return partial(_around[-1], call) if _around else call
 
 
 class ParallelMap:
@@ -92,7 +111,7 @@ class ParallelMap:
         def start_next(worker: _Worker) -> None:
             if (task := next(waiting, None)) is not None:
                 running[worker.pipe] = worker, task[0]
-                _send(worker, (call, task[1]))
+                _send(worker, (for_worker(call), task[1]))
 
         try:
             for worker in self._workers:

@@ -1,27 +1,27 @@
 """The $names in the expressions of policies. What is known about software and drivers comes from where the checks have it."""
 
 import json
-import re
 from collections.abc import Callable, Iterable
 from functools import lru_cache
 from string import Template
 
 from quorate.checks.storage.claims import EXPANDING, IN_SEVERAL_ZONES, ZONAL
-from quorate.software.entry import Software, catalogue
+from quorate.software.entry import Catalogue, Software, catalogue
 
 POD = "object.spec.template.spec"
 
 
 def expanded(expression: str) -> str:
     """Return CEL on one line. Raises KeyError for a $name that does not exist."""
-    return " ".join(Template(expression).substitute(_terms()).split())
+    return " ".join(Template(expression).substitute(_terms(catalogue())).split())
 
 
 @lru_cache(maxsize=1)
-def _terms() -> dict[str, str]:
+def _terms(_entries: Catalogue) -> dict[str, str]:
+    """Return the names with the entries in use, which are the key of the cache."""
     anti_affinity = f"{POD}.?affinity.?podAntiAffinity"
-    without_data = _runs(lambda s: not s.holds_data)
-    either = _runs_one_of(_images(lambda s: not s.holds_data) & _images(lambda s: s.holds_data))
+    without_data = _runs(lambda s: not s.storage.holds_data)
+    either = _runs_one_of(_images(lambda s: not s.storage.holds_data) & _images(lambda s: s.storage.holds_data))
     return {
         "pod": POD,
         "labels": "object.spec.template.metadata.labels",
@@ -31,9 +31,9 @@ def _terms() -> dict[str, str]:
             + dyn({POD}.?topologySpreadConstraints.orValue([])))""",
         "keeps_data": f"(size(object.spec.?volumeClaimTemplates.orValue([])) > 0 && !{without_data})",
         "may_have_a_role_without_data": f"({either} && (has({POD}.containers[0].command) || has({POD}.containers[0].args)))",
-        "runs_voter": _runs(lambda s: s.votes == "majority" and s.leadership == "elected"),
-        "runs_joiner": _runs(lambda s: s.starts_in_order),
-        "runs_sole_server": _runs_one_of(_images(lambda s: bool(s.second_server))),
+        "runs_voter": _runs(lambda s: s.failover.votes == "majority" and s.leadership == "elected"),
+        "runs_joiner": _runs(lambda s: s.members.starts_in_order),
+        "runs_sole_server": _runs_one_of(_images(lambda s: bool(s.storage.second_server))),
         "zonal_drivers": _list(ZONAL),
         "expanding_drivers": _list(EXPANDING),
         "in_several_zones": f"'(?i){IN_SEVERAL_ZONES.pattern}'",
@@ -60,7 +60,6 @@ def _images(holds: Callable[[Software], bool]) -> set[str]:
 
 
 def _runs_one_of(names: set[str]) -> str:
-    assert all(re.fullmatch("[a-z0-9-]+", name) for name in names)
     return f"{POD}.containers[0].image.matches('(^|/)({'|'.join(sorted(names))})([:@][^/]*)?$')"
 
 

@@ -57,7 +57,7 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
         # A Deployment beside the sets, such as a gateway with the image of the server, has no share in their quorum.
         peers = [p for p in first.peers if p.ref.kind == "StatefulSet"] or first.peers
         uncovered = [p for p in peers if not is_covered(p)]
-        is_cache = application.software.without_it or application.recognised.cache_by
+        is_cache = application.software.clients.without_it or application.recognised.cache_by
         if not uncovered or sum(p.replicas for p in peers) < 2 or is_cache:
             continue
         fix = _widen(peers, uncovered) or _add(uncovered)

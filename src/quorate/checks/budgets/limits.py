@@ -80,7 +80,7 @@ def _evidence(budget: Budget) -> Iterator[str]:
 def _cost(budget: Budget, workload: AuditedWorkload) -> str:
     """Say what an eviction costs that is allowed from then on."""
     application = workload.application
-    if application is None or application.software.without_it:
+    if application is None or application.software.clients.without_it:
         return ""
     if application.is_single and budget.pods == 1:
         return (
@@ -150,7 +150,11 @@ def _members(budget: Budget, workload: AuditedWorkload, application: Application
 
 def _are_enough_without(application: Application) -> Callable[[Sequence[str]], bool]:
     software = application.software
-    counts_copies = not software.copies or software.needed != "one" or software.needed_setting
+    counts_copies = (
+        not software.replication.factor_setting
+        or software.replication.needed != "one"
+        or software.replication.needed_setting
+    )
     is_told = application.workloads[0].quorum is not None
     return application.are_enough_without if counts_copies or is_told else application.can_decide_without
 

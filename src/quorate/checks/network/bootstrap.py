@@ -70,7 +70,7 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     """Find the list of peers with which the first member starts, if it cannot become ready without them."""
     application, rehearsed = workload.application, workload.rehearsed
     assert application is not None and rehearsed is not None
-    if len(workload.peers) > 1 or application.software.starts_in_order:
+    if len(workload.peers) > 1 or application.software.members.starts_in_order:
         return None
     if rehearsed.probe_tells == "member":
         # The first member of such software often founds the group alone.
@@ -175,7 +175,7 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
         ):
             continue
         software, found = application.software, application.recognised.found
-        if not software.starts_in_order or found(software.starts_together_if) or found(ORDERS_ITSELF):
+        if not software.members.starts_in_order or found(software.members.starts_together_if) or found(ORDERS_ITSELF):
             continue
         yield Finding(
             subject=workload.ref,

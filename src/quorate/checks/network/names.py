@@ -108,7 +108,7 @@ def knows_members_by_name(workload: AuditedWorkload) -> bool:
         and [w for w in workload.peers if service in w.services] == [workload]
     ):
         return False  # a Service for each member: its name is the member's
-    return application.software.leadership in ("elected", "shared") and not application.software.any_name
+    return application.software.leadership in ("elected", "shared") and not application.software.members.any_name
 
 
 def pod_labels_in(scope: Scope) -> Iterator[tuple[ObjectRef, dict[str, str]]]:

@@ -199,7 +199,7 @@ def _has_distinct_members(workload: AuditedWorkload) -> bool:
     application = workload.application
     if application is None or workload.replicas < 2 or not workload.obj["spec"].get("volumeClaimTemplates"):
         return False
-    return application.holds_data and not application.software.any_name
+    return application.holds_data and not application.software.members.any_name
 
 
 def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:

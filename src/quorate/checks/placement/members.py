@@ -96,16 +96,26 @@ def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
     if any(m.workload.kind != "StatefulSet" for m in voters):
         return False
     only_vote = all(m.arbiter for m in voters)
-    return only_vote or (software.votes == "majority" and (software.leadership == "elected" or software.all_vote))
+    return only_vote or (
+        software.failover.votes == "majority" and (software.leadership == "elected" or software.failover.all_vote)
+    )
 
 
 def _needs_both_copies(application: Application) -> bool:
     """Whether two members are too few for the number of copies, of software that has this number in its manifests."""
     software = application.software
-    if not software.copies or not software.settings[software.copies].read or software.needed != "majority":
+    if (
+        not software.replication.factor_setting
+        or not software.settings[software.replication.factor_setting].read
+        or software.replication.needed != "majority"
+    ):
         return False
     is_pair = len(application.members) == 2 and all(m.workload.kind == "StatefulSet" for m in application.members)
-    return is_pair and not software.needed_setting and not application.are_enough_without([application.members[0].name])
+    return (
+        is_pair
+        and not software.replication.needed_setting
+        and not application.are_enough_without([application.members[0].name])
+    )
 
 
 def _odd_number_fix(workload: AuditedWorkload, application: Application, count: int) -> Fix:
@@ -160,7 +170,7 @@ def _crash_voters(run: DrillRunner, count: int) -> None:
     application, pods, ranked = run.application.spec, run.member_pods(), run.select("all")
     voters = {m.name for m in _voters(application)}
     lost = [name for name in ranked if name in voters][:count]
-    for name in dict.fromkeys((*lost, *(ranked[:1] if application.software.watchers else ()))):
+    for name in dict.fromkeys((*lost, *(ranked[:1] if application.software.failover.watchers else ()))):
         power_off(run, pods[name]["spec"]["nodeName"])
 
 

@@ -289,7 +289,9 @@ def set_as_deployment(scope: Scope) -> Iterator[Finding]:
             # While another workload holds the volume, Recreate would turn a rollout that waits into an outage.
             if surges(workload.obj) and not any(other_users(workload, c) for c in claims.values()):
                 yield _two_pods_in_update(workload, claim)
-        elif claim is not None and (workload.application.software.second_server or not is_pinned(workload, claim)):
+        elif claim is not None and (
+            workload.application.software.storage.second_server or not is_pinned(workload, claim)
+        ):
             name = claim["metadata"]["name"]
             yield _needs_set(
                 workload,
@@ -327,9 +329,11 @@ def _is_group(workload: AuditedWorkload) -> bool:
         w.application is not None and w.application.software.id == software.id for w in workload.scope.stateful_sets
     ):
         return False
-    if software.any_name:
-        return bool(software.second_server) and application.needed_for_writes > 1 and not application.has_volumes
-    return bool(software.second_server or application.rules.shards or _data_mount(workload))
+    if software.members.any_name:
+        return (
+            bool(software.storage.second_server) and application.needed_for_writes > 1 and not application.has_volumes
+        )
+    return bool(software.storage.second_server or application.rules.shards or _data_mount(workload))
 
 
 def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:

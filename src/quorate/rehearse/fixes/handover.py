@@ -18,7 +18,7 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     spec = application_at(manifests, position)
     if spec is None or not spec.can_take_over or spec.recognised.hands_over:
         return None
-    hook = spec.software.handover_hook
+    hook = spec.software.failover.switchover_hook
     pod_spec = stateful_set["spec"]["template"]["spec"]
     container = main_container(stateful_set)
     if not hook.script or spec.recognised.found(hook.unless) or (container.get("lifecycle") or {}).get("preStop"):

@@ -14,7 +14,7 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     if workload.replicas < 2 or spec.get("podManagementPolicy") == "Parallel" or workload.on_delete:
         return None
     application = application_at(manifests, position)
-    if application is None or application.software.starts_in_order:
+    if application is None or application.software.members.starts_in_order:
         return None
     if not application.can_take_over and application.holds_data:
         return None

@@ -12,7 +12,7 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     spec = application_at(manifests, position)
     if spec is None or len(spec.workloads) > 1 or not spec.grows or spec.workloads[0].quorum:
         return None
-    copies = spec.recognised.settings.get(spec.software.copies)
+    copies = spec.recognised.settings.get(spec.software.replication.factor_setting)
     if copies is not None and copies.number < 2:
         return None  # further members would divide the data, so that each of them is missed
     if spec.replicas >= 3 or spec.replicas - spec.needed_for_writes >= 1:

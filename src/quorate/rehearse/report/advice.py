@@ -11,6 +11,7 @@ from quorate.rehearse.cautions import NEVER_STARTS
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.fixes import REPLICATE
+from quorate.software.entry import settings_in
 from quorate.software.recognition import number_of
 
 MAX_NAMED = 4
@@ -126,7 +127,9 @@ def _other_architecture(application: Application, report: Report) -> Iterator[st
 
 
 def _second_member(application: Application) -> Iterator[str]:
-    is_without_data = application.is_known and not application.holds_data and not application.software.without_it
+    is_without_data = (
+        application.is_known and not application.holds_data and not application.software.clients.without_it
+    )
     if application.is_single and is_without_data:
         name, has_volumes = application.name, application.has_volumes
         data = "is judged as if its volumes had no data that matters" if has_volumes else "has no data to lose"
@@ -175,7 +178,7 @@ def _failing(report: Report) -> set[str]:
 
 def _no_ready_hook(application: Application) -> Iterator[str]:
     """Say that a preStop hook would help where the one that the fix `handover` proposes does not work."""
-    hook, recognised = application.software.handover_hook, application.recognised
+    hook, recognised = application.software.failover.switchover_hook, application.recognised
     if (
         application.can_take_over
         and not recognised.hands_over
@@ -190,10 +193,10 @@ def _no_ready_hook(application: Application) -> Iterator[str]:
 
 def _slow_takeover(application: Application) -> Iterator[str]:
     """Say which settings make each takeover after a crash so long that it counts as a failure, although the usual ones do not."""
-    software, wait = application.software, application.software.takeover.get("killed")
+    software, wait = application.software, application.software.failover.takes.get("killed")
     if wait is None or not application.can_take_over or application.rules.takeover["killed"][1] <= MAX_UNPLANNED_OUTAGE:
         return
-    for name in wait.settings:
+    for name in settings_in(wait):
         value, default = application.recognised.settings[name], software.settings[name].default
         if value.where and value.number > number_of(default, software.settings[name].unit):
             yield (

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 from quorate import __version__
 from quorate.errors import QuorateError
-from quorate.system.parallel import WorkerError
+from quorate.system.parallel import WorkerError, for_worker
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -70,7 +70,7 @@ class DaskCluster:
             # Workers come and go, so ask again how many threads there are.
             free = max(1, QUEUED * sum(self._client.nthreads().values())) - len(positions)
             for position, task in (entry for _, entry in zip(range(free), waiting, strict=False)):
-                future = self._client.submit(call, task, pure=False)
+                future = self._client.submit(for_worker(call), task, pure=False)
                 positions[future.key] = position
                 completed.add(future)
             if not positions:

@@ -1,7 +1,8 @@
 name: ActiveMQ
 leadership: separate
 recognise:
-- image: [activemq, artemis, activemq-artemis]
-needed: one
-replicate-with: a pair of Artemis brokers, primary and backup
+- images: [activemq, artemis, activemq-artemis]
+replication:
+  needed: one
+  enable-with: a pair of Artemis brokers, primary and backup
 source: general knowledge

@@ -1,10 +1,7 @@
 name: Aerospike
 leadership: shared
 recognise:
-- image: [aerospike, aerospike-server, aerospike-server-enterprise, aerospike-server-federal]
-needed: one
-votes: one
-copies: replication-factor
+- images: [aerospike, aerospike-server, aerospike-server-enterprise, aerospike-server-federal]
 settings:
   replication-factor:
     read: ^\s*replication-factor\s+(\d+)
@@ -16,11 +13,17 @@ settings:
   heartbeat-timeout:
     read: ^\s*timeout\s+(\d+)
     default: "10"
-takeover:
-  stopped: {of: [heartbeat-interval, heartbeat-timeout], times: [1, 1.2], plus: [0, 1]}
-  killed: {of: [heartbeat-interval, heartbeat-timeout], times: [1, 1.2], plus: [0, 1]}
-  hung: {of: [heartbeat-interval, heartbeat-timeout], times: [1, 1.2], plus: [0, 1]}
-handover: \bquiesce\b
-handover-takes: [0, 1]
-grows: true
+replication:
+  needed: one
+  factor-setting: replication-factor
+failover:
+  votes: one
+  takes:
+    stopped: {of: [heartbeat-interval, heartbeat-timeout], times: [1, 1.2], plus: [0, 1]}
+    killed: {of: [heartbeat-interval, heartbeat-timeout], times: [1, 1.2], plus: [0, 1]}
+    hung: {of: [heartbeat-interval, heartbeat-timeout], times: [1, 1.2], plus: [0, 1]}
+  switchover-if: \bquiesce\b
+  switchover-takes: [0, 1]
+members:
+  grows: true
 source: documented, not measured (heartbeats, and clients that ask for the new map each second); without strong-consistency

@@ -1,10 +1,13 @@
 name: Alertmanager
 leadership: shared
 recognise:
-- image: alertmanager
-needed: one
-votes: one
-synchronous: false
-grows: true
-any-name: true
+- images: [alertmanager]
+replication:
+  needed: one
+  synchronous: false
+failover:
+  votes: one
+members:
+  any-name: true
+  grows: true
 source: general knowledge; each member sends notifications, gossip only avoids doubles

@@ -1,10 +1,11 @@
 name: ArangoDB's agency
 leadership: elected
 recognise:
-- image: arangodb
+- images: [arangodb]
   text: agency\.activate["']?\s*[= ]\s*["']?true
-takeover:
-  stopped: [0, 5]
-  killed: [1, 5]
-  hung: [1, 5]
+failover:
+  takes:
+    stopped: [0, 5]
+    killed: [1, 5]
+    hung: [1, 5]
 source: general knowledge

@@ -1,11 +1,9 @@
 name: ArangoDB's DB-Servers
 leadership: shared
 recognise:
-- image: arangodb
+- images: [arangodb]
   text: cluster\.my-role["']?\s*[= ]\s*["']?(?:dbserver|primary)
-needed: one
-votes: elsewhere
-copies: replication-factor
+depends-on: [arangodb-agency]
 settings:
   replication-factor:
     read: cluster\.default-replication-factor["']?\s*[= ]\s*["']?(\d+)
@@ -14,10 +12,14 @@ settings:
     read: agency\.supervision-grace-period["']?\s*[= ]\s*["']?(\d+)
     default: 10s
     unit: s
-takeover:
-  stopped: {of: grace-period, times: [0, 1.5]}
-  killed: {of: grace-period, times: [1, 1.5]}
-  hung: {of: grace-period, times: [1, 1.5]}
-depends-on: arangodb-agency
-replicate-with: --cluster.default-replication-factor=2 and collections with as many copies
+replication:
+  needed: one
+  factor-setting: replication-factor
+  enable-with: --cluster.default-replication-factor=2 and collections with as many copies
+failover:
+  votes: elsewhere
+  takes:
+    stopped: {of: grace-period, times: [0, 1.5]}
+    killed: {of: grace-period, times: [1, 1.5]}
+    hung: {of: grace-period, times: [1, 1.5]}
 source: documented, not measured (supervision-grace-period); the rest is from general knowledge

@@ -1,9 +1,11 @@
 name: ArangoDB's coordinators
 leadership: separate
 recognise:
-- image: arangodb
+- images: [arangodb]
   text: cluster\.my-role["']?\s*[= ]\s*["']?coordinator
-needed: one
-holds-data: false
 depends-on: [arangodb-agency, arangodb-cluster]
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge

@@ -1,13 +1,17 @@
 name: a cluster of Jira, Confluence or Bitbucket
+rank: 60
 leadership: shared
 recognise:
-- image: [jira-software, jira-servicemanagement, confluence, bitbucket]
+- images: [jira-software, jira-servicemanagement, confluence, bitbucket]
   text: ^(?:CLUSTERED|HAZELCAST_NETWORK_KUBERNETES)=true|^ATL_CLUSTER_TYPE=\w
-rank: 60
-needed: one
-votes: one
-grows: true
-starts-in-order: true
-only-in-volumes: true
-any-name: true
+replication:
+  needed: one
+failover:
+  votes: one
+members:
+  any-name: true
+  starts-in-order: true
+  grows: true
+storage:
+  only-in-volumes: true
 source: general knowledge; every node serves from one database and one shared home. The settings are those of Atlassian's charts

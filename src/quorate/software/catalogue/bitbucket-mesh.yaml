@@ -1,11 +1,12 @@
 name: Bitbucket Mesh
 leadership: shared
 recognise:
-- image: bitbucket-mesh
-copies: replication-factor
+- images: [bitbucket-mesh]
 settings:
   replication-factor:
-    read: ""
     default: "3"
-any-name: true
+replication:
+  factor-setting: replication-factor
+members:
+  any-name: true
 source: general knowledge; a node is registered by a URL, not by the name of its pod. Atlassian's chart calls it replicated, with a quorum of 3 nodes

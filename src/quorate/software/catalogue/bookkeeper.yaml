@@ -2,20 +2,23 @@ name: BookKeeper
 rank: 40
 leadership: shared
 recognise:
-- image: bookkeeper
-- image: [pulsar, pulsar-all]
+- images: [bookkeeper]
+- images: [pulsar, pulsar-all]
   text: \bpulsar bookie\b
-needed: all
-writes-anywhere: true
-votes: elsewhere
-copies: write-quorum
+depends-on: [zookeeper]
 settings:
   write-quorum:
     read: managedLedgerDefaultWriteQuorum["']?\s*[:=]\s*["']?(\d+)
     default: "2"
-takeover:
-  hung: [5, 30]
-depends-on: zookeeper
-grows: true
-any-name: true
+replication:
+  needed: all
+  factor-setting: write-quorum
+  writes-anywhere: true
+failover:
+  votes: elsewhere
+  takes:
+    hung: [5, 30]
+members:
+  any-name: true
+  grows: true
 source: general knowledge; the broker's timeout for a bookie

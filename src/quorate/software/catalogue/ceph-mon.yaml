@@ -1,10 +1,11 @@
 name: Ceph's monitors
 leadership: elected
 recognise:
-- image: ceph
+- images: [ceph]
   text: \bceph-mon\b
-takeover:
-  stopped: [1, 10]
-  killed: [5, 15]
-  hung: [5, 15]
+failover:
+  takes:
+    stopped: [1, 10]
+    killed: [5, 15]
+    hung: [5, 15]
 source: general knowledge

@@ -2,19 +2,21 @@ name: ClickHouse Keeper
 rank: 40
 leadership: elected
 recognise:
-- image: clickhouse-keeper
-- image: clickhouse
+- images: [clickhouse-keeper]
+- images: [clickhouse]
   text: \bclickhouse[- ]keeper\b.*--config
 settings:
   election-timeout:
     read: election_timeout_upper_bound_ms>?\s*[:=]?\s*(\d+)
     default: 2s
     unit: ms
-takeover:
-  stopped: {of: election-timeout, times: [0.5, 1]}
-  killed: {of: election-timeout, times: [0.5, 1]}
-  hung: {of: election-timeout, times: [0.5, 1]}
-probes:
-- read: /ready
-  tells: group
+failover:
+  takes:
+    stopped: {of: election-timeout, times: [0.5, 1]}
+    killed: {of: election-timeout, times: [0.5, 1]}
+    hung: {of: election-timeout, times: [0.5, 1]}
+health:
+  probes:
+  - read: /ready
+    tells: group
 source: documented (CoordinationSettings.h)

@@ -2,8 +2,10 @@ name: ClickHouse
 rank: 60
 leadership: separate
 recognise:
-- image: [clickhouse, clickhouse-server]
-needed: one
-replicate-with: replicated tables with ClickHouse Keeper
-second-server: refuses
+- images: [clickhouse, clickhouse-server]
+replication:
+  needed: one
+  enable-with: replicated tables with ClickHouse Keeper
+storage:
+  second-server: refuses
 source: general knowledge

@@ -1,11 +1,14 @@
 name: a consensus group
 leadership: elected
-takeover:
-  stopped: [0, 2]
-  killed: [1, 2]
-  hung: [1, 2]
-probes:
-- read: .
-  tells: member
-grows: true
+failover:
+  takes:
+    stopped: [0, 2]
+    killed: [1, 2]
+    hung: [1, 2]
+members:
+  grows: true
+health:
+  probes:
+  - read: .
+    tells: member
 source: assumed, as etcd

@@ -1,11 +1,7 @@
 name: Couchbase
 leadership: shared
 recognise:
-- image: [couchbase, couchbase-server]
-needed: one
-copies: copies
-synchronous: false
-resumes: true
+- images: [couchbase, couchbase-server]
 settings:
   copies:
     read: bucket-replica[= ]+(\d)
@@ -15,8 +11,14 @@ settings:
     read: auto-failover-timeout[= ]+(\d+)
     default: 120s
     unit: s
-takeover:
-  stopped: {of: failover-timeout, plus: [0, 5]}
-  killed: {of: failover-timeout, plus: [0, 5]}
-  hung: {of: failover-timeout, plus: [0, 5]}
+replication:
+  needed: one
+  factor-setting: copies
+  synchronous: false
+failover:
+  takes:
+    stopped: {of: failover-timeout, plus: [0, 5]}
+    killed: {of: failover-timeout, plus: [0, 5]}
+    hung: {of: failover-timeout, plus: [0, 5]}
+  resumes: true
 source: documented, not measured (auto-failover); only one member after another is failed over

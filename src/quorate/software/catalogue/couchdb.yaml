@@ -1,12 +1,14 @@
 name: CouchDB
 leadership: shared
 recognise:
-- image: couchdb
-needed: one
-votes: one
-copies: copies
+- images: [couchdb]
 settings:
   copies:
     read: ^\s*n\s*=\s*(\d+)
     default: "3"
+replication:
+  needed: one
+  factor-setting: copies
+failover:
+  votes: one
 source: general knowledge; with less than a majority of the copies it answers 202 instead of 201

@@ -2,10 +2,11 @@ name: Dgraph's Zero
 rank: 40
 leadership: elected
 recognise:
-- image: dgraph
+- images: [dgraph]
   text: \bdgraph\s+zero\b
-takeover:
-  stopped: [0, 5]
-  killed: [1, 5]
-  hung: [1, 5]
+failover:
+  takes:
+    stopped: [0, 5]
+    killed: [1, 5]
+    hung: [1, 5]
 source: general knowledge

@@ -1,15 +1,17 @@
 name: Dgraph's Alpha
 leadership: shared
 recognise:
-- image: dgraph
-copies: copies
+- images: [dgraph]
+depends-on: [dgraph-zero]
 settings:
   copies:
     read: --replicas[= ]+(\d+)
     default: "1"
-takeover:
-  stopped: [0, 5]
-  killed: [1, 5]
-  hung: [1, 5]
-depends-on: dgraph-zero
+replication:
+  factor-setting: copies
+failover:
+  takes:
+    stopped: [0, 5]
+    killed: [1, 5]
+    hung: [1, 5]
 source: general knowledge; Zero says how many copies there are

@@ -2,8 +2,11 @@ name: a job that dumps databases
 rank: 10
 leadership: separate
 recognise:
-- image: dump
-needed: one
-holds-data: false
-without-it: dumps are late or missing
+- images: [dump]
+replication:
+  needed: one
+storage:
+  holds-data: false
+clients:
+  without-it: dumps are late or missing
 source: general knowledge

@@ -1,19 +1,13 @@
 name: Elasticsearch or OpenSearch
 leadership: shared
 recognise:
-- image: sonarqube
+- images: [sonarqube]
   text: ^SONAR_CLUSTER_ES_
-- image: [elasticsearch, opensearch]
+- images: [elasticsearch, opensearch]
 - text: ^(?:discovery\.seed_hosts|cluster\.initial_(?:master|cluster_manager)_nodes)\s*[=:]
 - ports: [9200, 9300]
-needed: one
-stops-without-votes: 0
-copies: copies
-waits-for-all: true
-zone-aware: allocation\.awareness\.attributes
 settings:
   copies:
-    read: ""
     default: "2"
   check-timeout:
     read: fault_detection\.follower_check\.timeout\s*[=:]\s*"?(\w+)
@@ -22,21 +16,31 @@ settings:
   check-retries:
     read: fault_detection\.follower_check\.retry_count\s*[=:]\s*"?(\d+)
     default: "3"
-takeover:
-  stopped: [0, 1]
-  killed: [0, 1]
-  hung: {of: [check-timeout, check-retries], plus: [0, 3]}
-arbiter: ^(?:node[._])?data["']?\s*[=:]\s*"?false|^(?:node\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)\s*[=:]\s*\[?["']?(?:(?:master|cluster_manager|ingest|ml|transform|remote_cluster_client|voting_only)\b["', ]*)*\]?\s*$
-no-vote: ^(?:node[._])?master["']?\s*[=:]\s*"?false|^(?:node\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)\s*[=:](?!.*(?:master|cluster_manager))
-groups-by: ^(?:cluster\.name|(?:ELASTICSEARCH_)?CLUSTER_NAME|OPENSEARCH_CLUSTER_NAME)\s*[=:]\s*["']?([\w-]+)
-probes:
-- read: _cluster/health[^|\n]*\|\s*grep[^\n]*(?:green|yellow)
-  tells: group
-- read: _cluster/health|healthcheck|green
-  tells: member
-grows-if: seed_hosts|initial_(?:master|cluster_manager)_nodes|discovery\.zen
-grows-unless: ^\s*discovery\.type\s*[=:]\s*["']?single-node
-replicate-with: three nodes that find each other (discovery.seed_hosts)
-second-server: refuses
-any-name: true
+replication:
+  needed: one
+  factor-setting: copies
+  zone-aware-if: allocation\.awareness\.attributes
+  waits-for-all: true
+  enable-with: three nodes that find each other (discovery.seed_hosts)
+failover:
+  stops-without-votes: 0
+  takes:
+    stopped: [0, 1]
+    killed: [0, 1]
+    hung: {of: [check-timeout, check-retries], plus: [0, 3]}
+members:
+  groups-by: ^(?:cluster\.name|(?:ELASTICSEARCH_)?CLUSTER_NAME|OPENSEARCH_CLUSTER_NAME)\s*[=:]\s*["']?([\w-]+)
+  arbiter-if: ^(?:node[._])?data["']?\s*[=:]\s*"?false|^(?:node\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)\s*[=:]\s*\[?["']?(?:(?:master|cluster_manager|ingest|ml|transform|remote_cluster_client|voting_only)\b["', ]*)*\]?\s*$
+  no-vote-if: ^(?:node[._])?master["']?\s*[=:]\s*"?false|^(?:node\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)\s*[=:](?!.*(?:master|cluster_manager))
+  any-name: true
+  grows-if: seed_hosts|initial_(?:master|cluster_manager)_nodes|discovery\.zen
+  grows-unless: ^\s*discovery\.type\s*[=:]\s*["']?single-node
+storage:
+  second-server: refuses
+health:
+  probes:
+  - read: _cluster/health[^|\n]*\|\s*grep[^\n]*(?:green|yellow)
+    tells: group
+  - read: _cluster/health|healthcheck|green
+    tells: member
 source: documented (Elasticsearch 8.17, fault detection); one copy beside the primary is the default

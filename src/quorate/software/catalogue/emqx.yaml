@@ -1,10 +1,13 @@
 name: EMQX or VerneMQ
 leadership: shared
 recognise:
-- image: [emqx, vernemq]
-needed: one
-votes: one
-synchronous: false
-grows: true
-any-name: true
+- images: [emqx, vernemq]
+replication:
+  needed: one
+  synchronous: false
+failover:
+  votes: one
+members:
+  any-name: true
+  grows: true
 source: general knowledge; the sessions of a lost member are gone

@@ -1,10 +1,11 @@
 name: EventStoreDB or KurrentDB
 leadership: elected
 recognise:
-- image: [eventstore, eventstoredb, kurrentdb]
+- images: [eventstore, eventstoredb, kurrentdb]
   text: cluster[_-]?size["']?[=:\s]+["']?[3-9]
-takeover:
-  stopped: [1, 10]
-  killed: [1, 10]
-  hung: [2, 15]
+failover:
+  takes:
+    stopped: [1, 10]
+    killed: [1, 10]
+    hung: [2, 15]
 source: general knowledge

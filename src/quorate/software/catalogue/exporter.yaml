@@ -2,8 +2,11 @@ name: an exporter of metrics
 rank: 75
 leadership: separate
 recognise:
-- image: [exporter, metrics, pushgateway]
-needed: one
-holds-data: false
-without-it: its metrics have a gap
+- images: [exporter, metrics, pushgateway]
+replication:
+  needed: one
+storage:
+  holds-data: false
+clients:
+  without-it: its metrics have a gap
 source: general knowledge

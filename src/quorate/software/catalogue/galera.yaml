@@ -1,14 +1,13 @@
 name: Galera
 rank: 20
 leadership: shared
-all-vote: true
 recognise:
-- image: [galera, percona-xtradb-cluster, pxc]
-- image: [mysql, mariadb]
+- images: [galera, percona-xtradb-cluster, pxc]
+- images: [mysql, mariadb]
   text: wsrep_cluster_address|^MARIADB_GALERA_CLUSTER_(?:NAME|ADDRESS)=
-- image: [mysql, mariadb]
+- images: [mysql, mariadb]
   ports: [4567]
-- image: [mysql, mariadb]
+- images: [mysql, mariadb]
   text: ^StatefulSet \S*(?:galera|pxc)\S* of
 - text: ^\s*wsrep_cluster_address\s*=|^MARIADB_GALERA_CLUSTER_(?:NAME|ADDRESS)=
 - ports: [3306, 4567, 4568]
@@ -17,24 +16,28 @@ settings:
     read: evs\.suspect_timeout\s*=\s*(\w+)
     default: 5s
     unit: s
-takeover:
-  stopped: [0.07, 0.34]
-  killed: {of: suspect-timeout, plus: [0.5, 5.4]}
-  hung: {of: suspect-timeout, plus: [0.5, 1.5]}
-form: [2, 7]
-start: 1.5
-shrinks: true
-hand:
-  after: full stop
-  do: "start the member first whose grastate.dat says safe_to_bootstrap: 1, as a new cluster; if none does, the one with the highest position that mysqld --wsrep-recover prints"
-  unless: safe_to_bootstrap|--wsrep-new-cluster|wsrep_cluster_address=["']?gcomm://["']?(?:\s|$)|^MARIADB_GALERA_CLUSTER_\w+=
-groups-by: wsrep_cluster_name\s*=\s*["']?([\w-]+)|^MARIADB_GALERA_CLUSTER_NAME=([\w-]+)
-probes:
-- read: wsrep_(?:ready|cluster_status|local_state)|\bmysql\b.*\bselect\b|readiness-check
-  tells: group
-grows: true
-starts-in-order: true
-any-name: true
+failover:
+  all-vote: true
+  takes:
+    stopped: [0.07, 0.34]
+    killed: {of: suspect-timeout, plus: [0.5, 5.4]}
+    hung: {of: suspect-timeout, plus: [0.5, 1.5]}
+  recovery-takes: [2, 7]
+members:
+  groups-by: wsrep_cluster_name\s*=\s*["']?([\w-]+)|^MARIADB_GALERA_CLUSTER_NAME=([\w-]+)
+  any-name: true
+  start-takes: 1.5
+  starts-in-order: true
+  grows: true
+  shrinks: true
+  manual-steps:
+  - after: full stop
+    do: "start the member first whose grastate.dat says safe_to_bootstrap: 1, as a new cluster; if none does, the one with the highest position that mysqld --wsrep-recover prints"
+    unless: safe_to_bootstrap|--wsrep-new-cluster|wsrep_cluster_address=["']?gcomm://["']?(?:\s|$)|^MARIADB_GALERA_CLUSTER_\w+=
+health:
+  probes:
+  - read: wsrep_(?:ready|cluster_status|local_state)|\bmysql\b.*\bselect\b|readiness-check
+    tells: group
 source: measured with MariaDB 10.11.19, Galera 26.4.23
 measured:
   stopped: [0.07, 0.34]

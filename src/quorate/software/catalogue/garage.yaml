@@ -1,10 +1,11 @@
 name: Garage
 leadership: shared
 recognise:
-- image: garage
-copies: replication-factor
+- images: [garage]
 settings:
   replication-factor:
     read: replication_(?:factor|mode)\s*=\s*["']?(\d+)
     default: "3"
+replication:
+  factor-setting: replication-factor
 source: documented, not measured (replication_factor; a write needs a majority of the copies)

@@ -1,6 +1,7 @@
 name: GitLab's Gitaly
 leadership: separate
 recognise:
-- image: gitaly
-needed: one
+- images: [gitaly]
+replication:
+  needed: one
 source: general knowledge

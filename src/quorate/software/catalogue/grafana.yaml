@@ -2,7 +2,8 @@ name: Grafana
 rank: 60
 leadership: separate
 recognise:
-- image: grafana
-needed: one
-replicate-with: a PostgreSQL or MySQL database for its settings
+- images: [grafana]
+replication:
+  needed: one
+  enable-with: a PostgreSQL or MySQL database for its settings
 source: general knowledge

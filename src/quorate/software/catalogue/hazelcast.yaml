@@ -1,16 +1,19 @@
 name: Hazelcast
 leadership: shared
 recognise:
-- image: hazelcast
-needed: one
-votes: one
-writes-anywhere: true
-copies: copies
+- images: [hazelcast]
 settings:
   copies:
     read: backup-count\D{1,3}(\d+)
     default: "2"
     add: 1
-grows: true
-any-name: true
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+failover:
+  votes: one
+members:
+  any-name: true
+  grows: true
 source: general knowledge; its data is in memory

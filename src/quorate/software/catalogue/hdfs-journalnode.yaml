@@ -1,8 +1,9 @@
 name: HDFS' journal nodes
 rank: 20
 leadership: shared
-all-vote: true
 recognise:
-- image: [hadoop, hdfs, hadoop-journalnode, hdfs-journalnode]
+- images: [hadoop, hdfs, hadoop-journalnode, hdfs-journalnode]
   text: \bhdfs\b[^|&;\n]*\sjournalnode\b|^StatefulSet \S*journalnode\S* of
+failover:
+  all-vote: true
 source: general knowledge

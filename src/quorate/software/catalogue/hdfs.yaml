@@ -2,17 +2,20 @@ name: HDFS' datanodes
 rank: 20
 leadership: shared
 recognise:
-- image: [hadoop-datanode, hdfs-datanode]
-- image: [hadoop, hdfs]
+- images: [hadoop-datanode, hdfs-datanode]
+- images: [hadoop, hdfs]
   text: \bhdfs\b[^|&;\n]*\sdatanode\b|^StatefulSet \S*datanode\S* of
-needed: one
-votes: elsewhere
-copies: copies
-writes-anywhere: true
+depends-on: [hdfs-namenode, hdfs-namenode-standby]
 settings:
   copies:
     read: dfs[._]replication(?:</name>\s*<value>|["']?\s*[=:]\s*["']?)(\d+)
     default: "3"
-depends-on: [hdfs-namenode, hdfs-namenode-standby]
-grows: true
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+failover:
+  votes: elsewhere
+members:
+  grows: true
 source: documented, not measured (dfs.replication)

@@ -2,14 +2,17 @@ name: HiveMQ
 rank: 70
 leadership: shared
 recognise:
-- image: [hivemq, hivemq4]
-needed: one
-votes: one
-copies: copies
-writes-anywhere: true
+- images: [hivemq, hivemq4]
 settings:
   copies:
     read: <replica-count>(\d+)
     default: "2"
-grows: true
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+failover:
+  votes: one
+members:
+  grows: true
 source: general knowledge

@@ -1,16 +1,19 @@
 name: Apache Ignite
 leadership: shared
 recognise:
-- image: [ignite, gridgain, gridgain-community]
-needed: one
-votes: one
-copies: copies
-writes-anywhere: true
+- images: [ignite, gridgain, gridgain-community]
 settings:
   copies:
     read: name="backups"\s+value="(\d+)
     default: "1"
     add: 1
-replicate-with: caches with backups="1"
-any-name: true
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+  enable-with: caches with backups="1"
+failover:
+  votes: one
+members:
+  any-name: true
 source: general knowledge; without backups each piece of data has one copy

@@ -1,14 +1,17 @@
 name: Infinispan
 leadership: shared
 recognise:
-- image: [infinispan, infinispan-server, datagrid]
-needed: one
-votes: one
-writes-anywhere: true
-copies: copies
+- images: [infinispan, infinispan-server, datagrid]
 settings:
   copies:
     read: \bowners["']?\s*[=:]\s*["']?(\d+)
     default: "2"
-grows: true
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+failover:
+  votes: one
+members:
+  grows: true
 source: general knowledge; its data is in memory

@@ -1,7 +1,8 @@
 name: InfluxDB
 leadership: separate
 recognise:
-- image: influxdb
-needed: one
-replicate-with: InfluxDB Enterprise, or writes to two servers
+- images: [influxdb]
+replication:
+  needed: one
+  enable-with: InfluxDB Enterprise, or writes to two servers
 source: general knowledge

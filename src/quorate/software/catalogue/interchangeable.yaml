@@ -1,7 +1,10 @@
 name: members that replace each other
 leadership: shared
-needed: one
-votes: one
-synchronous: false
-grows: true
+replication:
+  needed: one
+  synchronous: false
+failover:
+  votes: one
+members:
+  grows: true
 source: assumed, since one member is enough

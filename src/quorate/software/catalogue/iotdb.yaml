@@ -2,16 +2,18 @@ name: IoTDB
 rank: 55
 leadership: shared
 recognise:
-- image: iotdb
-copies: replication-factor
-needed: one
+- images: [iotdb]
 settings:
   replication-factor:
     read: (?:^|_)data_replication_factor\s*=\s*(\d+)
     default: "1"
-takeover:
-  stopped: [0, 20]
-  killed: [10, 20]
-  hung: [10, 20]
-replicate-with: data_replication_factor=2 on at least three datanodes, before the first start
+replication:
+  needed: one
+  factor-setting: replication-factor
+  enable-with: data_replication_factor=2 on at least three datanodes, before the first start
+failover:
+  takes:
+    stopped: [0, 20]
+    killed: [10, 20]
+    hung: [10, 20]
 source: documented, not measured (data_replication_factor); the times are from general knowledge

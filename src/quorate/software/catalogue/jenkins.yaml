@@ -1,6 +1,7 @@
 name: Jenkins
 leadership: separate
 recognise:
-- image: jenkins
-needed: one
+- images: [jenkins]
+replication:
+  needed: one
 source: general knowledge

@@ -2,8 +2,10 @@ name: Kafka Connect or MirrorMaker
 rank: 30
 leadership: separate
 recognise:
-- image: [kafka, cp-server]
+- images: [kafka, cp-server]
   text: (?:^|[/\s])(?:kafka_connect_run|kafka_mirror_maker\w*_run|connect-distributed|connect-standalone|connect-mirror-maker|kafka-mirror-maker)(?:\.sh)?(?:\s|$)
-needed: one
-holds-data: false
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge; its offsets and settings are in Kafka

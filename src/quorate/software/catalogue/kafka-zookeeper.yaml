@@ -2,15 +2,9 @@ name: Kafka with ZooKeeper
 rank: 40
 leadership: shared
 recognise:
-- image: [kafka, cp-server]
+- images: [kafka, cp-server]
   text: ^\s*zookeeper\.connect\s*=|^KAFKA_(?:CFG_)?ZOOKEEPER_CONNECT=|--override zookeeper\.connect=
-needed: one
-votes: elsewhere
-needed-setting: min-insync-replicas
-copies: replication-factor
-waits-for-all: true
-zone-aware: ^\s*broker\.rack\s*=|^KAFKA_(?:CFG_)?BROKER_RACK=|rack\.id
-depends-on: zookeeper
+depends-on: [zookeeper]
 settings:
   session-timeout:
     read: zookeeper[._]session[._]timeout[._]ms\s*[=:]\s*(\d+)
@@ -22,11 +16,21 @@ settings:
   min-insync-replicas:
     read: (?:^|[_ ])min[._]insync[._]replicas\s*[=:]\s*(\d+)
     default: "1"
-takeover:
-  stopped: [0, 1]
-  killed: {of: session-timeout, plus: [-6, 1]}
-  hung: {of: session-timeout, plus: [-6, 1]}
-groups-by: ^(?:KAFKA_(?:CFG_)?ZOOKEEPER_CONNECT=|\s*zookeeper\.connect\s*=\s*)(\S+)
-replicate-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (topics that exist keep their copies)
-second-server: refuses
+replication:
+  needed: one
+  needed-setting: min-insync-replicas
+  factor-setting: replication-factor
+  zone-aware-if: ^\s*broker\.rack\s*=|^KAFKA_(?:CFG_)?BROKER_RACK=|rack\.id
+  waits-for-all: true
+  enable-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (topics that exist keep their copies)
+failover:
+  votes: elsewhere
+  takes:
+    stopped: [0, 1]
+    killed: {of: session-timeout, plus: [-6, 1]}
+    hung: {of: session-timeout, plus: [-6, 1]}
+members:
+  groups-by: ^(?:KAFKA_(?:CFG_)?ZOOKEEPER_CONNECT=|\s*zookeeper\.connect\s*=\s*)(\S+)
+storage:
+  second-server: refuses
 source: documented (Kafka 2.5 to 3.9); a planned stop is from general knowledge

@@ -2,13 +2,8 @@ name: Kafka
 rank: 50
 leadership: shared
 recognise:
-- image: [kafka, cp-server]
+- images: [kafka, cp-server]
 - text: ^\s*process\.roles\s*=|^KAFKA_(?:CFG_)?PROCESS_ROLES=
-needed: one
-needed-setting: min-insync-replicas
-copies: replication-factor
-waits-for-all: true
-zone-aware: ^\s*broker\.rack\s*=|^KAFKA_(?:CFG_)?BROKER_RACK=|rack\.id
 settings:
   session-timeout:
     read: (?:^|[._])broker[._]session[._]timeout[._]ms\s*[=:]\s*(\d+)
@@ -20,20 +15,30 @@ settings:
   min-insync-replicas:
     read: (?:^|_)min[._]insync[._]replicas\s*[=:]\s*(\d+)
     default: "1"
-takeover:
-  stopped: [0, 1]
-  killed: {of: session-timeout, plus: [-2, 1]}
-  hung: {of: session-timeout, plus: [-2, 1]}
-arbiter: ^\s*process\.roles\s*=\s*controller\s*$|^KAFKA_(?:CFG_)?PROCESS_ROLES=controller$
-no-vote: ^\s*process\.roles\s*=\s*broker\s*$|^KAFKA_(?:CFG_)?PROCESS_ROLES=broker$
-probes:
-- read: kafka_readiness
-  tells: member
-# A broker opens its port when a controller has registered it. If it votes itself, that needs other members.
-- read: ^port (?!.*(?:controller|9093))
-  where: process[._]roles\s*=\s*(?:broker\s*,\s*controller|controller\s*,\s*broker)
-  tells: joined
-groups-by: ^(?:CLUSTER_ID|KAFKA_(?:KRAFT_|CFG_)?CLUSTER_ID)=([\w-]+)
-replicate-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (topics that exist keep their copies)
-second-server: refuses
+replication:
+  needed: one
+  needed-setting: min-insync-replicas
+  factor-setting: replication-factor
+  zone-aware-if: ^\s*broker\.rack\s*=|^KAFKA_(?:CFG_)?BROKER_RACK=|rack\.id
+  waits-for-all: true
+  enable-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (topics that exist keep their copies)
+failover:
+  takes:
+    stopped: [0, 1]
+    killed: {of: session-timeout, plus: [-2, 1]}
+    hung: {of: session-timeout, plus: [-2, 1]}
+members:
+  groups-by: ^(?:CLUSTER_ID|KAFKA_(?:KRAFT_|CFG_)?CLUSTER_ID)=([\w-]+)
+  arbiter-if: ^\s*process\.roles\s*=\s*controller\s*$|^KAFKA_(?:CFG_)?PROCESS_ROLES=controller$
+  no-vote-if: ^\s*process\.roles\s*=\s*broker\s*$|^KAFKA_(?:CFG_)?PROCESS_ROLES=broker$
+storage:
+  second-server: refuses
+health:
+  probes:
+  - read: kafka_readiness
+    tells: member
+  # A broker opens its port when a controller has registered it. If it votes itself, that needs other members.
+  - read: ^port (?!.*(?:controller|9093))
+    where: process[._]roles\s*=\s*(?:broker\s*,\s*controller|controller\s*,\s*broker)
+    tells: joined
 source: documented (Kafka 4.3); a planned stop is from general knowledge

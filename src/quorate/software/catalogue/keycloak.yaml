@@ -1,7 +1,9 @@
 name: Keycloak
 leadership: separate
 recognise:
-- image: keycloak
-needed: one
-holds-data: false
+- images: [keycloak]
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge; its state is in its database

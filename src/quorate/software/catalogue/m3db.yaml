@@ -1,11 +1,12 @@
 name: M3DB
 leadership: shared
 recognise:
-- image: [m3dbnode, m3db]
-copies: copies
+- images: [m3dbnode, m3db]
+depends-on: [etcd]
 settings:
   copies:
     read: replication_?factor["']?\s*[=:]\s*["']?(\d+)
     default: "3"
-depends-on: etcd
+replication:
+  factor-setting: copies
 source: general knowledge

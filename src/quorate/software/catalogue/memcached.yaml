@@ -1,10 +1,14 @@
 name: memcached
 leadership: separate
 recognise:
-- image: memcached
+- images: [memcached]
 - text: ^memcached\b
-needed: one
-holds-data: false
-without-it: what it had is read from its source again
-start: 0.1
+replication:
+  needed: one
+members:
+  start-takes: 0.1
+storage:
+  holds-data: false
+clients:
+  without-it: what it had is read from its source again
 source: general knowledge

@@ -2,11 +2,13 @@ name: Memgraph's coordinators
 rank: 20
 leadership: elected
 recognise:
-- image: memgraph
+- images: [memgraph]
   text: --coordinator[-_]id\b|^MEMGRAPH_COORDINATOR_ID=
-takeover:
-  stopped: [2, 4]
-  killed: [2, 4]
-  hung: [2, 4]
-groups-by: ^StatefulSet (\S+?)-?\d* of
+failover:
+  takes:
+    stopped: [2, 4]
+    killed: [2, 4]
+    hung: [2, 4]
+members:
+  groups-by: ^StatefulSet (\S+?)-?\d* of
 source: documented (how high availability works, a Raft group); the times are assumed

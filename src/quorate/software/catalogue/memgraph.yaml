@@ -2,15 +2,18 @@ name: Memgraph with coordinators
 rank: 30
 leadership: elected
 recognise:
-- image: memgraph
+- images: [memgraph]
   text: --management[-_]port\b|^MEMGRAPH_MANAGEMENT_PORT=
-needed: one
-votes: elsewhere
-takeover:
-  stopped: [5, 7]
-  killed: [5, 7]
-  hung: [5, 7]
-resumes: true
-groups-by: ^StatefulSet (\S+?)-?\d* of
-depends-on: memgraph-coordinator
+depends-on: [memgraph-coordinator]
+replication:
+  needed: one
+failover:
+  votes: elsewhere
+  takes:
+    stopped: [5, 7]
+    killed: [5, 7]
+    hung: [5, 7]
+  resumes: true
+members:
+  groups-by: ^StatefulSet (\S+?)-?\d* of
 source: documented (how high availability works); the times are assumed

@@ -1,9 +1,12 @@
 name: Milvus
 leadership: separate
 recognise:
-- image: milvus
-needed: one
-only-in-volumes: true
-stops-without-votes: 0
+- images: [milvus]
 depends-on: [etcd, minio, minio-single, pulsar, kafka]
+replication:
+  needed: one
+failover:
+  stops-without-votes: 0
+storage:
+  only-in-volumes: true
 source: general knowledge; its data is in etcd, in the object storage and in its message queue

@@ -2,9 +2,10 @@ name: MinIO or RustFS with erasure coding
 rank: 40
 leadership: shared
 recognise:
-- image: [minio, aistor, rustfs]
+- images: [minio, aistor, rustfs]
   text: \{(\d+)\.\.\.(?!\1\})\d+\}|https?://\S+\s+https?://\S+|^MINIO_DISTRIBUTED_(?:MODE_ENABLED=(?:yes|true)|NODES=)
-probes:
-- read: health/cluster
-  tells: group
+health:
+  probes:
+  - read: health/cluster
+    tells: group
 source: documented (docs/distributed); with more than ten members, or parity of one's own, more of them must serve than a majority

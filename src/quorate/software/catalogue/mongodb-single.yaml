@@ -2,8 +2,10 @@ name: MongoDB without a replica set
 rank: 60
 leadership: separate
 recognise:
-- image: [mongo, mongodb]
-needed: one
-replicate-with: a replica set (--replSet)
-second-server: refuses
+- images: [mongo, mongodb]
+replication:
+  needed: one
+  enable-with: a replica set (--replSet)
+storage:
+  second-server: refuses
 source: general knowledge

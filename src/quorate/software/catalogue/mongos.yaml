@@ -2,8 +2,10 @@ name: mongos, MongoDB's router
 rank: 30
 leadership: separate
 recognise:
-- image: [mongo, mongodb, mongodb-sharded]
+- images: [mongo, mongodb, mongodb-sharded]
   text: ^MONGODB_SHARDING_MODE=mongos|(?:^|\s|/)mongos\s.*--configdb
-needed: one
-holds-data: false
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge

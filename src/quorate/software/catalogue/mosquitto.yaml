@@ -1,7 +1,8 @@
 name: Mosquitto or HiveMQ Edge
 leadership: separate
 recognise:
-- image: [mosquitto, hivemq-edge]
-needed: one
-replicate-with: a broker that forms a cluster, such as EMQX or VerneMQ
+- images: [mosquitto, hivemq-edge]
+replication:
+  needed: one
+  enable-with: a broker that forms a cluster, such as EMQX or VerneMQ
 source: general knowledge

@@ -2,13 +2,16 @@ name: MySQL source with copies
 rank: 40
 leadership: fixed
 recognise:
-- image: [mysql, mariadb, percona, percona-server]
+- images: [mysql, mariadb, percona, percona-server]
   text: CHANGE (?:MASTER|REPLICATION SOURCE) TO|super[-_]read[-_]only|^\s*gtid[-_]mode\s*=\s*on|^(?:MYSQL|MARIADB)_(?:REPLICATION_MODE|MASTER_HOST)=
-needed: one
-synchronous: false
-synchronous-if: rpl_semi_sync_(?:master|source)_enabled\s*=\s*(?:1|on)
-primary: ^(?:MYSQL|MARIADB)_REPLICATION_MODE=(?:master|primary)
-groups-by: ^(?:(?:MYSQL|MARIADB)_(?:MASTER|PRIMARY)_HOST=|StatefulSet )([\w-]+?)(?:-(?:master|primary))?(?:-\d+)?(?:[.\s]|$)
-replicate-with: Galera, Group Replication, or an operator that promotes copies
-second-server: refuses
+replication:
+  needed: one
+  synchronous: false
+  synchronous-if: rpl_semi_sync_(?:master|source)_enabled\s*=\s*(?:1|on)
+  enable-with: Galera, Group Replication, or an operator that promotes copies
+members:
+  groups-by: ^(?:(?:MYSQL|MARIADB)_(?:MASTER|PRIMARY)_HOST=|StatefulSet )([\w-]+?)(?:-(?:master|primary))?(?:-\d+)?(?:[.\s]|$)
+  primary-if: ^(?:MYSQL|MARIADB)_REPLICATION_MODE=(?:master|primary)
+storage:
+  second-server: refuses
 source: general knowledge

@@ -2,8 +2,10 @@ name: MySQL
 rank: 65
 leadership: separate
 recognise:
-- image: [mysql, mariadb, percona, percona-server, community-server, stonedb]
-needed: one
-replicate-with: Galera, Group Replication, or an operator that promotes copies
-second-server: refuses
+- images: [mysql, mariadb, percona, percona-server, community-server, stonedb]
+replication:
+  needed: one
+  enable-with: Galera, Group Replication, or an operator that promotes copies
+storage:
+  second-server: refuses
 source: general knowledge

@@ -2,12 +2,16 @@ name: Nacos with its settings in MySQL
 rank: 50
 leadership: shared
 recognise:
-- image: [nacos, nacos-server]
+- images: [nacos, nacos-server]
   text: ^MYSQL_(?:SERVICE|MASTER_SERVICE|DATABASE)_\w+=|^(?:SPRING_DATASOURCE_PLATFORM|spring\.(?:datasource|sql\.init)\.platform)=mysql
-needed: one
-votes: one
-synchronous: false
-holds-data: false
-depends-on: mysql
-any-name: true
+depends-on: [mysql]
+replication:
+  needed: one
+  synchronous: false
+failover:
+  votes: one
+members:
+  any-name: true
+storage:
+  holds-data: false
 source: documented (nacos-k8s); any member takes registrations

@@ -2,14 +2,15 @@ name: Nacos with its own storage
 rank: 60
 leadership: elected
 recognise:
-- image: [nacos, nacos-server]
+- images: [nacos, nacos-server]
 settings:
   election-timeout:
     read: raft\.data\.election_timeout_ms\s*=\s*(\d+)
     default: 5s
     unit: ms
-takeover:
-  stopped: {of: election-timeout, times: [0, 1], plus: [0, 1]}
-  killed: {of: election-timeout, plus: [0, 1]}
-  hung: {of: election-timeout, plus: [0, 1]}
+failover:
+  takes:
+    stopped: {of: election-timeout, times: [0, 1], plus: [0, 1]}
+    killed: {of: election-timeout, plus: [0, 1]}
+    hung: {of: election-timeout, plus: [0, 1]}
 source: documented (application.properties)

@@ -2,8 +2,11 @@ name: NATS without JetStream
 rank: 60
 leadership: separate
 recognise:
-- image: nats
-needed: one
-holds-data: false
-start: 0.5
+- images: [nats]
+replication:
+  needed: one
+members:
+  start-takes: 0.5
+storage:
+  holds-data: false
 source: general knowledge

@@ -2,8 +2,10 @@ name: Neo4j
 rank: 60
 leadership: separate
 recognise:
-- image: neo4j
-needed: one
-replicate-with: a Neo4j cluster (Enterprise Edition)
-second-server: refuses
+- images: [neo4j]
+replication:
+  needed: one
+  enable-with: a Neo4j cluster (Enterprise Edition)
+storage:
+  second-server: refuses
 source: general knowledge

@@ -1,6 +1,7 @@
 name: Nexus
 leadership: separate
 recognise:
-- image: [nexus, nexus-repository-manager]
-needed: one
+- images: [nexus, nexus-repository-manager]
+replication:
+  needed: one
 source: general knowledge

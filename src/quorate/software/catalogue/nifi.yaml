@@ -1,15 +1,16 @@
 name: NiFi or NSQ
 leadership: shared
 recognise:
-- image: [nifi, nsqd]
-- image: nsq
+- images: [nifi, nsqd]
+- images: [nsq]
   text: \bnsqd\b
-needed: one
-votes: one
-copies: copies
-writes-anywhere: true
 settings:
   copies:
-    read: ""
     default: "1"
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+failover:
+  votes: one
 source: general knowledge; what a member has queued waits until it is back, new data goes to the others

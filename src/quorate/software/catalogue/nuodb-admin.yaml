@@ -2,11 +2,13 @@ name: NuoDB's administration
 rank: 40
 leadership: elected
 recognise:
-- image: nuodb
+- images: [nuodb]
   text: \bnuoadmin\b
-takeover:
-  stopped: [0, 10]
-  killed: [1, 10]
-  hung: [1, 10]
-grows: true
+failover:
+  takes:
+    stopped: [0, 10]
+    killed: [1, 10]
+    hung: [1, 10]
+members:
+  grows: true
 source: documented (Admin Process Quorum), the election is from general knowledge; databases go on without it, but none of their processes can start

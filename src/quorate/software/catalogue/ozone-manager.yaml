@@ -1,10 +1,11 @@
 name: Ozone's managers
 leadership: elected
 recognise:
-- image: ozone
+- images: [ozone]
   text: \bozone\s+om\b
-takeover:
-  stopped: [5, 10]
-  killed: [5, 10]
-  hung: [5, 10]
+failover:
+  takes:
+    stopped: [5, 10]
+    killed: [5, 10]
+    hung: [5, 10]
 source: documented (Ozone Manager HA, a Raft group); the times are assumed

@@ -1,13 +1,16 @@
 name: Ozone's datanodes
 leadership: shared
 recognise:
-- image: ozone
+- images: [ozone]
   text: \bozone\s+datanode\b
-votes: elsewhere
-copies: copies
 settings:
   copies:
     read: ozone\.(?:server\.default\.)?replication(?:</name>\s*<value>|["']?\s*[=:]\s*["']?)(\d+)
     default: "3"
-grows: true
+replication:
+  factor-setting: copies
+failover:
+  votes: elsewhere
+members:
+  grows: true
 source: documented (Ozone architecture), not measured; three datanodes copy each container with Raft

@@ -2,16 +2,20 @@ name: PostgreSQL with streaming copies
 rank: 30
 leadership: fixed
 recognise:
-- image: [postgres, postgresql, postgis, pgvector, timescaledb, citus, harbor-database, harbor-db]
+- images: [postgres, postgresql, postgis, pgvector, timescaledb, citus, harbor-database, harbor-db]
   text: ^POSTGRES(?:QL)?_(?:REPLICATION_MODE|MASTER_HOST)=|pg_basebackup\b.*\s-\w*[RD]|primary_conninfo|standby\.signal
-needed: one
-synchronous: false
-synchronous-if: ^\s*synchronous_standby_names\s*=\s*['"]?\w|^POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=[1-9]
-primary: ^POSTGRES(?:QL)?_REPLICATION_MODE=(?:master|primary)
-groups-by: ^(?:POSTGRES(?:QL)?_(?:MASTER|PRIMARY)_HOST=|StatefulSet )([\w-]+?)(?:-(?:master|primary))?(?:-\d+)?(?:[.\s]|$)
-probes:
-- read: pg_isready|psql
-  tells: member
-replicate-with: Patroni, or an operator such as CloudNativePG
-second-server: writes
+replication:
+  needed: one
+  synchronous: false
+  synchronous-if: ^\s*synchronous_standby_names\s*=\s*['"]?\w|^POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=[1-9]
+  enable-with: Patroni, or an operator such as CloudNativePG
+members:
+  groups-by: ^(?:POSTGRES(?:QL)?_(?:MASTER|PRIMARY)_HOST=|StatefulSet )([\w-]+?)(?:-(?:master|primary))?(?:-\d+)?(?:[.\s]|$)
+  primary-if: ^POSTGRES(?:QL)?_REPLICATION_MODE=(?:master|primary)
+storage:
+  second-server: writes
+health:
+  probes:
+  - read: pg_isready|psql
+    tells: member
 source: measured with PostgreSQL 15.18 (nothing takes over)

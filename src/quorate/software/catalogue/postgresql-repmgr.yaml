@@ -2,13 +2,9 @@ name: PostgreSQL with repmgr
 rank: 20
 leadership: elected
 recognise:
-- image: postgresql-repmgr
-- image: [postgres, postgresql]
+- images: [postgresql-repmgr]
+- images: [postgres, postgresql]
   text: ^REPMGR_\w+=|^\s*failover\s*=\s*'?automatic
-needed: one
-votes: one
-synchronous: false
-synchronous-if: ^\s*synchronous_standby_names\s*=\s*['"]?\w|^POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=[1-9]
 settings:
   reconnect-attempts:
     read: ^\s*(?:REPMGR_)?reconnect_attempts\s*=\s*'?(\d+)
@@ -17,12 +13,20 @@ settings:
     read: ^\s*(?:REPMGR_)?reconnect_interval\s*=\s*'?(\d+)
     default: 10s
     unit: s
-takeover:
-  stopped: {of: [reconnect-attempts, reconnect-interval], plus: [0, 5]}
-  killed: {of: [reconnect-attempts, reconnect-interval], plus: [0, 5]}
-  hung: {of: [reconnect-attempts, reconnect-interval], plus: [0, 5]}
-probes:
-- read: pg_isready|psql
-  tells: member
-grows: true
+replication:
+  needed: one
+  synchronous: false
+  synchronous-if: ^\s*synchronous_standby_names\s*=\s*['"]?\w|^POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=[1-9]
+failover:
+  votes: one
+  takes:
+    stopped: {of: [reconnect-attempts, reconnect-interval], plus: [0, 5]}
+    killed: {of: [reconnect-attempts, reconnect-interval], plus: [0, 5]}
+    hung: {of: [reconnect-attempts, reconnect-interval], plus: [0, 5]}
+members:
+  grows: true
+health:
+  probes:
+  - read: pg_isready|psql
+    tells: member
 source: documented (repmgrd configuration); the promotion itself is from general knowledge

@@ -2,12 +2,15 @@ name: PostgreSQL
 rank: 60
 leadership: separate
 recognise:
-- image: [postgres, postgresql, postgis, pgvector, timescaledb, citus, harbor-database, harbor-db]
+- images: [postgres, postgresql, postgis, pgvector, timescaledb, citus, harbor-database, harbor-db]
 - text: ^PGDATA=
-needed: one
-probes:
-- read: pg_isready|psql
-  tells: member
-replicate-with: Patroni, or an operator such as CloudNativePG
-second-server: writes
+replication:
+  needed: one
+  enable-with: Patroni, or an operator such as CloudNativePG
+storage:
+  second-server: writes
+health:
+  probes:
+  - read: pg_isready|psql
+    tells: member
 source: general knowledge

@@ -2,9 +2,11 @@ name: Praefect, GitLab's router for Gitaly
 rank: 45
 leadership: separate
 recognise:
-- image: praefect
-- image: gitaly
+- images: [praefect]
+- images: [gitaly]
   text: ^StatefulSet \S*praefect
-needed: one
-holds-data: false
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge

@@ -1,11 +1,15 @@
 name: Prometheus
 leadership: shared
 recognise:
-- image: prometheus
-needed: one
-votes: one
-synchronous: false
-replicate-with: a second Prometheus with the same targets
-second-server: refuses
-any-name: true
+- images: [prometheus]
+replication:
+  needed: one
+  synchronous: false
+  enable-with: a second Prometheus with the same targets
+failover:
+  votes: one
+members:
+  any-name: true
+storage:
+  second-server: refuses
 source: general knowledge; each member scrapes all targets, and has a gap for the time in which it was away

@@ -2,9 +2,12 @@ name: a part of Pulsar
 rank: 60
 leadership: separate
 recognise:
-- image: [pulsar, pulsar-all]
-needed: one
-holds-data: false
-stops-without-votes: 0
-depends-on: bookkeeper
+- images: [pulsar, pulsar-all]
+depends-on: [bookkeeper]
+replication:
+  needed: one
+failover:
+  stops-without-votes: 0
+storage:
+  holds-data: false
 source: general knowledge

@@ -1,15 +1,17 @@
 name: Qdrant
 leadership: shared
 recognise:
-- image: qdrant
-needed: one
-copies: replication-factor
+- images: [qdrant]
 settings:
   replication-factor:
     read: replication_factor["']?\s*[:=]\s*"?(\d+)
     default: "1"
-probes:
-- read: readyz
-  tells: member
-replicate-with: several members, and a replication_factor of 2 or more for each collection
+replication:
+  needed: one
+  factor-setting: replication-factor
+  enable-with: several members, and a replication_factor of 2 or more for each collection
+health:
+  probes:
+  - read: readyz
+    tells: member
 source: general knowledge

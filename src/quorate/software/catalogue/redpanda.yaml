@@ -1,17 +1,20 @@
 name: Redpanda
 leadership: shared
 recognise:
-- image: redpanda
-copies: replication-factor
-zone-aware: enable_rack_awareness["']?\s*:\s*true
+- images: [redpanda]
 settings:
   replication-factor:
     read: default_topic_replications?["']?\s*:\s*"?(\d+)
     default: "1"
-takeover:
-  stopped: [0, 1]
-  killed: [1.5, 3]
-  hung: [1.5, 3]
-grows: true
-replicate-with: "default_topic_replications: 3 on at least three brokers"
+replication:
+  factor-setting: replication-factor
+  zone-aware-if: enable_rack_awareness["']?\s*:\s*true
+  enable-with: "default_topic_replications: 3 on at least three brokers"
+failover:
+  takes:
+    stopped: [0, 1]
+    killed: [1.5, 3]
+    hung: [1.5, 3]
+members:
+  grows: true
 source: general knowledge

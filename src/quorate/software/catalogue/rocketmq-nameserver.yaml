@@ -2,9 +2,11 @@ name: RocketMQ's name servers
 rank: 40
 leadership: separate
 recognise:
-- image: rocketmq-nameserver
-- image: rocketmq
+- images: [rocketmq-nameserver]
+- images: [rocketmq]
   text: mqnamesrv
-needed: one
-holds-data: false
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge; the brokers register again

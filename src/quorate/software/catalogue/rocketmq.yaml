@@ -1,14 +1,15 @@
 name: RocketMQ's brokers
 leadership: shared
 recognise:
-- image: [rocketmq, rocketmq-broker]
-needed: one
-votes: one
-copies: copies
-writes-anywhere: true
+- images: [rocketmq, rocketmq-broker]
 settings:
   copies:
-    read: ""
     default: "1"
-replicate-with: a copy of each broker (brokerRole=SLAVE)
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+  enable-with: a copy of each broker (brokerRole=SLAVE)
+failover:
+  votes: one
 source: general knowledge; new messages go to the brokers that are there

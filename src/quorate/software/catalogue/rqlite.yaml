@@ -1,14 +1,15 @@
 name: rqlite
 leadership: elected
 recognise:
-- image: rqlite
+- images: [rqlite]
 settings:
   election-timeout:
     read: -raft-election-timeout[= ]+["']?(\w+)
     default: 1s
     unit: s
-takeover:
-  stopped: {of: election-timeout, times: [0, 2]}
-  killed: {of: election-timeout, times: [1, 3]}
-  hung: {of: election-timeout, times: [1, 3]}
+failover:
+  takes:
+    stopped: {of: election-timeout, times: [0, 2]}
+    killed: {of: election-timeout, times: [1, 3]}
+    hung: {of: election-timeout, times: [1, 3]}
 source: general knowledge

@@ -1,17 +1,18 @@
 name: SeaweedFS' volume servers
 leadership: shared
 recognise:
-- image: [seaweedfs, weed]
+- images: [seaweedfs, weed]
   text: ^volume\b|\bweed\b[^|&;\n]*\svolume\b
-needed: one
-votes: elsewhere
-copies: copies
-writes-anywhere: true
+depends-on: [seaweedfs-master]
 settings:
   copies:
-    read: ""
     default: "1"
-depends-on: seaweedfs-master
-replicate-with: -defaultReplication=001 for the masters
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+  enable-with: -defaultReplication=001 for the masters
+failover:
+  votes: elsewhere
 assumes: files with one copy, as the masters place them by default (--set copies=2 for the replication 001)
 source: documented, not measured (Replication)

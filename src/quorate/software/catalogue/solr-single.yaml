@@ -2,7 +2,8 @@ name: Solr
 rank: 60
 leadership: separate
 recognise:
-- image: solr
-needed: one
-replicate-with: SolrCloud with ZooKeeper
+- images: [solr]
+replication:
+  needed: one
+  enable-with: SolrCloud with ZooKeeper
 source: general knowledge

@@ -2,12 +2,9 @@ name: SolrCloud
 rank: 50
 leadership: shared
 recognise:
-- image: solr
+- images: [solr]
   text: ^(?:SOLR_)?ZK_(?:HOST|SERVER)S?=|^SOLR_ZK_\w+=|<solrcloud>|zkHost
-needed: one
-votes: elsewhere
-stops-without-votes: 30
-copies: copies
+depends-on: [zookeeper]
 settings:
   copies:
     read: ^SOLR_COLLECTION_REPLICAS=(\d+)
@@ -16,10 +13,15 @@ settings:
     read: zkClientTimeout\D{1,3}(\d+)
     default: 30s
     unit: ms
-takeover:
-  stopped: [0, 1]
-  killed: {of: session-timeout, times: [0.66, 1], plus: [0, 1]}
-  hung: {of: session-timeout, times: [0.66, 1], plus: [0, 1]}
-depends-on: zookeeper
-replicate-with: a replicationFactor of 2 or more for each collection
+replication:
+  needed: one
+  factor-setting: copies
+  enable-with: a replicationFactor of 2 or more for each collection
+failover:
+  votes: elsewhere
+  stops-without-votes: 30
+  takes:
+    stopped: [0, 1]
+    killed: {of: session-timeout, times: [0.66, 1], plus: [0, 1]}
+    hung: {of: session-timeout, times: [0.66, 1], plus: [0, 1]}
 source: general knowledge; how many copies a collection has stands in ZooKeeper

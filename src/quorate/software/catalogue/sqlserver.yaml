@@ -1,8 +1,9 @@
 name: Microsoft SQL Server
 leadership: separate
 recognise:
-- image: [mssql, mssql-server]
+- images: [mssql, mssql-server]
 - text: ^MSSQL_PID=
-needed: one
-replicate-with: an Always On availability group
+replication:
+  needed: one
+  enable-with: an Always On availability group
 source: general knowledge

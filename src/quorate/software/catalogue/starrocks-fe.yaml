@@ -1,12 +1,14 @@
 name: StarRocks' or Doris' frontends
 leadership: elected
 recognise:
-- image: [fe-ubuntu, starrocks-fe, doris-fe]
-- image: [starrocks, doris, allin1-ubuntu]
+- images: [fe-ubuntu, starrocks-fe, doris-fe]
+- images: [starrocks, doris, allin1-ubuntu]
   text: start_fe|fe_entrypoint|^StatefulSet \S*-fe of
-takeover:
-  stopped: [5, 30]
-  killed: [5, 30]
-  hung: [5, 30]
-starts-in-order: true
+failover:
+  takes:
+    stopped: [5, 30]
+    killed: [5, 30]
+    hung: [5, 30]
+members:
+  starts-in-order: true
 source: documented, not measured (a majority of the followers); the times are from general knowledge

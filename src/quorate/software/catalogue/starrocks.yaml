@@ -1,15 +1,18 @@
 name: StarRocks' or Doris' backends
 leadership: shared
 recognise:
-- image: [be-ubuntu, starrocks-be, doris-be]
-- image: [starrocks, doris]
+- images: [be-ubuntu, starrocks-be, doris-be]
+- images: [starrocks, doris]
   text: start_be|be_entrypoint|^StatefulSet \S*-be of
-copies: copies
+depends-on: [starrocks-fe]
 settings:
   copies:
     read: default_replication_num\s*=\s*(\d+)
     default: "3"
-votes: elsewhere
-depends-on: starrocks-fe
-grows: true
+replication:
+  factor-setting: copies
+failover:
+  votes: elsewhere
+members:
+  grows: true
 source: documented, not measured (three copies of each tablet by default)

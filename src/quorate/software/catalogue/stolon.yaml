@@ -2,24 +2,27 @@ name: Stolon
 rank: 20
 leadership: elected
 recognise:
-- image: stolon
+- images: [stolon]
   text: stolon-keeper|^STKEEPER_
-needed: one
-votes: elsewhere
-synchronous: false
-synchronous-if: synchronousReplication["']?\s*:\s*"?true
+depends-on: [etcd, consul, consul-leaving]
 settings:
   fail-interval:
     read: failInterval["']?\s*:\s*["']?(\w+)
     default: 20s
     unit: s
-takeover:
-  stopped: {of: fail-interval, plus: [5, 15]}
-  killed: {of: fail-interval, plus: [5, 15]}
-  hung: {of: fail-interval, plus: [5, 15]}
-form: [5, 15]
-resumes: true
-grows: true
-depends-on: [etcd, consul, consul-leaving]
-any-name: true
+replication:
+  needed: one
+  synchronous: false
+  synchronous-if: synchronousReplication["']?\s*:\s*"?true
+failover:
+  votes: elsewhere
+  takes:
+    stopped: {of: fail-interval, plus: [5, 15]}
+    killed: {of: fail-interval, plus: [5, 15]}
+    hung: {of: fail-interval, plus: [5, 15]}
+  recovery-takes: [5, 15]
+  resumes: true
+members:
+  any-name: true
+  grows: true
 source: general knowledge (failInterval and sleepInterval of the cluster specification)

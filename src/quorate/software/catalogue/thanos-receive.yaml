@@ -2,12 +2,13 @@ name: Thanos Receive
 rank: 40
 leadership: shared
 recognise:
-- image: thanos
+- images: [thanos]
   text: --receive\.\w+
-copies: replication-factor
 settings:
   replication-factor:
     read: --receive\.replication-factor[= ]+(\d+)
     default: "1"
-replicate-with: "--receive.replication-factor=3"
+replication:
+  factor-setting: replication-factor
+  enable-with: "--receive.replication-factor=3"
 source: general knowledge

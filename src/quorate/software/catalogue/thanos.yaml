@@ -1,7 +1,9 @@
 name: Thanos
 leadership: separate
 recognise:
-- image: thanos
-needed: one
-holds-data: false
+- images: [thanos]
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge; what counts is in the object storage

@@ -1,16 +1,18 @@
 name: PD of TiDB
 leadership: elected
 recognise:
-- image: pd
+- images: [pd]
 - text: \bpd-server\b
 settings:
   lease:
     read: ^\s*lease\s*=\s*(\d+)
     default: 3s
     unit: s
-takeover:
-  stopped: {of: lease, times: [0, 1], plus: [0, 1]}
-  killed: {of: lease, plus: [0, 3]}
-  hung: {of: lease, plus: [0, 3]}
-grows: true
+failover:
+  takes:
+    stopped: {of: lease, times: [0, 1], plus: [0, 1]}
+    killed: {of: lease, plus: [0, 3]}
+    hung: {of: lease, plus: [0, 3]}
+members:
+  grows: true
 source: documented (the lease); the election after it is from general knowledge

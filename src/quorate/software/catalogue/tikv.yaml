@@ -1,11 +1,9 @@
 name: TiKV
 leadership: shared
 recognise:
-- image: tikv
+- images: [tikv]
 - text: \btikv-server\b
-copies: copies
-stops-without-votes: 0
-zone-aware: location-labels
+depends-on: [tidb-pd]
 settings:
   copies:
     read: max-replicas\s*=\s*(\d+)
@@ -17,11 +15,16 @@ settings:
     read: raft-base-tick-interval\s*=\s*"?(\w+)
     default: 1s
     unit: s
-takeover:
-  stopped: {of: [election-ticks, tick], times: [0, 2]}
-  killed: {of: [election-ticks, tick], times: [1, 2]}
-  hung: {of: [election-ticks, tick], times: [1, 2]}
-depends-on: tidb-pd
-grows: true
-any-name: true
+replication:
+  factor-setting: copies
+  zone-aware-if: location-labels
+failover:
+  stops-without-votes: 0
+  takes:
+    stopped: {of: [election-ticks, tick], times: [0, 2]}
+    killed: {of: [election-ticks, tick], times: [1, 2]}
+    hung: {of: [election-ticks, tick], times: [1, 2]}
+members:
+  any-name: true
+  grows: true
 source: documented (raftstore's configuration); every transaction needs a timestamp of PD

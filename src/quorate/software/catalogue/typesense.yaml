@@ -1,10 +1,11 @@
 name: Typesense with several nodes
 leadership: elected
 recognise:
-- image: typesense
+- images: [typesense]
   text: --nodes\b|^TYPESENSE_NODES=
-takeover:
-  stopped: [0, 5]
-  killed: [1, 10]
-  hung: [1, 10]
+failover:
+  takes:
+    stopped: [0, 5]
+    killed: [1, 10]
+    hung: [1, 10]
 source: general knowledge

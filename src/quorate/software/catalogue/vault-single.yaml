@@ -2,16 +2,19 @@ name: Vault with a file or its memory as storage
 rank: 50
 leadership: separate
 recognise:
-- image: [vault, openbao]
+- images: [vault, openbao]
   text: storage["']?\s*[:=]?\s*\{?\s*["'](?:file|inmem)["']|server.* -dev\b|^VAULT_DEV_ROOT_TOKEN_ID=
-needed: one
-hand:
-  after: restart
-  do: "unseal it: vault operator unseal"
-  avoid: a seal stanza, with which Vault unseals itself
-  unless: ^\s*seal\s+"|"seal"\s*:|^(?:VAULT|BAO)_SEAL_TYPE=|\b(?:bank-vaults|operator) unseal\b|server.* -dev\b|^VAULT_DEV_ROOT_TOKEN_ID=
-probes:
-- read: vault status|bao status|/sys/health
-  tells: member
-replicate-with: storage "raft"
+replication:
+  needed: one
+  enable-with: storage "raft"
+members:
+  manual-steps:
+  - after: restart
+    do: "unseal it: vault operator unseal"
+    avoid: a seal stanza, with which Vault unseals itself
+    unless: ^\s*seal\s+"|"seal"\s*:|^(?:VAULT|BAO)_SEAL_TYPE=|\b(?:bank-vaults|operator) unseal\b|server.* -dev\b|^VAULT_DEV_ROOT_TOKEN_ID=
+health:
+  probes:
+  - read: vault status|bao status|/sys/health
+    tells: member
 source: general knowledge

@@ -1,7 +1,8 @@
 name: VictoriaMetrics or VictoriaLogs on one server
 leadership: separate
 recognise:
-- image: [victoria-metrics, victoria-logs]
-needed: one
-replicate-with: the cluster version, with a replicationFactor of 2
+- images: [victoria-metrics, victoria-logs]
+replication:
+  needed: one
+  enable-with: the cluster version, with a replicationFactor of 2
 source: general knowledge

@@ -2,16 +2,17 @@ name: VictoriaMetrics' or VictoriaLogs' storage nodes
 rank: 30
 leadership: shared
 recognise:
-- image: [vmstorage, vlstorage]
-- image: victoria-logs
+- images: [vmstorage, vlstorage]
+- images: [victoria-logs]
   text: ^StatefulSet \S*vlstorage\S* of
-needed: one
-votes: one
-copies: copies
-writes-anywhere: true
 settings:
   copies:
-    read: ""
     default: "1"
-replicate-with: a replicationFactor of 2 for vminsert and vmselect
+replication:
+  needed: one
+  factor-setting: copies
+  writes-anywhere: true
+  enable-with: a replicationFactor of 2 for vminsert and vmselect
+failover:
+  votes: one
 source: documented (cluster version, replication); vminsert sends new data to the nodes that are there, and its replicationFactor is not read

@@ -1,11 +1,12 @@
 name: Weaviate
 leadership: shared
 recognise:
-- image: weaviate
-copies: replication-factor
+- images: [weaviate]
 settings:
   replication-factor:
     read: ^REPLICATION_MINIMUM_FACTOR=(\d+)
     default: "1"
-replicate-with: at least three members, and a replication factor of 3 for each collection (REPLICATION_MINIMUM_FACTOR=3)
+replication:
+  factor-setting: replication-factor
+  enable-with: at least three members, and a replication factor of 3 for each collection (REPLICATION_MINIMUM_FACTOR=3)
 source: general knowledge; writes at QUORUM, its default, are assumed

@@ -2,7 +2,9 @@ name: a web server or gateway
 rank: 70
 leadership: separate
 recognise:
-- image: [proxy, gateway, router, nginx, httpd, caddy, traefik, haproxy, envoy, varnish, kong, apisix, pgpool, pgbouncer, proxysql, tidb, mysql-router, maxscale, coredns]
-needed: one
-holds-data: false
+- images: [proxy, gateway, router, nginx, httpd, caddy, traefik, haproxy, envoy, varnish, kong, apisix, pgpool, pgbouncer, proxysql, tidb, mysql-router, maxscale, coredns]
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge

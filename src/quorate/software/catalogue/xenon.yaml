@@ -2,15 +2,16 @@ name: MySQL with Xenon
 rank: 20
 leadership: elected
 recognise:
-- image: [mysql, percona, percona-server, mariadb]
+- images: [mysql, percona, percona-server, mariadb]
   text: \bxenon(?:cli)?\b
 settings:
   election-timeout:
     read: election-timeout["']?\s*:\s*(\d+)
     default: 3s
     unit: ms
-takeover:
-  stopped: {of: election-timeout, times: [1, 2], plus: [0, 2]}
-  killed: {of: election-timeout, times: [1, 2], plus: [0, 2]}
-  hung: {of: election-timeout, times: [1, 2], plus: [0, 2]}
+failover:
+  takes:
+    stopped: {of: election-timeout, times: [1, 2], plus: [0, 2]}
+    killed: {of: election-timeout, times: [1, 2], plus: [0, 2]}
+    hung: {of: election-timeout, times: [1, 2], plus: [0, 2]}
 source: documented (how_xenon_works.md, the usual configuration); the time to promote a copy is from general knowledge

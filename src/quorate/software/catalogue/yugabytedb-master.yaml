@@ -2,10 +2,11 @@ name: YugabyteDB's masters
 rank: 50
 leadership: elected
 recognise:
-- image: yugabyte
+- images: [yugabyte]
   text: (?:/|\bexec )yb-master(?![\w-])
-takeover:
-  stopped: [0, 3]
-  killed: [2, 4]
-  hung: [2, 4]
+failover:
+  takes:
+    stopped: [0, 3]
+    killed: [2, 4]
+    hung: [2, 4]
 source: documented (Handling node failures, about 3 s)

@@ -2,19 +2,22 @@ name: YugabyteDB's tablet servers
 rank: 60
 leadership: shared
 recognise:
-- image: yugabyte
+- images: [yugabyte]
 - text: \byb-tserver\b.*--
-copies: replication-factor
-zone-aware: --placement_zone
+depends-on: [yugabytedb-master]
 settings:
   replication-factor:
     read: --replication_factor[= ]+(\d+)
     default: "3"
-takeover:
-  stopped: [0, 3]
-  killed: [2, 4]
-  hung: [2, 4]
-depends-on: yugabytedb-master
-grows: true
-any-name: true
+replication:
+  factor-setting: replication-factor
+  zone-aware-if: --placement_zone
+failover:
+  takes:
+    stopped: [0, 3]
+    killed: [2, 4]
+    hung: [2, 4]
+members:
+  any-name: true
+  grows: true
 source: documented (Handling node failures, about 3 s)

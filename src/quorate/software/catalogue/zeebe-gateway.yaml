@@ -2,9 +2,11 @@ name: Zeebe's gateway
 rank: 30
 leadership: separate
 recognise:
-- image: [zeebe, camunda]
+- images: [zeebe, camunda]
   text: ^ZEEBE_STANDALONE_GATEWAY=true
-needed: one
-holds-data: false
 depends-on: [zeebe]
+replication:
+  needed: one
+storage:
+  holds-data: false
 source: general knowledge

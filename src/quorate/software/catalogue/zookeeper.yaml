@@ -1,16 +1,16 @@
 name: ZooKeeper
+rank: 40
 leadership: elected
 recognise:
-- image: kafka
+- images: [kafka]
   text: zookeeper-server-start|zookeeper_run\.sh
-- image: [pulsar, pulsar-all]
+- images: [pulsar, pulsar-all]
   text: \bpulsar zookeeper(?![\w-])
-- image: kafka
+- images: [kafka]
   ports: [2181, 2888, 3888]
-- image: zookeeper
+- images: [zookeeper]
 - text: ^ZOO_SERVERS=|^server\.\d+=\S+:2888:3888
 - ports: [2181, 2888, 3888]
-rank: 40
 settings:
   tick-time:
     read: (?:tick_?time)[=:" ]+(\d+)
@@ -19,16 +19,20 @@ settings:
   sync-limit:
     read: (?:sync_?limit)[=:" ]+(\d+)
     default: "5"
-takeover:
-  stopped: [0.8, 1.3]
-  killed: [0.5, 0.8]
-  hung: {of: [tick-time, sync-limit], plus: [0.5, 1]}
-form: [2, 8]
-start: 2
-probes:
-- read: \b(?:srvr|stat|mntr)\b|zkServer\.sh status
-  tells: group
-second-server: writes
+failover:
+  takes:
+    stopped: [0.8, 1.3]
+    killed: [0.5, 0.8]
+    hung: {of: [tick-time, sync-limit], plus: [0.5, 1]}
+  recovery-takes: [2, 8]
+members:
+  start-takes: 2
+storage:
+  second-server: writes
+health:
+  probes:
+  - read: \b(?:srvr|stat|mntr)\b|zkServer\.sh status
+    tells: group
 source: measured with ZooKeeper 3.8.0
 measured:
   stopped: [0.8, 1.3]

@@ -7,6 +7,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.software.entry import added
 from quorate.system.child_process import ChildError, ChildProcess
 from quorate.watch.what_if import Answer, Question, QuestionError
 
@@ -38,7 +39,7 @@ class WhatIf:
         # Other threads get their turn between two objects.
         encoded = {r: [orjson.dumps(obj) for obj in objects[r]] for r in (*RESOURCES, "configmaps") if r in objects}
         try:
-            output = self._child.run(pickle.dumps((question, encoded, now, self._namespace)), self._seconds)
+            output = self._child.run(pickle.dumps((question, encoded, now, self._namespace, added())), self._seconds)
         except ChildError as error:
             raise QuestionError(f"the question could not be played: {error}. Try quorate watch what-if") from None
         result: Answer | QuestionError = pickle.loads(output)

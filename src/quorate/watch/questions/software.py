@@ -18,14 +18,16 @@ def cautions(owner: Owner, lost: Sequence[str], loss: Loss) -> list[str]:
     if software.leadership == "separate" and found.holds_data and owner.kind != "Deployment":
         return [f"Each member of {software.name} has its own data: that of {names} is unavailable meanwhile."]
     out = []
-    if software.copies:
-        copies = found.settings[software.copies]
+    if software.replication.factor_setting:
+        copies = found.settings[software.replication.factor_setting]
         number = round(copies.number)
         if len(lost) > min(number, owner.wanted) - copies_needed(found, owner.wanted):
             kept = f"{number} {'copy' if number == 1 else 'copies'} ({copies.where or 'the default'})"
             out.append(f"Data that {software.name} keeps in {kept} may take no writes without {names}.")
-    if loss in software.takeover:
-        low, high = (short_duration(round(seconds * SECOND)) for seconds in found.seconds(software.takeover[loss]))
+    if loss in software.failover.takes:
+        low, high = (
+            short_duration(round(seconds * SECOND)) for seconds in found.seconds(software.failover.takes[loss])
+        )
         time = high if low == high else f"up to {high}"
         if software.leadership == "elected":
             out.append(

@@ -1,0 +1,93 @@
+"""Read the catalogue entries of a user: the files ID.yaml in the folders of --software-dir."""
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from pathlib import Path
+from typing import Any, get_args, get_origin
+
+from msgspec import Struct, structs
+
+from quorate.errors import ConfigError
+from quorate.kube.config import Field, document
+from quorate.software import entry
+from quorate.software.entry import Entry, Software
+from quorate.software.recognition import SettingError, number_of
+
+
+def read(folders: Iterable[Path]) -> tuple[Software, ...]:
+    """Return their entries. A file replaces that of its name in an earlier folder. Raises ConfigError, with file and line."""
+    files = {file.stem: file for folder in folders for file in _files(folder)}
+    ids = {*entry.catalogue(), *files}
+    return tuple(_software(file, ids) for file in files.values())
+
+
+def _files(folder: Path) -> list[Path]:
+    # Hidden files are an editor's, or those by which Kubernetes mounts a ConfigMap.
+    files = sorted(file for pattern in ("[!.]*.yaml", "[!.]*.yml") for file in folder.glob(pattern))
+    if not files:
+        raise ConfigError(f"{folder}: {'has no file ID.yaml' if folder.is_dir() else 'no such folder'}")
+    return files
+
+
+def _content(file: Path) -> bytes:
+    try:
+        return file.read_bytes()
+    except OSError as error:
+        raise ConfigError(f"{file}: {error.strerror}") from None
+
+
+def _software(file: Path, ids: Collection[str]) -> Software:
+    top = document(_content(file), str(file))
+    found = top.read(Entry)
+    for field, kind in _fields(top, Entry):
+        _check(field, kind, found.settings, ids)
+    script = ""
+    if name := found.failover.switchover_hook.script:
+        paths = [path for folder in (file.with_name("hooks"), entry.HOOKS) if (path := folder / name).is_file()]
+        if not paths or Path(name).name != name:
+            raise top["failover"]["switchover-hook"]["script"].error(
+                f"no such file in {file.with_name('hooks')}: {name}"
+            )
+        script = _content(paths[0]).decode("utf-8", "replace")
+    return entry.software_of(file.stem, found, script)
+
+
+def _fields(field: Field, kind: Any) -> Iterator[tuple[Field, Any]]:
+    """Yield a value and all that are written within it, each with its type."""
+    yield field, kind
+    if get_origin(kind) is tuple:
+        inner = [(item, get_args(kind)[0]) for item in field.each()]
+    elif not isinstance(field.value, dict):
+        inner = []
+    elif get_origin(kind) is dict:
+        inner = [(field[key], get_args(kind)[1]) for key in field.value]
+    else:
+        sections = [one for one in (kind, *get_args(kind)) if isinstance(one, type) and issubclass(one, Struct)]
+        inner = [(field[f.encode_name], f.type) for section in sections for f in structs.fields(section)]
+    for item, of_item in inner:
+        if item.is_set and item.value != "":
+            yield from _fields(item, of_item)
+
+
+def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[str]) -> None:
+    """Raise ConfigError for what a type cannot tell."""
+    if kind in (entry.Pattern, entry.Capture):
+        try:
+            groups = re.compile(field.value).groups
+        except (re.error, OverflowError, RecursionError) as error:
+            raise field.error(f"is not a regular expression: {error}") from None
+        if kind == entry.Capture and not groups:
+            raise field.error(r"needs a group around the value, as in timeout=(\d+)")
+    elif kind == entry.SettingName or field.path[-1:] == ("of",):
+        field.names("setting", settings)
+    elif kind == entry.EntryId:
+        field.names("entry", ids)
+    elif kind is entry.Sign and not any(field.value.values()):
+        raise field.error("matches all software: write images, text or ports")
+    elif kind is entry.Setting:
+        try:
+            number_of(field.value["default"], field.value.get("unit", ""), "default")
+        except SettingError as error:
+            raise field["default"].error(str(error)) from None
+    elif tuple[float, float] in get_args(kind) and isinstance(field.value, list) and field.value[0] > field.value[1]:
+        raise field.error("write the lower number first")
