@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from types import NoneType, UnionType
-from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, overload
+from typing import Annotated, Any, Literal, TypeVar, Union, dataclass_transform, get_args, get_origin, overload
 
 import msgspec
 
@@ -25,7 +25,8 @@ Texts = str | tuple[str, ...]
 _KINDS = {str: "a text", bool: "true or false", int: "a whole number", float: "a number", dict: "a map", list: "a list"}
 
 
-class Section(msgspec.Struct, forbid_unknown_fields=True, kw_only=True, rename="kebab"):
+@dataclass_transform(frozen_default=True, kw_only_default=True, field_specifiers=(msgspec.field,))
+class Section(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True, rename="kebab"):
     """The base of the maps in a file. A ValueError of `__post_init__` is reported at the map."""
 
 
