@@ -100,7 +100,7 @@ def test_the_listed_commands_import_nothing_that_help_does_not_need() -> None:
     )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert "rehearse" in done.stdout
-    heavy = {"yaml", "cryptography", "urllib3", "asyncio", "pydantic", "rich", "quorate.cli.up", "quorate.kernel"}
+    heavy = {"yaml", "cryptography", "urllib3", "asyncio", "pydantic", "rich", "quorate.cli.up", "quorate.kube"}
     assert not heavy & set(done.stderr.split())
 
 

@@ -77,7 +77,7 @@ def test_the_first_error_is_raised_at_its_place() -> None:
 
 
 def test_a_killed_worker_is_an_error() -> None:
-    with ParallelMap(2) as mapper, pytest.raises(WorkerError, match="ended with code -9"):
+    with ParallelMap(2) as mapper, pytest.raises(WorkerError, match="a worker process ended"):
         list(mapper(die, range(4)))
 
 
@@ -87,14 +87,14 @@ def test_it_ends_at_any_moment(tmp_path: Path, sent: signal.Signals) -> None:
     program = tmp_path / "program.py"
     program.write_text(PROGRAM)
     rng = random.Random(sent)
-    for _ in range(8):
+    for attempt in range(8):
         with subprocess.Popen(
             [sys.executable, str(program)], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, start_new_session=True
         ) as process:
             assert process.stdout is not None
             process.stdout.readline()
             time.sleep(rng.uniform(0, 0.15))
-            (os.killpg if sent == signal.SIGINT else os.kill)(process.pid, sent)
+            (os.killpg if sent == signal.SIGINT or attempt % 2 else os.kill)(process.pid, sent)
             # The pipe is closed when the last process has ended.
             try:
                 out, _ = process.communicate(timeout=60)

@@ -66,6 +66,6 @@ def test_nothing_is_imported_without_a_cluster(pytester: pytest.Pytester) -> Non
 
         def test_it():
             assert "quorate.testing.plugin" in sys.modules
-            assert "quorate.assemble" not in sys.modules and "aiohttp" not in sys.modules
+            assert "quorate.simulator" not in sys.modules and "aiohttp" not in sys.modules
     """)
     pytester.runpytest_subprocess().assert_outcomes(passed=1)

@@ -1,47 +1,39 @@
-"""Signals that end a command: as exits, as interrupts, or as callbacks of the event loop."""
+"""Signals that end a command: as exits, as interrupts, as callbacks of the event loop, or put off for a moment.
+
+Signals that are ignored (nohup, a job in the background) stay so. Call these functions in the main thread.
+"""
 
 import signal
 import sys
-from collections.abc import Callable, Collection, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import AbstractContextManager, contextmanager
 from types import FrameType
 
-
-@contextmanager
-def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], None]) -> Iterator[None]:
-    """Call `callback` in the event loop on these signals, as far as the system has them. Call it in the main thread.
-
-    SIGHUP stays ignored if it is: nohup does that.
-    """
-    import asyncio  # takes longer than most commands that need only the other functions here
-
-    loop = asyncio.get_running_loop()
-    old = {number: signal.getsignal(number) for number in signal.Signals if number.name in names}
-    handled = [n for n, handler in old.items() if n.name != "SIGHUP" or handler != signal.SIG_IGN]
-    for number in handled:
-        signal.signal(number, lambda n, _: loop.call_soon_threadsafe(callback, signal.Signals(n)))
-    try:
-        yield
-    finally:
-        for number in handled:
-            signal.signal(number, old[number])
-
-
-SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP") if hasattr(signal, name)]
+SIGNALS = [number for number in signal.Signals if number.name in ("SIGINT", "SIGTERM", "SIGHUP")]
 MAX_EXIT_SECONDS = 10
 
 
 @contextmanager
-def exit_on_signals() -> Iterator[None]:
-    """Raise SystemExit on signals. Ignored ones (nohup) stay ignored."""
-    old_handlers = {
-        number: signal.signal(number, _exit) for number in SIGNALS if signal.getsignal(number) != signal.SIG_IGN
-    }
+def _handled(numbers: Iterable[int], handler: Callable[[int, FrameType | None], object]) -> Iterator[None]:
+    old_handlers = {number: signal.signal(number, handler) for number in numbers}
     try:
         yield
     finally:
-        for number, handler in old_handlers.items():
-            signal.signal(number, handler)
+        for number, old_handler in old_handlers.items():
+            signal.signal(number, old_handler)
+
+
+def _not_ignored() -> list[signal.Signals]:
+    return [number for number in SIGNALS if signal.getsignal(number) != signal.SIG_IGN]
+
+
+@contextmanager
+def exit_on_signals() -> Iterator[None]:
+    """Raise SystemExit on signals, so that a command cleans up: workers, partial files, the settings of the terminal."""
+    try:
+        with _handled(_not_ignored(), _exit):
+            yield
+    finally:
         if hasattr(signal, "alarm"):
             signal.alarm(0)
 
@@ -53,13 +45,34 @@ def _exit(number: int, frame: FrameType | None) -> None:
     sys.exit(128 + number)
 
 
+def interrupted_by_signals() -> AbstractContextManager[None]:
+    """Let a closed terminal and SIGTERM raise KeyboardInterrupt, as Ctrl-C does."""
+    return _handled(_not_ignored(), signal.default_int_handler)
+
+
+def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], None]) -> AbstractContextManager[None]:
+    """Call `callback` in the event loop on these signals, as far as the system has them. Only SIGHUP stays ignored.
+
+    asyncio's add_signal_handler exists only on Unix.
+    """
+    import asyncio  # takes longer than most commands that need only the other functions here
+
+    loop = asyncio.get_running_loop()
+    numbers = [n for n in signal.Signals if n.name in names and (n.name != "SIGHUP" or n in _not_ignored())]
+    return _handled(numbers, lambda number, _: loop.call_soon_threadsafe(callback, signal.Signals(number)))
+
+
 @contextmanager
-def interrupted_by_signals() -> Iterator[None]:
-    """Let a closed terminal and SIGTERM interrupt as Ctrl-C does: `run` first completes what must not stay half done."""
-    numbers = [getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name)]
-    old = {n: signal.signal(n, signal.default_int_handler) for n in numbers if signal.getsignal(n) != signal.SIG_IGN}
+def signals_blocked() -> Iterator[None]:
+    """Put signals off until the end of the block. Threads and processes that start in it keep them blocked.
+
+    A handler that raises would leave work half done, and is ignored in finalizers and at some moments of an import.
+    """
+    if not hasattr(signal, "pthread_sigmask"):
+        yield
+        return
+    old_mask = signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
     try:
         yield
     finally:
-        for number, handler in old.items():
-            signal.signal(number, handler)
+        signal.pthread_sigmask(signal.SIG_SETMASK, old_mask)
