@@ -16,6 +16,7 @@ from urllib.parse import quote, urlsplit
 import orjson
 from aiohttp import web
 
+from quorate.report.data import json_bytes
 from quorate.system.http_server import TEXT, RequestError, Route, RouteRequest, RouteServer
 from quorate.watch.overview import Overview
 from quorate.watch.what_if import Answer, Event, Question, QuestionError
@@ -114,21 +115,21 @@ def _data_routes(overview: Overview) -> dict[str, Route]:
     def timeline(request: RouteRequest) -> bytes:
         before = _number(request, "before") if "before" in request.query else None
         limit = min(_number(request, "limit"), MAX_ENTRIES) if "limit" in request.query else DEFAULT_ENTRIES
-        return orjson.dumps(list(overview.timeline(before, request.query.get("workload", ""), limit)))
+        return json_bytes(list(overview.timeline(before, request.query.get("workload", ""), limit)))
 
     return {
         "/api/events": Route(lambda _: _events(overview)),
-        "/api/workloads": Route(lambda _: orjson.dumps(overview.update(0, 0))),
+        "/api/workloads": Route(lambda _: json_bytes(overview.update(0, 0))),
         "/api/timeline": Route(timeline),
-        "/api/past": Route(lambda r: orjson.dumps(list(overview.workloads_at(_number(r, "at"))))),
-        "/api/points": Route(lambda r: orjson.dumps(list(overview.points(r.query.get("workload", ""))))),
+        "/api/past": Route(lambda r: json_bytes(list(overview.workloads_at(_number(r, "at"))))),
+        "/api/points": Route(lambda r: json_bytes(list(overview.points(r.query.get("workload", ""))))),
     }
 
 
 def _events(overview: Overview) -> Iterator[bytes]:
     update = overview.update(0, 0)
     while True:
-        yield orjson.dumps(update)
+        yield json_bytes(update)
         update = overview.update(update.version, HEARTBEAT)
 
 
@@ -149,7 +150,7 @@ def _answer(what_if: Callable[[Question], Answer] | None, request: RouteRequest)
     match body:
         case {"event": event, "target": str(target)} if event in get_args(Event):
             try:
-                return orjson.dumps(what_if(Question(event, target)))
+                return json_bytes(what_if(Question(event, target)))
             except QuestionError as error:
                 raise RequestError(422, str(error)) from None
     raise RequestError(400, f'Send JSON with "target", and with "event": one of {", ".join(get_args(Event))}.')
