@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from quorate.cli.main import main
-from quorate.simulator.server.serving import WorldApi
+from quorate.simulator.server.api import WorldApi
 from quorate.testing import Cluster
 
 Run = Callable[..., tuple[int, str, str]]

@@ -133,7 +133,7 @@ def test_a_world_is_served_without_signals_of_unix() -> None:
 def test_commands_need_no_module_that_only_unix_has() -> None:
     code = (
         "import sys; sys.modules.update(dict.fromkeys(('fcntl', 'termios', 'pwd', 'grp', 'resource')))\n"
-        "import quorate.diagnose.diagnosing, quorate.simulator.server.serving, quorate.simulator.server.serve, quorate.simulator.server.persistence\n"
+        "import quorate.diagnose.diagnosing, quorate.simulator.server.api, quorate.simulator.server.serve, quorate.simulator.server.persistence\n"
         "from quorate.cli.main import main; main(['rehearse', 'examples/etcd.yaml', '--drill', 'pod-delete', '--no-fixes'])"
     )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False, cwd=ROOT)

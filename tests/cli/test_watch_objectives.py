@@ -16,8 +16,8 @@ from quorate.diagnose.target import Target
 from quorate.monitoring.alerting import rules
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool
-from quorate.monitoring.slo.alerts import ALERTS
 from quorate.monitoring.slo.objective import BURN_ALERT, DAY
+from quorate.monitoring.slo.rules import ALERTS
 
 ROOT = Path(__file__).parents[2]
 EXAMPLES = str(ROOT / "examples" / "slos")

@@ -12,7 +12,7 @@ from tests.programs import OURS, program
 
 from quorate.checks.alerts.routing import Delivery, delivery
 from quorate.cli.main import main
-from quorate.monitoring.routing.mute_times import time_intervals
+from quorate.monitoring.routing import time_intervals
 
 Run = Callable[[str], tuple[int, str, str]]
 BOTH = "--page https://example.com/page --ticket webhook:/etc/hook"

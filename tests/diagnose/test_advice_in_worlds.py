@@ -18,10 +18,9 @@ from quorate.diagnose.steps import is_complete
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import MINUTE, WallClock
 from quorate.model.kubectl import shell_lines
-from quorate.simulator.server.background import Background
+from quorate.simulator.server.api import WorldApi
 from quorate.simulator.server.kubeconfig import write_kubeconfig
-from quorate.simulator.server.serve import ServingOptions
-from quorate.simulator.server.serving import WorldApi
+from quorate.simulator.server.serve import Background, ServingOptions
 
 pytestmark = pytest.mark.skipif(shutil.which("kubectl") is None, reason="needs kubectl")
 

@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from quorate.simulator.server.certificates import private_pem
+from quorate.simulator.server.credentials import private_pem
 from quorate.testing import Cluster, KubectlError
 
 pytestmark = [

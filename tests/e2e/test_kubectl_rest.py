@@ -102,7 +102,7 @@ def test_the_other_generators(kubectl: Kubectl, words: tuple[str, ...], made: st
 
 
 def test_a_tls_secret_a_cronjobs_job_and_a_token(kubectl: Kubectl, tmp_path: Path) -> None:
-    from quorate.simulator.server.certificates import CertificateAuthority
+    from quorate.simulator.server.credentials import CertificateAuthority
 
     pair = CertificateAuthority().client("web", ())
     (tmp_path / "crt").write_bytes(pair.certificate)

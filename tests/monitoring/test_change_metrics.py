@@ -11,7 +11,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.monitoring import change_metrics
 from quorate.monitoring.change_metrics import CLAIMS, SETS, ChangeMetrics
 from quorate.monitoring.restore_drills import drill_namespace
-from quorate.simulator.server.serving import WorldApi
+from quorate.simulator.server.api import WorldApi
 from quorate.simulator.world import WorldConfig, create_world
 
 Obj = dict[str, Any]

@@ -16,9 +16,8 @@ from quorate.cli.main import app
 from quorate.diagnose.alerts import Alert, playbook_for, target_of, targets_of_alerts
 from quorate.kube.clock import SECOND
 from quorate.monitoring.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml
-from quorate.monitoring.joined import JOINED
-from quorate.monitoring.metrics import all_metrics, render
-from quorate.monitoring.slo.alerts import ALERTS
+from quorate.monitoring.metrics import JOINED, all_metrics, render
+from quorate.monitoring.slo.rules import ALERTS
 from quorate.simulator.world import create_world
 
 PAGES = Path(__file__).parents[2] / "docs" / "alerts"

@@ -2,8 +2,7 @@
 
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.simulator.apiserver.client import LocalClient
-from quorate.simulator.server.snapshot import pack, unpack
-from quorate.simulator.snapshots import restore_world, take_snapshot
+from quorate.simulator.server.snapshots import pack, restore_world, take_snapshot, unpack
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 

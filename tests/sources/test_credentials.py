@@ -14,7 +14,7 @@ import pytest
 import yaml
 from tests.simulator.server.echo_server import EchoServer, Proxy, SocksProxy, running
 
-from quorate.simulator.server.certificates import CertificateAuthority
+from quorate.simulator.server.credentials import CertificateAuthority
 from quorate.sources.cluster import user_credentials
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import ClusterClient

@@ -10,7 +10,7 @@ from contextlib import ExitStack, closing, suppress
 import pytest
 from aiohttp import web
 
-from quorate.simulator.server.certificates import CertificateAuthority, CertificateFiles
+from quorate.simulator.server.credentials import CertificateAuthority, CertificateFiles
 from quorate.simulator.server.serve import _tls
 from quorate.system import http_server
 from quorate.system.http_server import RequestError, read_body, serving

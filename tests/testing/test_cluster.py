@@ -11,8 +11,8 @@ import pytest
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
-from quorate.simulator.server.background import Background, WorldStoppedError
-from quorate.simulator.server.serving import WorldApi
+from quorate.simulator.server.api import WorldApi
+from quorate.simulator.server.serve import Background, WorldStoppedError
 from quorate.sources.manifests.reader import ManifestError
 from quorate.testing import ClientMissingError, Cluster, WaitTimeoutError, apply
 from quorate.testing.cluster import in_memory_world
@@ -63,7 +63,7 @@ def test_an_internal_error_is_raised(cluster_factory) -> None:
 
 def test_a_server_that_does_not_start_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     released = threading.Event()
-    monkeypatch.setattr("quorate.simulator.server.background.START_STOP_TIMEOUT", 0.05)
+    monkeypatch.setattr("quorate.simulator.server.serve.START_STOP_TIMEOUT", 0.05)
     monkeypatch.setattr(WorldApi, "trust", lambda *_: released.wait(30))
     before = set(threading.enumerate())
     with pytest.raises(WorldStoppedError, match=r"did not start within 0.05 s"):

@@ -26,7 +26,7 @@ from quorate.diagnose.target import TargetError
 from quorate.kube.clock import EPOCH, HOUR, MINUTE, SECOND
 from quorate.kube.indexer import Indexer
 from quorate.model.evidence import Evidence
-from quorate.simulator.server.certificates import CertificateAuthority
+from quorate.simulator.server.credentials import CertificateAuthority
 from quorate.watch.notify import delivering, notifying
 from quorate.watch.notify.destinations import parse_destination
 from quorate.watch.notify.notifications import DeliveryError, post

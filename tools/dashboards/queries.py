@@ -1,7 +1,7 @@
 """Parts of queries. Each selector is reduced by `max by` before it is joined or summed: two exporters may report the same object."""
 
+from quorate.monitoring.alerting import SET as SET
 from quorate.monitoring.indicators import INDICATORS
-from quorate.monitoring.recording import SET as SET
 
 # The executive dashboard shows any number of sets. "All" is .*, which also matches a series without the label.
 CLUSTERS = 'cluster=~"$cluster"'

@@ -26,7 +26,7 @@ def snapshot() -> None:
 @world_kubeconfig
 def save(file: Path, kubeconfig: Path | None) -> None:
     """Save all objects of the running world, its revision, time and seed to one file (mode 0600)."""
-    from quorate.simulator.server.snapshot import unpack, write_snapshot
+    from quorate.simulator.server.snapshots import unpack, write_snapshot
     from quorate.simulator.server.world_client import WorldClient
 
     raw = WorldClient(kubeconfig).snapshot()
@@ -43,7 +43,7 @@ def save(file: Path, kubeconfig: Path | None) -> None:
 def restore(file: Path, data_dir: Path) -> None:
     """Create a data folder from a snapshot. (A running world cannot be restored: its clients have seen later changes.)"""
     from quorate.simulator.server.persistence import Persistence
-    from quorate.simulator.server.snapshot import read_snapshot
+    from quorate.simulator.server.snapshots import read_snapshot
 
     saved = read_snapshot(file)
     with closing(Persistence(data_dir)) as persistence:

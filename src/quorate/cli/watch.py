@@ -169,7 +169,7 @@ def watch(
         refuse_if(has_options, f"write the options after the command: quorate watch {ctx.invoked_subcommand} OPTIONS")
         return 0
     from quorate.monitoring.objectives import read_objectives
-    from quorate.monitoring.routing.receivers import is_url
+    from quorate.monitoring.routing import is_url
     from quorate.sources.alertmanager import Alertmanager
     from quorate.watch.notify.destinations import parse_destination
     from quorate.watch.serving import ServingOptions

@@ -337,8 +337,7 @@ def routes(
 ) -> None:
     """Print a configuration for Alertmanager: pages apart from tickets, one group for each incident."""
     from quorate.kube import go_yaml
-    from quorate.monitoring.routing.receivers import MailServer, receiver, watch_receiver
-    from quorate.monitoring.routing.routes import configuration, gaps, operator_secret
+    from quorate.monitoring.routing import MailServer, configuration, gaps, operator_secret, receiver, watch_receiver
 
     refuse_if(output != "operator" and (namespace or name != SECRET), "--name and --namespace are for -o operator")
     refuse_if(watch_token_file and not watch, "--watch-token-file is for --watch URL")
@@ -369,7 +368,7 @@ def about(option: str) -> Iterator[None]:
 def _intervals(option: str, texts: Sequence[str]) -> list[dict[str, Any]]:
     from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-    from quorate.monitoring.routing.mute_times import time_intervals
+    from quorate.monitoring.routing import time_intervals
 
     out = []
     for text in texts:

@@ -1,9 +1,124 @@
-"""The indicators M1 to M15 of the guide, as data: what each measures, with which expression, and against which target."""
+"""The indicators of a StatefulSet's health, as data: what each measures, with which PromQL, and against which threshold."""
 
 from dataclasses import dataclass
 from typing import Literal
 
-from quorate.monitoring import indicator_queries as queries
+from quorate.monitoring.alerting import expand, with_job
+
+# The PromQL of the indicators. It selects any job of kube-state-metrics. An absent metric gives no series, never 0.
+
+SET, CLAIM = "cluster, namespace, statefulset", "cluster, namespace, persistentvolumeclaim"
+
+
+def _plain(expr: str) -> str:
+    return with_job(expand(expr), "").replace("{}", "")
+
+
+def _counted(metric: str, matchers: str, window: str) -> str:
+    """Like increase(), which misses the first event of a series that is born with it, such as that of a new status."""
+    series = f"{metric}{{{matchers}}}"
+    born = f"({series} unless {series} offset {window}) and on (cluster, job, instance) up offset {window} == 1"
+    return f"{born} or increase({series}[{window}])"
+
+
+def _owners(series: str) -> str:
+    return f'label_replace({series}, "statefulset", "$1", "owner_name", "(.*)")'
+
+
+_OWNER = 'kube_pod_owner{owner_kind="StatefulSet"}'
+_OPERATIONS, _ATTACH = "storage_operation_duration_seconds", 'operation_name="volume_attach"'
+_ATTEMPTS = f"sum by (cluster, volume_plugin) ({_counted(f'{_OPERATIONS}_count', _ATTACH, '1d')})"
+_FAILURES = _counted(f"{_OPERATIONS}_count", _ATTACH + ', status!="success"', "1d")
+_CONTROLLERS = 'job="kube-controller-manager"'
+_ERRORS = _counted("rest_client_requests_total", _CONTROLLERS + ', code!~"[1-4].."', "7d")
+
+AVAILABILITY = f"1 - max by ({SET}) (avg_over_time(quorate:without_quorum:bool[30d]))"
+
+ATTACH_SUCCESS = f"""\
+1 - (
+  sum by (cluster, volume_plugin) ({_FAILURES})
+  or 0 * {_ATTEMPTS}
+) / ({_ATTEMPTS} > 0)"""
+
+FSYNC = _plain("""\
+with_set_of_pod(
+  histogram_quantile(0.99, sum by (cluster, namespace, pod, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) >= 0
+)""")
+
+BACKUP_AGE = _plain(f"""\
+time() - max by (cluster, schedule) (velero_backup_last_successful_timestamp{{schedule!=""}})
+or Inf * max by (cluster, schedule) (
+  velero_backup_failure_total{{schedule!=""}} > 0 or velero_backup_partial_failure_total{{schedule!=""}} > 0
+)
+or with_set_of_claim(
+  (
+    min by ({CLAIM}) (
+      quorate_world_time_seconds - on (cluster, job, instance) group_right () quorate_claim_last_volumesnapshot_time_seconds
+    )
+    or Inf * count by ({CLAIM}) (quorate_volumesnapshot_ready == 0)
+  )
+  and on ({CLAIM}) kube_persistentvolumeclaim_info
+)""")
+
+ROLLOUT_SUCCESS = f"""\
+sum by ({SET}) (increase(quorate_rollout_total{{result="completed"}}[30d]))
+/ (sum by ({SET}) (increase(quorate_rollout_total{{result=~"completed|reverted"}}[30d])) > 0)"""
+
+DELETED_CLAIMS = """\
+max by (cluster, namespace) (round(increase(quorate_claims_deleted_total{namespace!~"restore-drill-.*"}[30d])))"""
+
+IOPS = """\
+max by (cluster, instance, device) (rate(node_disk_reads_completed_total[5m]) + rate(node_disk_writes_completed_total[5m]))"""
+
+ATTACH_LATENCY = _plain(f"""\
+with_set_of_claim(max by ({CLAIM}) (quorate_volume_attach_seconds))
+or histogram_quantile(0.95,
+  sum by (cluster, volume_plugin, le) (rate({_OPERATIONS}_bucket{{{_ATTACH}, status="success"}}[1h]))
+) >= 0""")
+
+ELECTIONS = _plain(f"""\
+clamp_min(sum by ({SET}) (
+  max by ({SET}) (
+    with_set_of_pod(
+      round(increase(etcd_server_leader_changes_seen_total[7d])) - resets(etcd_server_leader_changes_seen_total[7d])
+    )
+  )
+  or
+  1 - count by ({SET}, pod) (max by ({SET}, pod, uid) ({_owners(f"max_over_time({_OWNER}[7d])")}))
+    and on (cluster, namespace, pod) max_over_time(etcd_server_leader_changes_seen_total[7d])
+), 0)""")
+
+PENDING = f"""\
+max by ({SET}, pod) (
+  (
+    max by (cluster, namespace, pod, uid) (kube_pod_status_scheduled_time - kube_pod_created)
+    or
+    scalar(max(quorate_world_time_seconds) or vector(time())) - max by (cluster, namespace, pod, uid) (kube_pod_created)
+      and on (cluster, namespace, pod, uid) kube_pod_status_scheduled{{condition="false"}} == 1
+  )
+  * on (cluster, namespace, pod, uid) group_right () max by ({SET}, pod, uid) ({_owners(_OWNER)})
+)"""
+
+CONTROLLER_ERRORS = f"""\
+round(sum by (cluster) ({_ERRORS}))
+or 0 * count by (cluster) (rest_client_requests_total{{{_CONTROLLERS}}})"""
+
+DISK_USAGE = _plain(f"""\
+with_set_of_claim(
+  max by ({CLAIM}) (
+    1 - kubelet_volume_stats_available_bytes / (kubelet_volume_stats_capacity_bytes > 0)
+    or label_replace(kubelet_volume_stats_inodes_used / (kubelet_volume_stats_inodes > 0), "of", "inodes", "", "")
+  )
+)""")
+
+RESTORE_TIME = f"""\
+Inf * max by ({SET}) (quorate_restore_drill_verdict{{verdict="failed"}} == 1)
+or max by ({SET}) (quorate_restore_drill_seconds)"""
+
+BURN = f"max by ({SET}, slo) (quorate:slo_burn:rate_1h)"
+
+
+# The indicators M1 to M15 of the guide, as data: what each measures, with which expression, and against which target.
 
 Unit = Literal["ratio", "seconds", "count", "per-second", "factor"]
 Comparison = Literal[">=", "<", "<="]
@@ -44,7 +159,7 @@ INDICATORS = (
     Indicator(
         "M1",
         "Pod availability",
-        queries.AVAILABILITY,
+        AVAILABILITY,
         ("quorate:without_quorum:bool",),
         RULES,
         "99.9% a month",
@@ -55,7 +170,7 @@ INDICATORS = (
     Indicator(
         "M2",
         "Attach success",
-        queries.ATTACH_SUCCESS,
+        ATTACH_SUCCESS,
         ("storage_operation_duration_seconds_count",),
         CONTROLLER_MANAGER,
         "99.95%",
@@ -77,7 +192,7 @@ INDICATORS = (
     Indicator(
         "M4",
         "Commit latency",
-        queries.FSYNC,
+        FSYNC,
         ("etcd_disk_wal_fsync_duration_seconds_bucket",),
         "etcd; for the whole commit, the client's metric with `--query M4=EXPR` in seconds",
         "< 50ms",
@@ -88,7 +203,7 @@ INDICATORS = (
     Indicator(
         "M5",
         "Backup success",
-        queries.BACKUP_AGE,
+        BACKUP_AGE,
         ("velero_backup_last_successful_timestamp", "quorate_claim_last_volumesnapshot_time_seconds"),
         f"Velero, or {QUORATE} for VolumeSnapshots",
         "99.9%; here < 26h old",
@@ -99,7 +214,7 @@ INDICATORS = (
     Indicator(
         "M6",
         "Rollout success",
-        queries.ROLLOUT_SUCCESS,
+        ROLLOUT_SUCCESS,
         ("quorate_rollout_total",),
         QUORATE,
         "100%",
@@ -110,7 +225,7 @@ INDICATORS = (
     Indicator(
         "M7",
         "Deleted claims",
-        queries.DELETED_CLAIMS,
+        DELETED_CLAIMS,
         ("quorate_claims_deleted_total",),
         QUORATE,
         "0 a month",
@@ -121,7 +236,7 @@ INDICATORS = (
     Indicator(
         "M8",
         "Storage IOPS",
-        queries.IOPS,
+        IOPS,
         ("node_disk_reads_completed_total", "node_disk_writes_completed_total"),
         "node-exporter; for a volume, its driver's or cloud's metric with `--query M8=EXPR`",
         "baseline + 50%",
@@ -132,7 +247,7 @@ INDICATORS = (
     Indicator(
         "M9",
         "Attach latency",
-        queries.ATTACH_LATENCY,
+        ATTACH_LATENCY,
         ("quorate_volume_attach_seconds", "storage_operation_duration_seconds_bucket"),
         f"{QUORATE}, or kube-controller-manager",
         "< 30s",
@@ -143,7 +258,7 @@ INDICATORS = (
     Indicator(
         "M10",
         "Leader elections",
-        queries.ELECTIONS,
+        ELECTIONS,
         ("etcd_server_leader_changes_seen_total",),
         "etcd; for other software, its exporter with `--query M10=EXPR`",
         "< 1 a week",
@@ -154,7 +269,7 @@ INDICATORS = (
     Indicator(
         "M11",
         "Time pending",
-        queries.PENDING,
+        PENDING,
         ("kube_pod_created", "kube_pod_status_scheduled_time"),
         KSM,
         "< 60s",
@@ -165,7 +280,7 @@ INDICATORS = (
     Indicator(
         "M12",
         "Controller errors",
-        queries.CONTROLLER_ERRORS,
+        CONTROLLER_ERRORS,
         ('rest_client_requests_total{job="kube-controller-manager"}',),
         CONTROLLER_MANAGER,
         "0 a week",
@@ -176,7 +291,7 @@ INDICATORS = (
     Indicator(
         "M13",
         "Disk usage",
-        queries.DISK_USAGE,
+        DISK_USAGE,
         ("kubelet_volume_stats_available_bytes", "kubelet_volume_stats_capacity_bytes"),
         "the kubelets, if the CSI driver has NodeGetVolumeStats",
         "< 80%",
@@ -187,7 +302,7 @@ INDICATORS = (
     Indicator(
         "M14",
         "Restore time",
-        queries.RESTORE_TIME,
+        RESTORE_TIME,
         ("quorate_restore_drill_verdict",),
         f"{QUORATE}, after `quorate drill restore`",
         "< 1h",
@@ -198,7 +313,7 @@ INDICATORS = (
     Indicator(
         "M15",
         "Error budget burn",
-        queries.BURN,
+        BURN,
         ("quorate:slo_burn:rate_1h",),
         RULES,
         "by policy; here <= 3x",

@@ -8,7 +8,7 @@ from typing import Any
 
 import urllib3
 
-from quorate.monitoring.routing.receivers import is_url
+from quorate.monitoring.routing import is_url
 from quorate.sources.alerts import InputError
 from quorate.system.http_client import NoResponseError, json_of, pool_manager, request
 

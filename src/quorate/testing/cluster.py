@@ -20,13 +20,11 @@ from quorate.kube.errors import StatusError
 from quorate.kube.times import parse_duration, parse_time
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.server.background import Background
-from quorate.simulator.server.certificates import new_token
+from quorate.simulator.server.api import WATCH_CACHE_SIZE, WorldApi
+from quorate.simulator.server.credentials import new_token
 from quorate.simulator.server.kubeconfig import kubeconfig, write_kubeconfig
-from quorate.simulator.server.serve import ServingOptions
-from quorate.simulator.server.serving import WATCH_CACHE_SIZE, WorldApi
-from quorate.simulator.server.snapshot import pack, read_snapshot, write_snapshot
-from quorate.simulator.snapshots import restore_world, take_snapshot
+from quorate.simulator.server.serve import Background, ServingOptions
+from quorate.simulator.server.snapshots import pack, read_snapshot, restore_world, take_snapshot, write_snapshot
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.testing import clients, conditions
 from quorate.testing.applying import Manifests, apply

@@ -16,8 +16,7 @@ from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import SelectorIndex, selector
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
-from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
-from quorate.monitoring.slo.windows import LONGEST
+from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
 from quorate.watch.entries import entries_between
 from quorate.watch.groups import CLAIMS, DEPLOYMENTS, OWNERS, SETS, Group, parts_of, workloads_of_pod

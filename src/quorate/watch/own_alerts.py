@@ -8,9 +8,8 @@ from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
-from quorate.monitoring.routing.routes import NEVER_SILENCED
-from quorate.monitoring.slo.objective import Objective
-from quorate.monitoring.slo.windows import windows
+from quorate.monitoring.routing import NEVER_SILENCED
+from quorate.monitoring.slo.objective import Objective, windows
 from quorate.watch.groups import CLAIMS, Group
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.workload import Alert, AlertSeverity, Member, Problem, Workload

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
-from quorate.monitoring.routing.routes import NEVER_SILENCED
+from quorate.monitoring.routing import NEVER_SILENCED
 
 SetKey = tuple[str, str]
 """The namespace and the name of a StatefulSet."""

@@ -14,8 +14,7 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
 from quorate.kube.indexer import key_of
-from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
-from quorate.monitoring.slo.windows import LONGEST
+from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import ClusterClient

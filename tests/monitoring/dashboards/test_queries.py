@@ -14,7 +14,7 @@ from tests.programs import program
 from quorate.monitoring.alerting import select_rules
 from quorate.monitoring.change_metrics import ATTACH, DELETED, ROLLOUTS
 from quorate.monitoring.dashboards import LAG, dashboard
-from quorate.monitoring.joined import JOINED
+from quorate.monitoring.metrics import JOINED
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.rule_engine import EngineTask

@@ -18,7 +18,7 @@ from tests.e2e.prometheus import until, webhooks
 from quorate.cli.main import app
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_duration
-from quorate.monitoring.routing.routes import NEVER_SILENCED
+from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.rules import all_groups
 
 Labels = dict[str, str]

@@ -3,8 +3,8 @@
 import pytest
 from tests.monitoring.slo.evaluation import evaluate, fired, members, needs_promtool
 
-from quorate.monitoring.recording import WITHOUT_MEMBER, WITHOUT_QUORUM, recording_groups
-from quorate.monitoring.slo.alerts import exporter_alerts
+from quorate.monitoring.alerting import WITHOUT_MEMBER, WITHOUT_QUORUM, recording_groups
+from quorate.monitoring.slo.rules import exporter_alerts
 
 pytestmark = needs_promtool
 EXPORTER = [{"rules": exporter_alerts("kube-state-metrics", "")}]

@@ -12,7 +12,7 @@ from socketserver import BaseServer, StreamRequestHandler, ThreadingTCPServer
 from typing import Any
 from urllib.parse import parse_qs
 
-from quorate.simulator.server.certificates import CertificateAuthority, CertificateFiles
+from quorate.simulator.server.credentials import CertificateAuthority, CertificateFiles
 
 
 class Handler(BaseHTTPRequestHandler):

@@ -11,9 +11,15 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from quorate.simulator.server.certificates import YEAR, Certificate, CertificateAuthority
-from quorate.simulator.server.keys import FILE, TokenKeys, load_or_create_keys
-from quorate.simulator.server.persistence_file import DataError
+from quorate.simulator.server.credentials import (
+    FILE,
+    YEAR,
+    Certificate,
+    CertificateAuthority,
+    TokenKeys,
+    load_or_create_keys,
+)
+from quorate.simulator.server.persistence import DataError
 from quorate.testing import Cluster
 
 

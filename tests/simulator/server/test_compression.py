@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorate.simulator.server.app import MAX_UNCOMPRESSED_BYTES
+from quorate.simulator.server.api import MAX_UNCOMPRESSED_BYTES
 from quorate.testing import Cluster
 
 

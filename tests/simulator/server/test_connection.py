@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorate.simulator.server.app import MAX_BODY_BYTES
+from quorate.simulator.server.api import MAX_BODY_BYTES
 from quorate.testing import Cluster
 
 pytestmark = pytest.mark.cluster(nodes=0, tls=False)

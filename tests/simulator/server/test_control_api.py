@@ -8,7 +8,7 @@ import pytest
 
 from quorate.kube.clock import WallClock
 from quorate.kube.errors import StatusError
-from quorate.simulator.server.control_api import ControlApi
+from quorate.simulator.server.api import ControlApi
 from quorate.simulator.server.driver import Driver
 from quorate.simulator.world import World, create_world
 

@@ -10,9 +10,15 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.simulator.server import kubeconfig_merge
-from quorate.simulator.server.kubeconfig import KubeconfigError, kubeconfig, read_endpoint
-from quorate.simulator.server.kubeconfig_merge import MergedKubeconfig, foreign_names, remove_world
+from quorate.simulator.server import kubeconfig as kubeconfig_merge
+from quorate.simulator.server.kubeconfig import (
+    KubeconfigError,
+    MergedKubeconfig,
+    foreign_names,
+    kubeconfig,
+    read_endpoint,
+    remove_world,
+)
 
 MINE = """\
 # my clusters

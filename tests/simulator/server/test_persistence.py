@@ -15,8 +15,7 @@ import orjson
 import pytest
 
 from quorate.simulator.apiserver.store import Store
-from quorate.simulator.server.persistence import COMPACT_EVERY, Persistence
-from quorate.simulator.server.persistence_file import DataError, Version, read
+from quorate.simulator.server.persistence import COMPACT_EVERY, DataError, Persistence, Version, read
 
 FILE = "world.sqlite3"
 

@@ -12,8 +12,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorate.simulator.server import streams
-from quorate.simulator.server.app import MAX_BODY_BYTES
+from quorate.simulator.server import api
+from quorate.simulator.server.api import MAX_BODY_BYTES
 from quorate.testing import Cluster
 
 pytestmark = pytest.mark.cluster(nodes=0, tls=False)
@@ -67,7 +67,7 @@ def ask(
 
 
 def test_a_watcher_that_does_not_read_is_disconnected(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(streams, "MAX_BACKLOG", 200_000)
+    monkeypatch.setattr(api, "MAX_BACKLOG", 200_000)
     before = listeners(cluster)
     with closing(connected(cluster)) as slow:
         slow.sendall(head(cluster, "GET", f"{BASE}?watch=1&resourceVersion=0"))
@@ -83,7 +83,7 @@ def test_a_watcher_that_does_not_read_is_disconnected(cluster: Cluster, monkeypa
 
 
 def test_initial_events_of_a_watch_may_be_large(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(streams, "MAX_BACKLOG", 50_000)
+    monkeypatch.setattr(api, "MAX_BACKLOG", 50_000)
     for i in range(20):
         cluster.apply(config_map(f"c-{i}", 30_000))
     with closing(connected(cluster)) as watcher:

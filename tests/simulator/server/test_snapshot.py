@@ -7,9 +7,8 @@ import orjson
 import pytest
 
 from quorate import __version__
-from quorate.simulator.server.persistence import Persistence
-from quorate.simulator.server.persistence_file import DataError
-from quorate.simulator.server.snapshot import SnapshotError, WorldSnapshot, pack, read_snapshot, unpack, write_snapshot
+from quorate.simulator.server.persistence import DataError, Persistence
+from quorate.simulator.server.snapshots import SnapshotError, WorldSnapshot, pack, read_snapshot, unpack, write_snapshot
 
 
 def raw(name: str, revision: int) -> bytes:

@@ -6,9 +6,9 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from quorate.simulator.server import streams
-from quorate.simulator.server.persistence_file import DataError
-from quorate.simulator.server.streams import Stream
+from quorate.simulator.server import api
+from quorate.simulator.server.api import Stream
+from quorate.simulator.server.persistence import DataError
 
 
 class Watch:
@@ -54,8 +54,8 @@ def test_nothing_is_sent_if_the_disk_fails() -> None:
 
 
 def test_bookmarks_come_regularly_and_before_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(streams, "BOOKMARK_EVERY", 0.02)
-    monkeypatch.setattr(streams, "BOOKMARK_BEFORE_END", 0.005)
+    monkeypatch.setattr(api, "BOOKMARK_EVERY", 0.02)
+    monkeypatch.setattr(api, "BOOKMARK_BEFORE_END", 0.005)
 
     async def run() -> None:
         watch = Watch(AsyncMock(), 0.055, bookmarks=True)

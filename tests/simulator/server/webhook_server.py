@@ -9,7 +9,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
-from quorate.simulator.server.certificates import CertificateAuthority
+from quorate.simulator.server.credentials import CertificateAuthority
 
 Obj = dict[str, Any]
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"

@@ -4,10 +4,9 @@ import math
 from collections.abc import Iterable
 
 from quorate.kube.clock import SECOND, Duration
+from quorate.monitoring.alerting import INTERVAL
 from quorate.monitoring.promql import duration_text
-from quorate.monitoring.recording import INTERVAL
-from quorate.monitoring.slo.objective import DAY, DEFAULT_TARGET, Objective
-from quorate.monitoring.slo.windows import LONGEST, SHORTEST, windows
+from quorate.monitoring.slo.objective import DAY, DEFAULT_TARGET, LONGEST, SHORTEST, Objective, windows
 
 SEVERITIES = ("critical", "warning", "info")
 

@@ -7,9 +7,17 @@ from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.config import Field, Text, suggestion
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.monitoring.promql import duration, functions, selectors
-from quorate.monitoring.slo.measures import ByQuery, summed
 from quorate.monitoring.slo.objective import Indicator, Ratio, Sampled
-from quorate.monitoring.slo.queries import WINDOW, Number, availability_of, enclosed, events_of, read_query
+from quorate.monitoring.slo.queries import (
+    WINDOW,
+    ByQuery,
+    Number,
+    availability_of,
+    enclosed,
+    events_of,
+    read_query,
+    summed,
+)
 
 _RATIO_FIELDS = ("counter", "good", "bad", "total", "raw", "rawType")
 _VIOLATES = {"lt": ">=", "lte": ">", "gt": "<=", "gte": "<"}

@@ -1,10 +1,16 @@
-"""The kubeconfig of a served world: its entries, and how clients of the world read them again."""
+"""The kubeconfig of a served world: its entries, in a file of their own or merged into the user's."""
 
 import base64
-from collections.abc import Mapping
+import os
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
+
+import yaml
+from yaml.nodes import MappingNode, Node, ScalarNode, SequenceNode
 
 from quorate.errors import QuorateError
 from quorate.kube import go_yaml
@@ -57,7 +63,7 @@ def _base64(raw: bytes) -> str:
 
 
 def write_kubeconfig(path: Path, content: dict[str, Any]) -> None:
-    """Write a kubeconfig of its own. To add a world to an existing file, see `edge.kubeconfig_merge`. Raises KubeconfigError."""
+    """Write a kubeconfig of its own. To add a world to an existing file, see `MergedKubeconfig`. Raises KubeconfigError."""
     write_file(path, go_yaml.dump(content).encode())
 
 
@@ -97,3 +103,228 @@ def _named(entries: list[Mapping[str, Any]], name: str) -> Mapping[str, Any]:
     if found is None:
         raise LookupError(name)
     return found
+
+
+# Adds a world to a kubeconfig file that may contain other clusters, and removes it again.
+#
+# The file is edited as YAML nodes, so that entries of others keep every field and the exact text of every value. Comments are
+# lost, as with `kubectl config`; they are back when the world has been removed, unless the file was changed meanwhile.
+
+SECTIONS = ("clusters", "users", "contexts")
+LOCK_TIMEOUT = 5.0
+"""Seconds to wait for another program that writes the file."""
+PREVIOUS = "previous-context"
+"""Field of our extension: the context that was current before, and will be again."""
+
+
+class MergedKubeconfig:
+    """The entries of one world in a kubeconfig file. Constructing it adds them and makes them current.
+
+    Entries of the same name are replaced: choose a name that is not in `foreign_names`. Raises KubeconfigError.
+    """
+
+    def __init__(self, path: Path, config: dict[str, Any]) -> None:
+        self.path, self.name = path, str(config["current-context"])
+        with _locked(path) as file:
+            old = _read(file)
+            root = _parse(path, old)
+            if _remove(root, self.name):
+                old = _text(root) if _has_entries(root) else None
+            self.others = _has_entries(root)
+            """Whether the file has other entries."""
+            _add(root, config)
+            self._old, self._new = old, _text(root)
+            write_file(file, self._new)
+
+    def remove(self) -> None:
+        """Remove the entries; the previous context is current again. Raises KubeconfigError."""
+        with _locked(self.path) as file:
+            content = _read(file)
+            if content is None:
+                return
+            if content == self._new:
+                content = self._old
+            else:
+                root = _parse(self.path, content)
+                _remove(root, self.name)
+                content = _text(root) if self._old is not None or _has_entries(root) else None
+            if content is None:
+                file.unlink()
+            else:
+                write_file(file, content)
+
+
+def remove_world(path: Path, name: str) -> None:
+    """Remove the entries that a killed world has left. Raises KubeconfigError."""
+    with _locked(path) as file:
+        content = _read(file)
+        root = _parse(path, content)
+        if content is None or not _remove(root, name):
+            return
+        if _has_entries(root):
+            write_file(file, _text(root))
+        else:
+            file.unlink()
+
+
+def foreign_names(path: Path) -> set[str]:
+    """Return the names in the file that belong to other clusters, users and contexts. Raises KubeconfigError."""
+    root = _parse(path, _read(path))
+    return {_name(entry) for section in SECTIONS for entry in _entries(root, section)} - _own_names(root)
+
+
+def current_world(path: Path) -> str | None:
+    """Return the name of the world that the current context is for; None if it is for another cluster. Raises KubeconfigError."""
+    root = _parse(path, _read(path))
+    current = _get(root, "current-context")
+    if not isinstance(current, ScalarNode):
+        return None
+    extensions = [_extension(c) for c in _entries(root, "contexts") if _name(c) == current.value]
+    names = [_get(e, "world") for e in extensions if isinstance(e, MappingNode)]
+    return next((str(name.value) for name in names if name is not None), None)
+
+
+# -- the file
+
+
+@contextmanager
+def _locked(path: Path) -> Iterator[Path]:
+    """Hold kubectl's lock, FILE.lock. Return the file itself if `path` is a symbolic link. Raises KubeconfigError."""
+    file = path.resolve()
+    lock = file.with_name(f"{file.name}.lock")
+    end = time.monotonic() + LOCK_TIMEOUT
+    while True:
+        try:
+            os.close(os.open(lock, os.O_CREAT | os.O_EXCL, 0))
+            break
+        except FileExistsError:
+            if time.monotonic() > end:
+                raise KubeconfigError(
+                    f"cannot write the kubeconfig {path}: another program has locked it; if none is running, delete {lock}"
+                ) from None
+            time.sleep(0.05)
+        except OSError as error:
+            raise KubeconfigError(f"cannot write the kubeconfig {path}: {error.strerror or error}") from None
+    try:
+        if file.exists() and not (file.stat().st_mode & 0o222 and os.access(file, os.W_OK)):
+            raise KubeconfigError(
+                f"cannot write the kubeconfig {path}: it is read-only; choose another with --kubeconfig"
+            )
+        yield file
+    finally:
+        lock.unlink(missing_ok=True)
+
+
+def _read(path: Path) -> bytes | None:
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return None
+    except OSError as error:
+        raise KubeconfigError(f"cannot read the kubeconfig {path}: {error.strerror or error}") from None
+
+
+def _parse(path: Path, content: bytes | None) -> MappingNode:
+    """Return the root node, a new one for an empty file. Raises KubeconfigError."""
+    try:
+        root = yaml.compose(content or b"", Loader=yaml.SafeLoader) or _node({"apiVersion": "v1", "kind": "Config"})
+        if isinstance(root, MappingNode) and all(
+            isinstance(entry, MappingNode) for section in SECTIONS for entry in _entries(root, section)
+        ):
+            return root
+        message = "it is YAML, but no kubeconfig"
+    except (yaml.YAMLError, ValueError) as error:
+        message = " ".join(str(error).split())
+    raise KubeconfigError(f"{path} is not a kubeconfig, and was not changed: {message}")
+
+
+def _text(root: MappingNode) -> bytes:
+    return yaml.serialize(root, Dumper=yaml.SafeDumper, encoding="utf-8", allow_unicode=True, width=1 << 30)
+
+
+# -- entries
+
+
+def _add(root: MappingNode, config: dict[str, Any]) -> None:
+    previous = _get(root, "current-context")
+    if isinstance(previous, ScalarNode) and previous.value:
+        extension = config["contexts"][0]["context"]["extensions"][0]["extension"]
+        extension[PREVIOUS] = previous.value
+    for section in SECTIONS:
+        _set(
+            root,
+            section,
+            SequenceNode("tag:yaml.org,2002:seq", [*_entries(root, section), *_node(config[section]).value]),
+        )
+    _set(root, "current-context", _node(config["current-context"]))
+
+
+def _remove(root: MappingNode, name: str) -> bool:
+    """Remove the entries of a world. Return whether there were any."""
+    names = {name, f"{name}{CERTIFICATE}", f"{name}-admin"} & _own_names(root)
+    if not names:
+        return False
+    previous = next((_previous(c) for c in _entries(root, "contexts") if _name(c) == name), None)
+    for section in SECTIONS:
+        entries = _entries(root, section)
+        _set(root, section, SequenceNode("tag:yaml.org,2002:seq", [e for e in entries if _name(e) not in names]))
+    left = {_name(context): context for context in _entries(root, "contexts")}
+    back = previous.value if previous is not None and previous.value in left else ""
+    # A world that was started later returns to the context before this one.
+    for node in (_get(root, "current-context"), *map(_previous, left.values())):
+        if isinstance(node, ScalarNode) and node.value in names:
+            node.value = back
+    return True
+
+
+def _own_names(root: MappingNode) -> set[str]:
+    """Return the names of the entries that `quorate up` has written."""
+    own = {_name(c) for c in _entries(root, "contexts") if _extension(c) is not None}
+    # Earlier versions wrote a file of their own, without the extension and with this user.
+    legacy = any(_name(user) == "quorate-admin" for user in _entries(root, "users"))
+    return own | ({"quorate", "quorate-admin", "quorate-certificate"} if legacy else set())
+
+
+def _extension(context: MappingNode) -> Node | None:
+    body = _get(context, "context")
+    extensions = _entries(body, "extensions") if isinstance(body, MappingNode) else []
+    return next((_get(e, "extension") for e in extensions if _name(e) == EXTENSION), None)
+
+
+def _previous(context: MappingNode) -> ScalarNode | None:
+    extension = _extension(context)
+    found = _get(extension, PREVIOUS) if isinstance(extension, MappingNode) else None
+    return found if isinstance(found, ScalarNode) else None
+
+
+def _has_entries(root: MappingNode) -> bool:
+    return any(_entries(root, section) for section in SECTIONS)
+
+
+# -- YAML nodes
+
+
+def _node(value: Any) -> Any:
+    return yaml.representer.SafeRepresenter(default_flow_style=False, sort_keys=False).represent_data(value)
+
+
+def _get(mapping: MappingNode, key: str) -> Node | None:
+    return next((value for name, value in mapping.value if name.value == key), None)
+
+
+def _set(mapping: MappingNode, key: str, value: Node) -> None:
+    if all(name.value != key for name, _ in mapping.value):
+        mapping.value.append((_node(key), value))
+    else:
+        mapping.value = [(k, value if k.value == key else v) for k, v in mapping.value]
+
+
+def _entries(mapping: MappingNode, key: str) -> list[Any]:
+    """Return the items of a list; none if it is missing or null, as in a new file of kubectl."""
+    found = _get(mapping, key)
+    return found.value if isinstance(found, SequenceNode) else []
+
+
+def _name(entry: MappingNode) -> str:
+    found = _get(entry, "name")
+    return str(found.value) if found is not None else ""

@@ -17,8 +17,7 @@ from itertools import count
 from pathlib import Path
 
 from quorate.errors import QuorateError
-from quorate.simulator.server.kubeconfig import KubeconfigError
-from quorate.simulator.server.kubeconfig_merge import current_world, foreign_names, remove_world
+from quorate.simulator.server.kubeconfig import KubeconfigError, current_world, foreign_names, remove_world
 from quorate.system.file_lock import try_lock
 
 DEFAULT_NAME = "quorate"

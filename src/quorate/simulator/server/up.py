@@ -16,15 +16,13 @@ from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
 from quorate.simulator.apiserver.allocation import SERVICE_CIDR, service_range
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.dns.answer import INDEXES
-from quorate.simulator.server.certificates import new_token
-from quorate.simulator.server.keys import TokenKeys, load_or_create_keys
-from quorate.simulator.server.kubeconfig_merge import MergedKubeconfig
+from quorate.simulator.server.api import WATCH_CACHE_SIZE, WorldApi
+from quorate.simulator.server.credentials import TokenKeys, load_or_create_keys, new_token
+from quorate.simulator.server.kubeconfig import MergedKubeconfig
 from quorate.simulator.server.persistence import Persistence
 from quorate.simulator.server.running import RunningWorld, registered
 from quorate.simulator.server.serve import SecureServing, ServingOptions, serve
-from quorate.simulator.server.serving import WATCH_CACHE_SIZE, WorldApi
-from quorate.simulator.server.snapshot import read_snapshot
-from quorate.simulator.snapshots import restore_world
+from quorate.simulator.server.snapshots import read_snapshot, restore_world
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.system.command import run_command
 

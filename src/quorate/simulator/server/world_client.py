@@ -6,8 +6,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from quorate.errors import QuorateError
-from quorate.simulator.server.kubeconfig import KubeconfigError, read_endpoint
-from quorate.simulator.server.kubeconfig_merge import current_world
+from quorate.simulator.server.kubeconfig import KubeconfigError, current_world, read_endpoint
 from quorate.simulator.server.running import RunningWorldError, choose_world, kubeconfig_variable, running_worlds
 from quorate.system.http_client import NoResponseError, json_of, pool_manager, request
 

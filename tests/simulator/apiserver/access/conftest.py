@@ -8,7 +8,7 @@ import pytest
 from quorate.simulator.apiserver.access.authenticate import Authenticator
 from quorate.simulator.apiserver.access.user import User, user_named, with_authenticated_group
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.server.keys import TokenKeys
+from quorate.simulator.server.credentials import TokenKeys
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 

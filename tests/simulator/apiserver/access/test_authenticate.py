@@ -9,7 +9,7 @@ import pytest
 from quorate.kube.clock import MINUTE
 from quorate.simulator.apiserver.access.authenticate import ISSUER, Authenticator, Certificate, InvalidTokenError
 from quorate.simulator.apiserver.access.user import ADMIN
-from quorate.simulator.server.keys import TokenKeys
+from quorate.simulator.server.credentials import TokenKeys
 
 TOKEN = "/api/v1/namespaces/default/serviceaccounts/default/token"
 

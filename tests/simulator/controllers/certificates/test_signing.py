@@ -12,7 +12,7 @@ from cryptography.x509.oid import NameOID
 
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.string_formats import RESOURCE
-from quorate.simulator.server.certificates import CertificateAuthority
+from quorate.simulator.server.credentials import CertificateAuthority
 from quorate.simulator.world import World, WorldConfig, create_world
 
 CLIENT, KUBELET, SERVING = (

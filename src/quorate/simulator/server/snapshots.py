@@ -1,18 +1,9 @@
-"""The file format of a world snapshot: a line with the format's version, then gzipped JSON lines: a header and every object.
-
-    quorate-snapshot 1
-    {"quorate": "0.1.0", "revision": 412, "now": 1767225600000000, "seed": 0, "objects": 2}
-    ["namespaces", {...}]
-    ["pods", {...}]
-
-It holds data, no pickle, so that reading an untrusted file runs no code. It has no history: a watch that resumes from before
-it gets 410 Gone and lists again. Active faults are not saved, only their effects on objects.
-"""
+"""Snapshots of worlds: how they are taken and restored, and their file format."""
 
 import gzip
 import zlib
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +11,20 @@ import orjson
 
 from quorate import __version__
 from quorate.errors import QuorateError
+from quorate.simulator.apiserver.store import Store
+from quorate.simulator.world import World, create_world
+from quorate.simulator.world_config import WorldConfig
 from quorate.system.atomic_file import replace_file
+
+# The file format of a world snapshot: a line with the format's version, then gzipped JSON lines: a header and every object.
+#
+#     quorate-snapshot 1
+#     {"quorate": "0.1.0", "revision": 412, "now": 1767225600000000, "seed": 0, "objects": 2}
+#     ["namespaces", {...}]
+#     ["pods", {...}]
+#
+# It holds data, no pickle, so that reading an untrusted file runs no code. It has no history: a watch that resumes from before
+# it gets 410 Gone and lists again. Active faults are not saved, only their effects on objects.
 
 MARK = b"quorate-snapshot "
 FORMAT = 1
@@ -128,3 +132,23 @@ def read_snapshot(path: Path) -> WorldSnapshot:
     except OSError as error:
         raise SnapshotError(f"cannot read {path}: {error.strerror or error}") from None
     return unpack(raw, str(path))
+
+
+# Take snapshots of worlds, and restore them.
+
+
+def take_snapshot(world: World) -> WorldSnapshot:
+    """Return a snapshot of the world. Objects are never changed in place, so it does not copy them."""
+    store = world.store
+    objects = tuple((r, store.json(r, obj)) for r in store.objects.resources() for obj in store.objects.list(r))
+    return WorldSnapshot(store.revision, world.now, world.seed, objects)
+
+
+def restore_world(snapshot: WorldSnapshot, config: WorldConfig) -> World:
+    """Create a world from a snapshot: objects, nodes and time are the snapshot's, everything else is as in `config`.
+
+    A snapshot always continues in the same way. Its seed changes, so that random uids do not repeat earlier ones.
+    """
+    store = Store(config.watch_cache_size)
+    store.restore(snapshot.versions(), snapshot.revision, snapshot.revision)
+    return create_world(snapshot.seed + (1 << 32), replace(config, start=snapshot.now), store, bootstrapped=True)
