@@ -15,11 +15,11 @@ from quorate.change.claim_removal import (
     reasons_to_keep,
     snapshot_class,
 )
-from quorate.change.claims import CLAIMS, Claim, Inventory, claims_of, read_inventory
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.run import send
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
+from quorate.model.claim_usage import CLAIMS, Claim, Inventory, claims_of, read_inventory
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig

@@ -7,16 +7,16 @@ from functools import partial
 from typing import Any
 
 from quorate.change.backups import content_ref
-from quorate.change.claims import DELETE_AFTER, WORKLOADS, Claim, Inventory, claims_of, key_of, read_inventory
 from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.run import Show, run
 from quorate.change.view import claim_ref
-from quorate.diagnose.external_owners import owner_of_object
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import time_text
+from quorate.model.claim_usage import DELETE_AFTER, WORKLOADS, Claim, Inventory, claims_of, key_of, read_inventory
 from quorate.model.events import instant
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
 from quorate.simulator.nodes.csi.snapshotter.names import (
     CLASSES,

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from quorate.change.claims import Claim, Inventory, released_volumes
 from quorate.kube import quantity
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.times import human_duration, parse_time, time_text
+from quorate.model.claim_usage import Claim, Inventory, released_volumes
 from quorate.report.document import Block, Document, Gap, Paragraph, table
 from quorate.report.formats import Formats
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, status_of

@@ -9,14 +9,14 @@ import orjson
 from quorate.change.decision import RefusedError
 from quorate.change.replacement import IMMUTABLE
 from quorate.change.view import SetView, is_growing, open_rollout, ordinals
-from quorate.diagnose.external_owners import helm_release, owner_of_object
-from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube import go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, requested_storage
 from quorate.kube.names import repository
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
 from quorate.model.application import Application
+from quorate.model.external_owners import helm_release, owner_of_object
+from quorate.model.managed_fields import spec_writes
 from quorate.model.workload import Workload
 from quorate.simulator.controllers.statefulset.names import pod_name
 

@@ -11,7 +11,6 @@ from quorate.checks.check import check
 from quorate.checks.resources import PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.trial import Trial, drill_runner, last_member
-from quorate.diagnose.managed_fields import spec_writes
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.drills.ports import RehearsalError
@@ -25,6 +24,7 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.leaders import has_leading_label
+from quorate.model.managed_fields import spec_writes
 from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
 from quorate.simulator.runtime.plan import Obj

@@ -5,8 +5,6 @@ from functools import cached_property, partial
 from typing import TypeVar, cast
 
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
-from quorate.diagnose.external_owners import Owner, owner_of_object
-from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
@@ -14,8 +12,10 @@ from quorate.model.application import Application, applications_of
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
 from quorate.model.evidence import Evidence, is_namespaced
+from quorate.model.external_owners import Owner, owner_of_object
 from quorate.model.finding import Finding, undecided
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.managed_fields import spec_writes
 from quorate.model.workload import Workload
 
 # A stateful workload with what belongs to it: its application, pods, budgets, Services and configuration.

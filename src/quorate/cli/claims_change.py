@@ -13,15 +13,15 @@ from quorate.change.claim_removal import (
     restored_claim,
     snapshot_class,
 )
-from quorate.change.claims import Claim, Inventory
 from quorate.change.decision import Done, Stop
 from quorate.change.report import ChangePrinter
 from quorate.change.run import Show, send
 from quorate.cli.live_change import GOOD
-from quorate.diagnose.external_owners import helm_release
 from quorate.kube import go_yaml
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
+from quorate.model.claim_usage import Claim, Inventory
+from quorate.model.external_owners import helm_release
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Step = Callable[[Show], Done | Stop]

@@ -9,7 +9,6 @@ from quorate.diagnose.awaited_jobs import awaited_job, is_at_work
 from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
 from quorate.diagnose.creation_failures import CreationFailure, creation_failures_of
 from quorate.diagnose.diagnosed_object import DiagnosedObject
-from quorate.diagnose.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.diagnose.node_states import node_states
 from quorate.diagnose.pods_with_labels import services_selecting
 from quorate.diagnose.recovered import fixed_since, has_recovered
@@ -25,6 +24,7 @@ from quorate.model.application import Application
 from quorate.model.discovery import application_of
 from quorate.model.events import Event, instant
 from quorate.model.logs.messages import messages_of
+from quorate.model.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 

@@ -2,9 +2,9 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.managed_fields import managed_fields_of
 from quorate.kube.clock import Instant
 from quorate.model.events import instant
+from quorate.model.managed_fields import managed_fields_of
 from quorate.software.configuration import referenced_configs
 
 

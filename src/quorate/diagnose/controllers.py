@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.managed_fields import managed_fields_of, spec_writes
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.model.events import Event, instant, parse_event
+from quorate.model.managed_fields import managed_fields_of, spec_writes
 
 Obj = dict[str, Any]
 

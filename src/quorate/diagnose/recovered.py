@@ -2,7 +2,6 @@
 
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import pods_behind
-from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_ready
@@ -19,6 +18,7 @@ from quorate.model.logs.messages import (
     messages_in,
     messages_of,
 )
+from quorate.model.managed_fields import spec_writes
 from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 
 QUIET: Duration = 10 * MINUTE

@@ -5,7 +5,6 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.external_owners import helm_release, owner_of, owner_of_object
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above, value_in
 from quorate.diagnose.steps import changed_container
@@ -14,6 +13,7 @@ from quorate.kube.api_resources import by_resource
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
 from quorate.model.command import command, has_placeholder
+from quorate.model.external_owners import helm_release, owner_of, owner_of_object
 from quorate.model.fix import (
     ALL_CONTAINERS,
     Delete,

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import Event, instant
+from quorate.model.managed_fields import SYSTEM_MANAGERS
 from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 
 from quorate.audit.ignoring import objects_by_ref
 from quorate.checks.scope import Scope
-from quorate.diagnose.external_owners import helm_release, owner_of_object
 from quorate.kube import Obj
 from quorate.model.command import Command, command
 from quorate.model.evidence import Evidence
+from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef, Patch
 

@@ -5,18 +5,6 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 
-from quorate.change.claims import (
-    DELETE_AFTER,
-    DELETED,
-    EVENTS,
-    VELERO,
-    WORKLOADS,
-    Claim,
-    Inventory,
-    claims_of,
-    marked_until,
-    released_volumes,
-)
 from quorate.checks.backups.status import newest_backup
 from quorate.checks.check import check
 from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
@@ -46,6 +34,18 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import human_duration
+from quorate.model.claim_usage import (
+    DELETE_AFTER,
+    DELETED,
+    EVENTS,
+    VELERO,
+    WORKLOADS,
+    Claim,
+    Inventory,
+    claims_of,
+    marked_until,
+    released_volumes,
+)
 from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted

@@ -10,7 +10,6 @@ from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.external_owners import owner_of_object
 from quorate.diagnose.foreign_passwords import foreign_password, take_the_right_one
 from quorate.diagnose.given_passwords import GivenPassword, given_to, misspelt_user, set_at, write_password
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
@@ -36,6 +35,7 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, describe, get
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart
 from quorate.model.operator_status import complaints
 

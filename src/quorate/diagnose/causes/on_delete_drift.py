@@ -1,7 +1,6 @@
 """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.external_owners import owner_of
 from quorate.diagnose.fixing.disruption import deletion_blocker
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above
@@ -9,6 +8,7 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
+from quorate.model.external_owners import owner_of
 from quorate.model.fix import Delete, Fix, Remedy
 
 ID = "on-delete-drift"

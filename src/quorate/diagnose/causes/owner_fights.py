@@ -1,13 +1,13 @@
 """The workload was changed directly, and its owner (an operator or a GitOps tool) reverts the change."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.external_owners import is_person, owner_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
+from quorate.model.external_owners import is_person, owner_of
 from quorate.model.fix import Fix
+from quorate.model.managed_fields import SYSTEM_MANAGERS
 
 ID = "owner-fights"
 TITLE = "Its owner reverts direct changes"

@@ -5,12 +5,12 @@ from collections import Counter
 
 from quorate.diagnose.autoscaling import target_object
 from quorate.diagnose.case import Case
-from quorate.diagnose.external_owners import owner_of_object
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix
+from quorate.model.managed_fields import spec_writes
 
 ID = "replicas-overwritten"
 TITLE = "Somebody else sets the number of pods that an autoscaler decides"

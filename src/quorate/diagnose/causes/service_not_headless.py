@@ -4,10 +4,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.external_owners import HELM_RELEASE, owner_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logged_problems import logged, misses_no_name
 from quorate.model.command import get
+from quorate.model.external_owners import HELM_RELEASE, owner_of
 from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "service-not-headless"

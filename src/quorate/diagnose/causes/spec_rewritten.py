@@ -1,14 +1,14 @@
 """A client rewrites the spec again and again, so no rollout finishes."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.external_owners import is_person
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.events import instant
+from quorate.model.external_owners import is_person
 from quorate.model.fix import Fix
+from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
 
 ID = "spec-rewritten"
 TITLE = "Its spec is rewritten again and again"

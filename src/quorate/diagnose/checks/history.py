@@ -1,11 +1,11 @@
 """Recent updates and rollbacks: revisions, and who wrote the spec."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
 from quorate.diagnose.observation import Observation, Signal
 from quorate.kube.clock import SECOND
 from quorate.kube.times import time_text
 from quorate.model.events import instant
+from quorate.model.managed_fields import SYSTEM_MANAGERS
 
 ID = "history"
 

@@ -1,8 +1,8 @@
 """The external owner of the workload: an operator or a GitOps tool."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.external_owners import owner_of
 from quorate.diagnose.observation import Observation
+from quorate.model.external_owners import owner_of
 
 ID = "owners"
 

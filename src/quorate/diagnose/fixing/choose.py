@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.external_owners import Owner, helm_release, owner_of, owner_of_object
 from quorate.diagnose.fixing.forbidden import CLAIMS, forbidden_reason
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
@@ -12,6 +11,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.remedies import RemedyModule, load
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
+from quorate.model.external_owners import Owner, helm_release, owner_of, owner_of_object
 from quorate.model.fix import Evict, Remedy, Wait
 from quorate.model.kubectl import shell_lines
 

@@ -4,9 +4,9 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
-from quorate.diagnose.managed_fields import managed_fields_of
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import ObjectRef, Patch
+from quorate.model.managed_fields import managed_fields_of
 
 ID = "scale"
 TITLE = "Change the number of replicas"

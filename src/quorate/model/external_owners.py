@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry, spec_writes
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry, spec_writes
 
 Obj = dict[str, Any]
 

@@ -5,7 +5,6 @@ from typing import Any
 
 from quorate.change.backups import taken_at
 from quorate.change.view import ordinals
-from quorate.diagnose.managed_fields import managed_fields_of, spec_writes
 from quorate.kube import quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
@@ -13,6 +12,7 @@ from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.model.events import about_of, instant
 from quorate.model.evidence_time import latest_time
+from quorate.model.managed_fields import managed_fields_of, spec_writes
 from quorate.simulator.controllers.statefulset.names import (
     CLAIMS,
     PODS,
