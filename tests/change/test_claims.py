@@ -12,6 +12,7 @@ from quorate.change.claim_removal import (
     choose_class,
     delete,
     mark,
+    read_inventory,
     reasons_to_keep,
     snapshot_class,
 )
@@ -19,7 +20,8 @@ from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.run import send
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
-from quorate.model.claim_usage import CLAIMS, Claim, Inventory, claims_of, read_inventory
+from quorate.model.claim_usage import CLAIMS, Claim, claims_of
+from quorate.model.evidence import Evidence
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
@@ -74,7 +76,7 @@ def settled() -> bytes:
     return world.to_bytes()
 
 
-def look(world: World) -> tuple[Inventory, dict[str, Claim]]:
+def look(world: World) -> tuple[Evidence, dict[str, Claim]]:
     seen = read_inventory(MortalWriter(world), NAMESPACE)
     return seen, {c.obj["metadata"]["name"]: c for c in claims_of(seen)}
 
@@ -119,7 +121,7 @@ def test_of_several_workloads_the_one_that_needs_the_claim_counts(
         "deployments.apps": [workload("Deployment", "web")],
         "jobs.batch": [workload("Job", "migrate", status=done)],
     }
-    (found,) = claims_of(Inventory({CLAIMS: [claim], **workloads}, (), HOUR))
+    (found,) = claims_of(Evidence.of_lists({CLAIMS: [claim], **workloads}, HOUR))
     assert (found.users, found.owner, found.idle) == (users, "Deployment/web", idle)
 
 
@@ -136,8 +138,8 @@ def test_the_condition_unused_and_the_backups_of_velero_are_believed() -> None:
         }
         for at, phase in ((6, "Completed"), (7, "Failed"))
     ]
-    seen = Inventory(
-        {CLAIMS: [claim("a", conditions=[unused]), claim("b")], "datauploads.velero.io": uploads}, (), 9 * HOUR
+    seen = Evidence.of_lists(
+        {CLAIMS: [claim("a", conditions=[unused]), claim("b")], "datauploads.velero.io": uploads}, 9 * HOUR
     )
     a, b = claims_of(seen)
     assert (a.since, a.exact, a.backup) == (5 * HOUR, True, 6 * HOUR)
@@ -162,7 +164,9 @@ def test_the_set_of_a_claim_that_no_template_names(name: str, labels: dict[str, 
         "metadata": {"name": "web", "namespace": NAMESPACE},
         "spec": {"template": {"spec": {}}},
     }
-    (claim,) = claims_of(Inventory({CLAIMS: [{"metadata": meta, "spec": {}}], "statefulsets.apps": [web]}, (), HOUR))
+    (claim,) = claims_of(
+        Evidence.of_lists({CLAIMS: [{"metadata": meta, "spec": {}}], "statefulsets.apps": [web]}, HOUR)
+    )
     assert (claim.owner, claim.idle) == (owner, idle)
 
 
@@ -209,7 +213,7 @@ def test_a_claim_in_git_is_not_deleted(settled: bytes) -> None:
 )
 def test_only_snapshots_that_outlive_the_volume_are_backups(driver: str, types: list[str], chosen: str) -> None:
     meta = {"name": "a", "uid": "a", "annotations": {"volume.kubernetes.io/storage-provisioner": driver}}
-    (claim,) = claims_of(Inventory({CLAIMS: [{"metadata": meta, "spec": {}}]}, (), HOUR))
+    (claim,) = claims_of(Evidence.of_lists({CLAIMS: [{"metadata": meta, "spec": {}}]}, HOUR))
     classes = [
         {"metadata": {"name": f"class-{n}"}, "driver": driver, "parameters": {"type": t} if t else None}
         for n, t in enumerate(types)

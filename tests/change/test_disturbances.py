@@ -29,9 +29,9 @@ from quorate.change.changing import Members
 from quorate.change.decision import Done
 from quorate.change.machine import Machine
 from quorate.change.record import load
-from quorate.change.replacement import FROZEN
-from quorate.change.rollout_state import Plan, change_of, partition_of
+from quorate.change.rollout_state import Plan, change_of
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.stateful_sets import FROZEN, partition_of
 from quorate.simulator.faults.injection.fault import FaultError
 from quorate.simulator.world import World, world_from_bytes
 

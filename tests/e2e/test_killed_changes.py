@@ -16,7 +16,7 @@ import pytest
 from tests.change.cluster import NAMESPACE, statefulset
 from tests.e2e.mortal import SPEED
 
-from quorate.change.replacement import FROZEN
+from quorate.kube.stateful_sets import FROZEN
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.testing import Cluster
 

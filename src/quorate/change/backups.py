@@ -5,20 +5,14 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from quorate.change.restored_pod import template_names
-from quorate.change.velero import newest_velero_backup, started_at
-from quorate.change.view import SetView, ordinals
+from quorate.change.velero import newest_velero_backup
+from quorate.change.view import SetView
 from quorate.kube.clock import Instant
-from quorate.model.events import instant
+from quorate.kube.stateful_sets import ordinals
+from quorate.model.backups import started_at, taken_at
 from quorate.model.fix import ObjectRef
 from quorate.simulator.controllers.statefulset.names import claim_name, parse_pod_name
-from quorate.simulator.nodes.csi.snapshotter.names import (
-    CONTENTS,
-    SNAPSHOTS,
-    bound_content,
-    is_ready,
-    source_claim,
-    status_of,
-)
+from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 
@@ -70,12 +64,6 @@ def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | No
         if templates and len(complete) == len(templates):
             backups.append(Backup(ordinal, min(map(taken_at, complete.values())), complete))
     return max(backups, key=lambda b: b.taken, default=None)
-
-
-def taken_at(volume_snapshot: Obj) -> Instant:
-    """Return when the data was as the VolumeSnapshot has it."""
-    taken = instant(status_of(volume_snapshot).get("creationTime"))
-    return taken or instant(volume_snapshot["metadata"].get("creationTimestamp")) or 0
 
 
 def read_volume_snapshots(writer: ClusterWriter, namespace: str) -> list[Obj]:

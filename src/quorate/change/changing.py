@@ -16,7 +16,6 @@ from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
@@ -42,8 +41,6 @@ COPIED = (
     *map(ListRequest, ("persistentvolumes", "priorityclasses.scheduling.k8s.io")),
 )
 """What a change is tried with. Secrets are never read: those that pods refer to are assumed to exist."""
-DIAGNOSE = lazy_regex(r"(?:why: )?quorate diagnose (\w+)/(\S+) -n [\w-]+")
-"""The command that a Stop recommends."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,16 +178,19 @@ def rehearse_change(
     if isinstance(done.result, Done) or done.result.wanted:
         return done
     # The recommended command would look at the live cluster, where that pod is healthy or does not exist.
-    reason = DIAGNOSE.sub(lambda found: _causes(world, namespace, found[1], found[2]), done.result.reason)
+    reason, view = done.result.reason, read_view(CopyWriter(world), namespace, name)
+    targets = {view.why(i): Target("Pod", pod, namespace) for i, pod in view.members.items()}
+    for hint, target in {**targets, view.why(): Target("StatefulSet", name, namespace)}.items():
+        if hint in reason:
+            reason = reason.replace(hint, _causes(world, target))
     return replace(done, result=Stop(reason))
 
 
-def _causes(world: World, namespace: str, kind: str, name: str) -> str:
+def _causes(world: World, target: Target) -> str:
     """Return why an object of the copy does not work, as far as a diagnosis finds it."""
     world.run_for(MINUTE)  # A container that has just crashed once is not yet known to crash.
-    kind = {"pod": "Pod", "statefulset": "StatefulSet"}[kind]
     try:
-        found = diagnose_world(world, DiagnosisRequest(((Target(kind, name, namespace), None),), namespace))
+        found = diagnose_world(world, DiagnosisRequest(((target, None),), target.namespace))
     except TargetError:
         found = None
     causes = [d.first.sentence for d in found.diagnoses if d.first is not None] if found else []

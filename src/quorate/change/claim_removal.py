@@ -12,12 +12,18 @@ from quorate.change.run import Show, run
 from quorate.change.view import claim_ref
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import time_text
-from quorate.model.claim_usage import DELETE_AFTER, WORKLOADS, Claim, Inventory, claims_of, key_of, read_inventory
+from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
+from quorate.model.command import describe, kubectl, quorate
 from quorate.model.events import instant
+from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
+from quorate.model.evidence_time import latest_time
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Create, Delete, ObjectRef, Patch
+from quorate.model.fix import Create, Delete, ObjectRef
+from quorate.model.kubectl import command_for
+from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS
 from quorate.simulator.nodes.csi.snapshotter.names import (
     CLASSES,
     DEFAULT_CLASS,
@@ -47,12 +53,33 @@ LOST_WITH_VOLUME = {
 """Drivers, and the parameter "type" of their classes, whose snapshots do not outlive the volume as CSI demands (DeleteVolume)."""
 
 
+def read_inventory(writer: ClusterWriter, namespace: str) -> Evidence:
+    """Read what tells about the claims of a namespace, or of all (""): one list a resource. Raises RequestError."""
+    lists: dict[str, list[Obj]] = {}
+    unread: list[UnreadResource] = []
+
+    def read(*resources: str) -> Evidence:
+        for resource in resources:
+            try:
+                lists[resource] = writer.list(resource, "" if resource in VELERO else namespace)
+            except RequestError as error:
+                if resource in (CLAIMS, PODS) or error.code not in (403, 404):
+                    raise
+                if error.code == 403 and resource not in VELERO:
+                    unread.append(UnreadResource(resource, namespace, FORBIDDEN))
+        now = writer.server_time or latest_time(obj for listed in lists.values() for obj in listed)
+        return Evidence.of_lists(lists, now, unread=tuple(unread))
+
+    seen = read(CLAIMS, PODS, *WORKLOADS, VOLUMES, SNAPSHOTS, *VELERO)
+    # Only the events of its pods are left of a deleted set, usually for an hour.
+    return read(EVENTS) if any(c.idle == DELETED and c.since is None for c in claims_of(seen)) else seen
+
+
 def mark(claim: Claim, until: Instant | None) -> Do:
     """Return the write that notes until when the claim is kept; None removes the note."""
     meta = claim.obj["metadata"]
     notes = {DELETE_AFTER: None if until is None else time_text(until)}
-    patch = Patch(claim_ref(claim.obj), {"metadata": {"annotations": notes}})
-    return Do(f"mark claim {meta['name']}", patch, meta["uid"], meta["resourceVersion"])
+    return Do.patch(f"mark claim {meta['name']}", claim.obj, {"metadata": {"annotations": notes}})
 
 
 def keeps_volume(claim: Claim) -> bool:
@@ -60,26 +87,28 @@ def keeps_volume(claim: Claim) -> bool:
     return claim.volume is not None and claim.volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain"
 
 
-def reasons_to_keep(claim: Claim, seen: Inventory) -> Iterator[str]:
+def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:
     """Yield why the claim must not be deleted, each with what to do."""
     namespace, name = key_of(claim.obj)
     kind, _, owner_name = claim.owner.partition("/")
+    unmark = quorate("claims", "unmark", name, n=namespace)
     if claim.users:
         yield f"{', '.join(claim.users)} uses claim {name}"
     elif claim.idle == "stopped":
         yield (
             f"{claim.owner} is stopped, and needs claim {name} when it runs again: if it never will, delete it first "
-            f"(kubectl delete {kind.lower()} {owner_name} -n {namespace})"
+            f"({command_for(Delete(ObjectRef(kind, namespace, owner_name)))})"
         )
     if not claim.member and (owner := owner_of_object(claim.obj)) is not None:
         what = "would create it again, empty" if owner.gitops else "manages it"
         yield f"{owner.name} {what}: remove claim {name} there ({owner.edit or 'in its repository'})"
     if (until := claim.delete_after) is not None and until > seen.now:
-        yield f"claim {name} is to be kept until {time_text(until)}: sooner after quorate claims unmark {name} -n {namespace}"
+        yield f"claim {name} is to be kept until {time_text(until)}: sooner after {unmark}"
     if until is None and (text := annotation(claim.obj, DELETE_AFTER)):
-        yield f"claim {name} is to be kept until {text!r}, which is no date: quorate claims unmark {name} -n {namespace}"
-    for resource in set(WORKLOADS).intersection(seen.unread):
-        yield f"you may not list {resource}, which could need claim {name} (kubectl auth can-i list {resource} -n {namespace})"
+        yield f"claim {name} is to be kept until {text!r}, which is no date: {unmark}"
+    for resource in filter(seen.why_unread, WORKLOADS):
+        check = kubectl("auth", "can-i", "list", resource, n=namespace)
+        yield f"you may not list {resource}, which could need claim {name} ({check})"
 
 
 def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
@@ -110,7 +139,7 @@ def choose_class(claim: Claim, classes: Sequence[Obj]) -> str:
     return str(max(lasting, key=lambda c: annotation(c, DEFAULT_CLASS) == "true")["metadata"]["name"])
 
 
-def backup_name(claim: Claim, seen: Inventory) -> str:
+def backup_name(claim: Claim, seen: Evidence) -> str:
     """Return the VolumeSnapshot of `back_up` that was begun since nobody uses the claim; else a name for a new one.
 
     Without the condition Unused a pod that came and went leaves no trace, so only that of an interrupted command counts.
@@ -137,20 +166,23 @@ def back_up(writer: ClusterWriter, claim: Claim, name: str, class_name: str, sho
 def delete(writer: ClusterWriter, claim: Claim, show: Show) -> Done | Stop:
     """Delete the claim, if it is still the same and nobody needs it. Raises RequestError."""
     namespace, name = key_of(claim.obj)
+    return run(
+        partial(_decide_deletion, claim),
+        writer,
+        namespace,
+        name,
+        show,
+        read=lambda *_: read_inventory(writer, namespace),
+    )
 
-    def read(writer: ClusterWriter, namespace: str, _: str) -> Inventory:
-        return read_inventory(writer, namespace)
 
-    return run(partial(_decide_deletion, claim), writer, namespace, name, show, read=read)
-
-
-def _decide_deletion(agreed: Claim, seen: Inventory) -> Decision:
+def _decide_deletion(agreed: Claim, seen: Evidence) -> Decision:
     name, uid = agreed.obj["metadata"]["name"], agreed.obj["metadata"]["uid"]
     claim = next((c for c in claims_of(seen) if c.obj["metadata"]["uid"] == uid), None)
     if claim is None:
         return Done(f"claim {name} is deleted")
     if is_terminating(claim.obj):
-        hint = f"a finished pod may still name it (kubectl describe pvc {name} -n {claim.obj['metadata']['namespace']})"
+        hint = f"a finished pod may still name it ({describe('pvc', name, n=key_of(claim.obj)[0])})"
         return Wait(f"until claim {name} is gone", 2 * MINUTE, hint)
     if reasons := list(reasons_to_keep(claim, seen)):
         return Stop("\n".join(reasons))
@@ -210,11 +242,9 @@ def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> D
             ),
         )
     if seen.content is not None and seen.content["spec"]["deletionPolicy"] != "Retain":
-        content = seen.content["metadata"]
-        patch = Patch(content_ref(content["name"]), {"spec": {"deletionPolicy": "Retain"}})
-        return Do(f"let the data of {what} outlive it", patch, content["uid"], content["resourceVersion"])
+        return Do.patch(f"let the data of {what} outlive it", seen.content, {"spec": {"deletionPolicy": "Retain"}})
     if seen.content is None or not is_ready(seen.snapshot):
         error = (status_of(seen.snapshot).get("error") or {}).get("message")
-        hint = f"{error or 'see its events'} (kubectl describe volumesnapshot {name} -n {ref.namespace})"
+        hint = f"{error or 'see its events'} ({describe('volumesnapshot', name, n=ref.namespace)})"
         return Wait(f"until {what} is ready to use", 2 * MINUTE if error or seen.content is None else 6 * HOUR, hint)
     return Done(f"the data of claim {meta['name']} is in {what}")

@@ -7,7 +7,8 @@ from quorate.kube import quantity
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.times import human_duration, parse_time, time_text
-from quorate.model.claim_usage import Claim, Inventory, released_volumes
+from quorate.model.claim_usage import Claim, released_volumes
+from quorate.model.evidence import Evidence
 from quorate.report.document import Block, Document, Gap, Paragraph, table
 from quorate.report.formats import Formats
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, status_of
@@ -19,7 +20,7 @@ LOST, KEPT = "data is lost", "volume stays"
 
 
 def claims_formats(
-    seen: Inventory, claims: Sequence[Claim], namespace: str, price: float, *, everything: bool
+    seen: Evidence, claims: Sequence[Claim], namespace: str, price: float, *, everything: bool
 ) -> Formats:
     """Return the claims that nobody uses, or with `everything` all of these, and the volumes that deleted claims have left."""
     rows = [claim_row(c, price) for c in claims if everything or not c.users]
@@ -84,14 +85,16 @@ def _time(at: Instant | None) -> str | None:
     return None if at is None else time_text(at)
 
 
-def _notes(seen: Inventory, rows: list[Row]) -> list[str]:
+def _notes(seen: Evidence, rows: list[Row]) -> list[str]:
     notes = []
-    if SNAPSHOTS not in seen.objects and SNAPSHOTS not in seen.unread:
+    if not (seen.was_read(SNAPSHOTS) or seen.why_unread(SNAPSHOTS)):
         notes.append("This cluster has no VolumeSnapshots. Backups of other tools than Velero are not seen here.")
     if any(r["state"] == "unused" and r["unusedSince"] is None for r in rows):
         notes.append("Unknown ages: Kubernetes records since when a claim is unused only from version 1.37 on.")
     if seen.unread:
-        notes.append(f"You may not list {', '.join(seen.unread)}: what these would tell is missing.")
+        notes.append(
+            f"You may not list {', '.join(u.resource for u in seen.unread)}: what these would tell is missing."
+        )
     return notes
 
 

@@ -4,8 +4,9 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
-from quorate.model.fix import Create, Delete, Patch
+from quorate.model.fix import Create, Delete, ObjectRef, Patch
 
 
 class RefusedError(Exception):
@@ -64,6 +65,18 @@ class Do:
     tried: Create | None = None
     urgent: bool = False
 
+    @classmethod
+    def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":
+        """Return a merge patch of an object, provided that it is still as it was seen."""
+        return cls(
+            summary, Patch(ObjectRef.of(obj), body), obj["metadata"]["uid"], obj["metadata"]["resourceVersion"], **more
+        )
+
+    @classmethod
+    def delete(cls, summary: str, obj: Obj, **more: Any) -> "Do":
+        """Return the deletion of an object, provided that no other one has taken its name."""
+        return cls(summary, Delete(ObjectRef.of(obj)), obj["metadata"]["uid"], **more)
+
 
 @dataclass(frozen=True, slots=True)
 class Check:
@@ -94,3 +107,8 @@ class WhichNodes:
 
 
 Decision = Do | Wait | Check | WhoLeads | WhichNodes | Stop | Done
+
+
+def until_all(names: Sequence[str], state: str) -> str:
+    """Return what a Wait waits for: "until db-0, db-1 are ready"."""
+    return f"until {', '.join(names)} {'is' if len(names) == 1 else 'are'} {state}"

@@ -4,11 +4,13 @@ from typing import Any
 
 from quorate.change.decision import Decision, Do, Stop, Wait
 from quorate.change.replacement import lacks_volumes
-from quorate.change.view import SetView, ordinals
+from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.fix import Delete, ObjectRef
+from quorate.model.kubectl import command_for
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
@@ -31,7 +33,7 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
     if lost := [pod_name(view.name, i) for i in members if i > lacking[0] and i not in view.pods]:
         return Stop(
             f"{', '.join(lost)} cannot come back before {name} was restarted. If the group can do without both for a while: "
-            f"kubectl delete pod {name} -n {view.namespace}; otherwise go back, which brings back {', '.join(lost)} at once"
+            f"{command_for(Delete(ObjectRef.of(lowest)))}; otherwise go back, which brings back {', '.join(lost)} at once"
         )
     if unready or is_terminating(lowest):
         return Wait(f"until {', '.join(unready or [name])} is ready", 10 * MINUTE, "one member at a time is restarted")
@@ -42,5 +44,4 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
             return Wait(until, 10 * MINUTE + seconds * SECOND, at_least=left)
     if reason := next(view.dying_claims(lacking[:1]), ""):
         return Stop(reason)
-    delete = Delete(ObjectRef("Pod", view.namespace, name))
-    return Do(f"restart {name} with its new volume", delete, lowest["metadata"]["uid"])
+    return Do.delete(f"restart {name} with its new volume", lowest)

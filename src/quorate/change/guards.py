@@ -4,24 +4,23 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-import orjson
-
 from quorate.change.decision import RefusedError
 from quorate.change.replacement import IMMUTABLE
-from quorate.change.view import SetView, is_growing, open_rollout, ordinals
+from quorate.change.view import SetView, open_rollout
 from quorate.kube import go_yaml
-from quorate.kube.claims import STORAGE_PROVISIONER, annotation, requested_storage
+from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage
 from quorate.kube.names import repository
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.application import Application
+from quorate.model.command import describe, kubectl, quorate
 from quorate.model.external_owners import helm_release, owner_of_object
-from quorate.model.managed_fields import spec_writes
+from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.workload import Workload
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 
 
@@ -41,7 +40,7 @@ def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "")
         if rollout := open_rollout(view):
             reasons.append(
                 f"a rollout of {label} is not complete ({rollout}), and would be forgotten: finish or undo it first "
-                f"(kubectl rollout status statefulset/{view.name} -n {view.namespace})"
+                f"({view.rollout_command('status')})"
             )
         if away := list(_members(view, obj)):
             reasons += [*away, otherwise] if otherwise else away
@@ -65,7 +64,7 @@ def _members(view: SetView, obj: Obj) -> Iterator[str]:
         name = pod_name(view.name, ordinal)
         if pod is None or is_terminating(pod) or not is_ready(pod):
             state = "does not exist" if pod is None else "is being deleted" if is_terminating(pod) else "is not ready"
-            yield f"{name} {state}: quorate diagnose pod/{name} -n {view.namespace}"
+            yield f"{name} {state}: {quorate('diagnose', 'pod/' + name, n=view.namespace)}"
 
 
 def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
@@ -90,7 +89,7 @@ def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
                 name = claim["metadata"]["name"]
                 raise RefusedError(
                     f"claim {name} is still growing to {requested_storage(claim)}: wait for that, or see what its driver says "
-                    f"(kubectl describe pvc {name} -n {view.namespace})"
+                    f"({describe('pvc', name, n=view.namespace)})"
                 )
             if claim is not None and compare(requested_storage(claim), size) > 0:
                 raise RefusedError(
@@ -195,14 +194,6 @@ def applied_fields(obj: Obj) -> set[str]:
     return fields
 
 
-def last_applied(obj: Obj) -> Obj:
-    """Return the spec that kubectl or Argo CD applied last; empty if the object does not tell."""
-    try:
-        return dict(orjson.loads((obj["metadata"].get("annotations") or {}).get(LAST_APPLIED) or "{}")["spec"])
-    except (ValueError, TypeError, KeyError):
-        return {}
-
-
 def check_fields(view: SetView, obj: Obj, fields: dict[str, str]) -> None:
     """Raise RefusedError for a field that cannot be changed in this way."""
     for name in fields:
@@ -212,7 +203,7 @@ def check_fields(view: SetView, obj: Obj, fields: dict[str, str]) -> None:
             )
         if name not in IMMUTABLE:
             hint = (
-                f"kubectl patch statefulset {view.name} -n {view.namespace} changes it"
+                f"{kubectl('patch', 'statefulset', view.name, n=view.namespace)} changes it"
                 if name in obj["spec"]
                 else "there is no such field"
             )

@@ -4,8 +4,9 @@ from collections.abc import Callable, Collection, Iterator
 from functools import partial
 from typing import Any
 
-from quorate.change.view import SetView, ordinals
+from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.leaders import Leaders, leaders_among, leaders_of, lock_holders
 from quorate.model.workload import Workload
 from quorate.simulator.controllers.statefulset.names import pod_name

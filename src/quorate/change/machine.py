@@ -1,10 +1,12 @@
 """The functions of a change, as the commands use them."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from quorate.change.decision import Decision, Do
 from quorate.change.view import SetView
+from quorate.model.command import quorate
+from quorate.model.fix import ObjectRef
 
 Begin = Callable[[SetView], Do]
 """Returns the first write of a change, which stores its record."""
@@ -26,10 +28,12 @@ class Machine:
     decide: Callable[[SetView], Decision]
     abort: Begin
     describe: Callable[[SetView], str]
-    commands: tuple[tuple[str, str, str], ...]
+    commands: tuple[tuple[str, Sequence[str], Sequence[str]], ...]
     hold: Callable[[SetView], Do | None] | None = None
 
-    def next_commands(self, target: str) -> str:
-        """Return a line for each command, e.g. for "statefulset/db -n prod"."""
-        lines = (f"{purpose}: quorate {before} {target} {after}".rstrip() for purpose, before, after in self.commands)
-        return "\n".join(lines)
+    def next_commands(self, ref: ObjectRef) -> str:
+        """Return a line for each command, for this StatefulSet."""
+        return "\n".join(
+            f"{purpose}: {quorate(*before, ref.argument, n=ref.namespace).followed_by(*after)}"
+            for purpose, before, after in self.commands
+        )

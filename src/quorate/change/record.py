@@ -13,7 +13,8 @@ import orjson
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
 from quorate.errors import QuorateError
-from quorate.model.fix import Create, Delete, Patch
+from quorate.model.command import get
+from quorate.model.fix import Create
 
 Obj = dict[str, Any]
 C = TypeVar("C")
@@ -45,8 +46,8 @@ def load(record: Obj) -> Obj:
 def damaged(record: Obj) -> DamagedRecordError:
     meta = record["metadata"]
     return DamagedRecordError(
-        f"ConfigMap {meta['name']} does not hold a change that can be resumed: see what it was about (kubectl get configmap "
-        f"{meta['name']} -n {meta['namespace']} -o yaml), and delete it when the StatefulSet is as it should be"
+        f"ConfigMap {meta['name']} does not hold a change that can be resumed: see what it was about "
+        f"({get('configmap', meta['name'], n=meta['namespace'], o='yaml')}), and delete it when the StatefulSet is as it should be"
     )
 
 
@@ -110,16 +111,13 @@ def create(view: SetView, kind: str, content: Obj) -> Do:
 def update(view: SetView, summary: str, content: Obj) -> Do:
     """Return the write that stores new content."""
     assert view.record is not None
-    meta = view.record["metadata"]
-    patch = Patch(record_ref(view.namespace, view.name), {"data": {FIELD: _text(content)}})
-    return Do(summary, patch, meta["uid"], meta["resourceVersion"])
+    return Do.patch(summary, view.record, {"data": {FIELD: _text(content)}})
 
 
 def delete(view: SetView, end: Done) -> Do:
     """Return the last write of a change, with its result."""
     assert view.record is not None
-    ref = record_ref(view.namespace, view.name)
-    return Do(f"remove {ref.label}", Delete(ref), view.record["metadata"]["uid"], end=end)
+    return Do.delete(f"remove {record_ref(view.namespace, view.name).label}", view.record, end=end)
 
 
 def _text(content: Obj) -> str:

@@ -8,22 +8,13 @@ frozen         the same as it is created: no pod is restarted, and no claim dele
 from collections.abc import Collection, Sequence
 from typing import Any
 
+from quorate.kube.names import SERVER_FIELDS
+from quorate.kube.stateful_sets import FROZEN
+
 Obj = dict[str, Any]
 
-SERVER_FIELDS = (
-    "uid",
-    "resourceVersion",
-    "generation",
-    "creationTimestamp",
-    "managedFields",
-    "selfLink",
-    "deletionTimestamp",
-    "deletionGracePeriodSeconds",
-)
 IMMUTABLE = ("serviceName", "podManagementPolicy")
 """The fields that can be changed beside the claim templates. Another selector would give up the pods."""
-FROZEN = 2**31 - 1
-"""A partition above every number of members: no pod gets a new revision."""
 
 
 def manifest_of(obj: Obj) -> Obj:

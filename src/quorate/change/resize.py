@@ -5,12 +5,12 @@ fields; it adopts the pods as they are. docs/resize.md describes each request.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 
 from quorate.change import record
-from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhichNodes
+from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhichNodes, until_all
 from quorate.change.drains import unless_drained
 from quorate.change.further_volumes import give_volumes
 from quorate.change.machine import Machine
@@ -25,14 +25,17 @@ from quorate.change.replacement import (
     without_mounts,
 )
 from quorate.change.run import MANAGER
-from quorate.change.view import SetView, claim_ref, is_growing, open_rollout, ordinals, revision_of
-from quorate.kube.claims import requested_storage
+from quorate.change.view import SetView, open_rollout, revision_of
+from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import MINUTE
 from quorate.kube.conditions import find_condition
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
-from quorate.model.fix import Create, Delete, Patch
+from quorate.kube.stateful_sets import is_unobserved, ordinals
+from quorate.model.command import kubectl, quorate
+from quorate.model.fix import Create, Delete, ObjectRef
+from quorate.model.kubectl import command_for
 from quorate.simulator.controllers.statefulset.names import parse_pod_name, pod_name
 
 Obj = dict[str, Any]
@@ -88,7 +91,7 @@ def begin(
     """Return the first write. guards.py has checked the view before."""
     assert view.obj is not None
     change = Change(sizes, fields, "", 0, {}, [], claims_only=claims_only, added=added, drains=drains)
-    return record.create(view, "resize", _content(_taken_from(view.obj, change)))
+    return record.create(view, "resize", asdict(_taken_from(view.obj, change)))
 
 
 def is_needed(view: SetView, sizes: dict[str, str], fields: Obj, claims_only: bool) -> bool:
@@ -114,12 +117,12 @@ def describe(view: SetView) -> str:
 def abort(view: SetView) -> Do:
     """Return the write after which the same machine goes back as far as possible. Raises DamagedRecordError."""
     change = _change(view)
-    return record.update(view, "note that the change is aborted", {**_content(change), "aborting": True})
+    return record.update(view, "note that the change is aborted", {**asdict(change), "aborting": True})
 
 
 def ignore_drains(view: SetView) -> Do:
     """Return the write after which cordoned nodes hold nothing up. Raises DamagedRecordError."""
-    return record.update(view, "note that cordoned nodes are ignored", {**_content(_change(view)), "drains": False})
+    return record.update(view, "note that cordoned nodes are ignored", {**asdict(_change(view)), "drains": False})
 
 
 def decide(view: SetView) -> Decision:
@@ -136,8 +139,7 @@ def decide(view: SetView) -> Decision:
     members, meta = len(ordinals(change.manifest)), obj["metadata"]
     if meta["uid"] != change.uid and meta["generation"] == 1 and len(ordinals(obj)) < members:
         # Somebody else was faster, with a manifest that leaves the number to an autoscaler: that means one.
-        patch = Patch(view.ref, {"spec": {"replicas": members}})
-        return Do(f"give {label} its {members} members back", patch, meta["uid"], meta["resourceVersion"], urgent=True)
+        return Do.patch(f"give {label} its {members} members back", obj, {"spec": {"replicas": members}}, urgent=True)
     growing = None if change.aborting else _grow(view, obj, change)
     if growing is None and change.claims_only and not change.aborting:
         end = Done(
@@ -180,8 +182,11 @@ def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
                     return Wait(f"until claim {meta['name']} has a volume", hint=_why_it_lasts(claim, ""))
                 continue
             if compare(requested_storage(claim), size) < 0:
-                patch = Patch(claim_ref(claim), {"spec": {"resources": {"requests": {"storage": size}}}})
-                return Do(f"enlarge claim {meta['name']} to {size}", patch, meta["uid"], meta["resourceVersion"])
+                return Do.patch(
+                    f"enlarge claim {meta['name']} to {size}",
+                    claim,
+                    {"spec": {"resources": {"requests": {"storage": size}}}},
+                )
             if compare(((claim.get("status") or {}).get("capacity") or {}).get("storage") or "0", size) < 0:
                 return Wait(
                     f"until the volume of {meta['name']} has {size}",
@@ -197,9 +202,9 @@ def _why_it_lasts(claim: Obj, pod: str) -> str:
     if find_condition(conditions, "FileSystemResizePending") is not None:
         return (
             f"its disk has grown, and its file system grows when {pod} starts again: this driver cannot do it while the pod runs. "
-            f"When the group can do without it: kubectl delete pod {pod} -n {namespace}"
+            f"When the group can do without it: {command_for(Delete(ObjectRef('Pod', namespace, pod)))}"
         )
-    return f"what its driver says: kubectl describe pvc {name} -n {namespace}"
+    return f"what its driver says: {kubectl('describe', 'pvc', name, n=namespace)}"
 
 
 def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
@@ -212,22 +217,21 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
                 "(in Git, or in the values of its chart), then resume"
             )
         return record.update(
-            view, f"note that {label} was created again by somebody else", _content(_taken_from(obj, change))
+            view, f"note that {label} was created again by somebody else", asdict(_taken_from(obj, change))
         )
     if rollout := open_rollout(view):
-        hint = f"it would be forgotten with the old set: kubectl rollout status statefulset/{view.name} -n {view.namespace}"
+        hint = f"it would be forgotten with the old set: {view.rollout_command('status')}"
         return Wait(f"until the rollout of {label} is complete ({rollout})", 10 * MINUTE, hint)
     # Pods that wait for a volume keep lost ones away, until the set is the old one again.
     is_stuck = any(lacks_volumes(p, obj) for p in view.pods.values())
     if not is_stuck and (unready := view.unready(ordinals(obj))):
-        return Wait(
-            f"until {', '.join(unready)} {'is' if len(unready) == 1 else 'are'} ready",
-            10 * MINUTE,
-            "nothing replaces a pod while its set is replaced",
-        )
+        return Wait(until_all(unready, "ready"), 10 * MINUTE, "nothing replaces a pod while its set is replaced")
     if (obj["spec"].get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete":
-        patch = Patch(view.ref, {"spec": {"persistentVolumeClaimRetentionPolicy": keeping(obj["spec"])}})
-        return Do(f"let the claims outlive {label}", patch, meta["uid"], meta["resourceVersion"])
+        return Do.patch(
+            f"let the claims outlive {label}",
+            obj,
+            {"spec": {"persistentVolumeClaimRetentionPolicy": keeping(obj["spec"])}},
+        )
     owned = sorted(
         n
         for n, c in view.claims.items()
@@ -237,7 +241,7 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
         return Wait(f"until {label} no longer owns {', '.join(owned)}")
     if meta["generation"] != change.generation or not change.replacing:
         present = replace(_taken_from(obj, change), replacing=True)
-        return record.update(view, f"note the present fields of {label}", _content(present))
+        return record.update(view, f"note the present fields of {label}", asdict(present))
     again = Create(view.ref, frozen(change.wanted))
     alone = Delete(view.ref, orphan=True)
     delete = Do(f"delete {label} without its pods and claims", alone, meta["uid"], meta["resourceVersion"], tried=again)
@@ -251,7 +255,7 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
     names = [(pod_name(view.name, i), view.pods[i]) for i in ordinals(obj) if i in view.pods]
     strangers = [n for n, p in names if not is_controlled_by(p, obj)]
     status = obj.get("status") or {}
-    if strangers or int(status.get("observedGeneration") or 0) < int(meta["generation"]):
+    if strangers or is_unobserved(obj):
         return Wait(f"until {label} has adopted its pods")
     before = change.manifest["spec"]
     restarts = (before.get("updateStrategy") or {}).get("type") != "OnDelete"
@@ -261,20 +265,19 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
         if restarted and meta["uid"] != change.uid and not change.added:
             return Stop(
                 f"{label} would restart {', '.join(restarted)} with another pod template than the one that runs. It is held back "
-                f"by its partition: compare them before you lower that (kubectl rollout history statefulset/{view.name} "
-                f"-n {view.namespace})"
+                f"by its partition: compare them before you lower that ({view.rollout_command('history')})"
             )
-        patch = Patch(view.ref, {"spec": settings})
-        return Do(
-            f"give {label} its update strategy and retention policy back", patch, meta["uid"], meta["resourceVersion"]
-        )
+        return Do.patch(f"give {label} its update strategy and retention policy back", obj, {"spec": settings})
     if change.added and (behind := restarted or view.unready(ordinals(obj))):
-        return Wait(f"until {', '.join(behind)} {'is' if len(behind) == 1 else 'are'} as the set says", 10 * MINUTE)
+        return Wait(until_all(behind, "as the set says"), 10 * MINUTE)
     managers = meta.get("managedFields")
     if managers and change.managers and any(m["manager"] == MANAGER for m in managers):
         kept = [m for m in managers if m.get("subresource")]
-        patch = Patch(view.ref, {"metadata": {"managedFields": [*change.managers, *kept]}})
-        return Do(f"give the fields of {label} back to who managed them", patch, meta["uid"], meta["resourceVersion"])
+        return Do.patch(
+            f"give the fields of {label} back to who managed them",
+            obj,
+            {"metadata": {"managedFields": [*change.managers, *kept]}},
+        )
     return record.delete(view, _result(view, change))
 
 
@@ -295,7 +298,7 @@ def _result(view: SetView, change: Change) -> Done:
     new = [n for n in sorted(view.claims) for v in change.added if n.startswith(f"{v['name']}-{view.name}-")]
     if new:
         are = "is" if len(new) == 1 else "are"
-        left = f"{', '.join(new)} {are} left, for what the members wrote there: quorate claims -n {view.namespace}"
+        left = f"{', '.join(new)} {are} left, for what the members wrote there: {quorate('claims', n=view.namespace)}"
         notes = (*notes, left)
     return Done(f"{view.ref.label} is as it was before", notes)
 
@@ -319,11 +322,9 @@ def _small(view: SetView, change: Change) -> tuple[str, ...]:
     }
     if not small:
         return ()
-    return (
-        f"{', '.join(small)} keep their old size, as their members do not exist now. If these come back: "
-        f"quorate resize statefulset/{view.name} -n {view.namespace} "
-        + " ".join(f"--storage {t}={s}" for t, s in change.sizes.items()),
-    )
+    sizes = (word for template, size in change.sizes.items() for word in ("--storage", f"{template}={size}"))
+    again = quorate("resize", view.ref.argument, n=view.namespace).followed_by(*sizes)
+    return (f"{', '.join(small)} keep their old size, as their members do not exist now. If these come back: {again}",)
 
 
 def _new_fields(change: Change) -> str:
@@ -364,10 +365,6 @@ def _taken_from(obj: Obj, change: Change) -> Change:
     )
 
 
-def _content(change: Change) -> Obj:
-    return {f: getattr(change, f) for f in Change.__dataclass_fields__}
-
-
 def _change(view: SetView) -> Change:
     assert view.record is not None
     change = record.parse(Change, view.record)
@@ -376,5 +373,5 @@ def _change(view: SetView) -> Change:
     return change
 
 
-COMMANDS = (("To go on", "resize", ""), ("To go back", "resize", "--abort"))
+COMMANDS = (("To go on", ["resize"], []), ("To go back", ["resize"], ["--abort"]))
 MACHINE = Machine("resize", decide, abort, describe, COMMANDS)

@@ -7,13 +7,13 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.change.backups import content_ref
-from quorate.change.decision import Decision, Do, Done, Wait
+from quorate.change.decision import Decision, Do, Done, Wait, until_all
 from quorate.change.isolation import DRILL
 from quorate.change.velero import OF_RESTORE, RESTORES
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import is_terminating
-from quorate.model.fix import Delete, ObjectRef, Patch
+from quorate.model.command import get
+from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
 from quorate.simulator.nodes.csi.snapshotter.names import content_ref as content_ref_of
@@ -64,35 +64,22 @@ def decide(leftovers: Leftovers) -> Decision:
     if leftovers.namespace is not None:
         for volume in leftovers.foreign:
             if volume["spec"].get("persistentVolumeReclaimPolicy") != "Retain":
-                return _patch(
-                    "keep the disk of", _volume_ref(volume), volume, "persistentVolumeReclaimPolicy", "Retain"
-                )
+                return _patch("keep the disk of", volume, "persistentVolumeReclaimPolicy", "Retain")
     for volume in leftovers.volumes:
         if volume["spec"].get("persistentVolumeReclaimPolicy") != "Delete":
-            return _patch(
-                "let the disk go with", _volume_ref(volume), volume, "persistentVolumeReclaimPolicy", "Delete"
-            )
+            return _patch("let the disk go with", volume, "persistentVolumeReclaimPolicy", "Delete")
     for content in leftovers.contents:
         if content["spec"]["deletionPolicy"] != "Retain":
-            return _patch("keep the data of", _content_ref(content), content, "deletionPolicy", "Retain")
-    if leftovers.namespace is not None:
-        ref = ObjectRef("Namespace", "", leftovers.namespace["metadata"]["name"])
-        if not is_terminating(leftovers.namespace):
-            return _delete(ref, leftovers.namespace)
-        return Wait(f"until namespace {ref.name} is gone", 10 * MINUTE, f"kubectl get namespace {ref.name} -o yaml")
-    going = [
-        *(
-            (ObjectRef("Restore", r["metadata"]["namespace"], r["metadata"]["name"], RESTORES), r)
-            for r in leftovers.restores
-        ),
-        *((_content_ref(c), c) for c in leftovers.contents),
-    ]
-    for ref, obj in going:
+            return _patch("keep the data of", content, "deletionPolicy", "Retain")
+    going = [leftovers.namespace] if leftovers.namespace is not None else [*leftovers.restores, *leftovers.contents]
+    for obj in going:
         if not is_terminating(obj):
-            return _delete(ref, obj)
+            return Do.delete(f"delete {ObjectRef.of(obj).label}", obj)
+    if leftovers.namespace is not None:
+        name = leftovers.namespace["metadata"]["name"]
+        return Wait(f"until namespace {name} is gone", 10 * MINUTE, str(get("namespace", name, o="yaml")))
     if leftovers:
-        names = [*(ref.label for ref, _ in going), *(_volume_ref(v).label for v in leftovers.volumes)]
-        return Wait(f"until {', '.join(names)} {'is' if len(names) == 1 else 'are'} gone", 10 * MINUTE)
+        return Wait(until_all([ObjectRef.of(obj).label for obj in (*going, *leftovers.volumes)], "gone"), 10 * MINUTE)
     return Done("nothing of the drill is left")
 
 
@@ -124,18 +111,5 @@ def _disk(volume: Obj) -> tuple[str, str] | str:
     return (csi["driver"], csi["volumeHandle"]) if csi else str(volume["metadata"]["name"])
 
 
-def _volume_ref(volume: Obj) -> ObjectRef:
-    return ObjectRef("PersistentVolume", "", volume["metadata"]["name"])
-
-
-def _content_ref(content: Obj) -> ObjectRef:
-    return content_ref(content["metadata"]["name"])
-
-
-def _patch(what: str, ref: ObjectRef, obj: Obj, field: str, value: str) -> Do:
-    meta = obj["metadata"]
-    return Do(f"{what} {ref.label}", Patch(ref, {"spec": {field: value}}), meta["uid"], meta["resourceVersion"])
-
-
-def _delete(ref: ObjectRef, obj: Obj) -> Do:
-    return Do(f"delete {ref.label}", Delete(ref), obj["metadata"]["uid"])
+def _patch(what: str, obj: Obj, field: str, value: str) -> Do:
+    return Do.patch(f"{what} {ObjectRef.of(obj).label}", obj, {"spec": {field: value}})

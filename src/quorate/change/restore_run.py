@@ -15,7 +15,7 @@ from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import human_duration, time_text
-from quorate.model.fix import Create, ObjectRef, Patch
+from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
 from quorate.simulator.controllers.statefulset.names import CLAIMS
 from quorate.sources.cluster.api_connection import RequestError
@@ -159,10 +159,13 @@ def note_result(writer: ClusterWriter, namespace: str, set_name: str, result: Re
         lines = str((history.get("data") or {}).get(set_name) or "").splitlines()
         if line in lines:
             return noted
-        meta = history["metadata"]
         text = "\n".join([*lines, line][-MAX_RESULTS:])
-        patch = Patch(ref, {"metadata": _newest(history, set_name, result), "data": {set_name: text}})
-        return Do(f"update {ref.label}", patch, meta["uid"], meta["resourceVersion"], noted)
+        return Do.patch(
+            f"update {ref.label}",
+            history,
+            {"metadata": _newest(history, set_name, result), "data": {set_name: text}},
+            end=noted,
+        )
 
     if isinstance(ended := run(decide, writer, namespace, set_name, show, read=read), Stop):
         raise RequestError(ended.reason)

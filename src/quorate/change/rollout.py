@@ -5,38 +5,32 @@ back. docs/rollout.md describes each request.
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 from typing import Any
 
 from quorate.change import record
-from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, WhoLeads
+from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, WhoLeads, until_all
 from quorate.change.leadership import NOBODY
 from quorate.change.machine import Machine
-from quorate.change.replacement import FROZEN
 from quorate.change.rollout_abort import go_back
 from quorate.change.rollout_order import hold, holding_partition, let_return, partition_for, update_next
 from quorate.change.rollout_state import (
     Change,
     Plan,
     change_of,
-    content_of,
     dwelling,
     finish,
-    is_on_delete,
-    is_unobserved,
-    partition_of,
     patch,
     pod_names,
     rolling,
     until_committed,
-    until_ready,
     updated_members,
-    why,
 )
-from quorate.change.view import SetView, ordinals, revision_of
+from quorate.change.view import SetView, revision_of
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
@@ -46,30 +40,30 @@ def begin(view: SetView, template: Obj, plan: Plan) -> Do:
     """Return the first write. guards.py has checked the view before."""
     assert view.obj is not None
     spec, status = view.obj["spec"], view.obj.get("status") or {}
-    fields = {f: getattr(plan, f) for f in Plan.__dataclass_fields__}
+    fields = asdict(plan)
     change = Change(
         spec["template"], template, spec.get("updateStrategy") or {}, str(status.get("updateRevision") or ""), fields
     )
-    return record.create(view, "rollout", content_of(change))
+    return record.create(view, "rollout", asdict(change))
 
 
 def abort(view: SetView, /, **fields: int | str) -> Do:
     """Return the write after which the same machine brings the old template back. `fields`: new values for the Plan."""
     change = _planned(change_of(view), fields)
-    return record.update(view, "note that the rollout is aborted", content_of(replace(change, aborting=True)))
+    return record.update(view, "note that the rollout is aborted", asdict(replace(change, aborting=True)))
 
 
 def pause(view: SetView) -> Do:
     """Return the write after which no further member is updated."""
     change = change_of(view)
     updated = len(updated_members(view, change))
-    return record.update(view, "note the pause", content_of(_planned(change, {"stop_at": updated})))
+    return record.update(view, "note the pause", asdict(_planned(change, {"stop_at": updated})))
 
 
 def promote(view: SetView, /, **fields: int | str) -> Do:
     """Return the write after which the rollout goes on without further pauses. `fields`: new values for the Plan."""
     change = _planned(change_of(view), {**fields, "stop_at": -1})
-    return record.update(view, "note that the rollout goes on", content_of(change))
+    return record.update(view, "note that the rollout goes on", asdict(change))
 
 
 def describe(view: SetView) -> str:
@@ -203,7 +197,7 @@ def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: 
     names = tuple(pod_name(view.name, i) for i in fresh)
     summary = f"note that {', '.join(names)} {'is' if len(names) == 1 else 'are'} good"
     good = [view.pods[i]["metadata"]["uid"] for i in new]
-    return Check(names, record.update(view, summary, content_of(replace(change, judged=good))))
+    return Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
 
 
 def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is_fresh: bool) -> Wait | Stop | None:
@@ -211,13 +205,13 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
     pod = view.pods.get(ordinal)
     if pod is None or is_terminating(pod) or revision_of(pod) == change.revision or not is_ready(pod):
         until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
-        return Wait(until, Plan(**change.plan).deadline * SECOND, why(view, ordinal))
+        return Wait(until, Plan(**change.plan).deadline * SECOND, view.why(ordinal))
     if not is_fresh:
         return None
     restarts = sum(int(c.get("restartCount") or 0) for c in (pod.get("status") or {}).get("containerStatuses") or ())
     if restarts:
         name = pod_name(view.name, ordinal)
-        return Stop(f"{name} has restarted {restarts} times with the new revision ({why(view, ordinal)})")
+        return Stop(f"{name} has restarted {restarts} times with the new revision ({view.why(ordinal)})")
     return dwelling(view, change, ordinal, dwell)
 
 
@@ -232,12 +226,11 @@ def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen:
     others = [i for i in members if i not in fallen]
     if unready := view.unready(others) or [pod_name(view.name, i) for i in view.away(fallen)]:
         within = (plan.deadline + available) * SECOND
-        return Wait(until_ready(unready), within, "no further member is updated while one is missing")
+        return Wait(until_all(unready, "ready"), within, "no further member is updated while one is missing")
     if fallen:
         return None
     if leaving := pod_names(view, sorted(i for i in view.pods if i not in members)):
-        hint = f"why: quorate diagnose statefulset/{view.name} -n {view.namespace}"
-        return Wait(f"until {view.ref.label} is scaled down, without {leaving}", plan.deadline * SECOND, hint)
+        return Wait(f"until {view.ref.label} is scaled down, without {leaving}", plan.deadline * SECOND, view.why())
     # An old member that has only just come back may still be catching up.
     waits = (dwelling(view, change, i, available if i in new else max(plan.dwell, available)) for i in others)
     return next(filter(None, waits), None)
@@ -255,5 +248,5 @@ def _planned(change: Change, fields: Mapping[str, int | str]) -> Change:
     return replace(change, plan={**change.plan, **fields})
 
 
-COMMANDS = (("To go on", "rollout promote", ""), ("To go back", "rollout abort", ""))
+COMMANDS = (("To go on", ["rollout", "promote"], []), ("To go back", ["rollout", "abort"], []))
 MACHINE = Machine("rollout", decide, abort, describe, COMMANDS, hold)

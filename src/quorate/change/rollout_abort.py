@@ -4,26 +4,21 @@ from collections.abc import Collection
 from functools import partial
 from typing import Any
 
-from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhoLeads
-from quorate.change.replacement import FROZEN
+from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhoLeads, until_all
 from quorate.change.rollout_state import (
     Change,
     Plan,
-    delete_member,
     dwelling,
     finish,
-    is_on_delete,
-    is_unobserved,
-    partition_of,
     patch,
     rolling,
     until_committed,
-    until_ready,
     updated_members,
 )
-from quorate.change.view import SetView, ordinals
+from quorate.change.view import SetView
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
@@ -55,7 +50,7 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         has_choice = len(updated) > 1 and not view.unready(ordinals(obj))
         return WhoLeads(plan.leader, take_back) if has_choice else take_back(())
     if unready := view.unready(ordinals(obj)):
-        return Wait(until_ready(unready), plan.deadline * SECOND, _diagnose(view))
+        return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.why())
     if is_new:
         if plan.committed:
             return _until_reverted(view, change)
@@ -74,17 +69,13 @@ def _take_back(
     others = [i for i in ordinals(obj) if i != ordinal]
     if awaited := [name] if is_terminating(pod) else view.unready(others) if is_ready(pod) else []:
         within = Plan(**change.plan).deadline * SECOND
-        return Wait(f"until {', '.join(awaited)} is back with the old revision", within, _diagnose(view))
+        return Wait(f"until {', '.join(awaited)} is back with the old revision", within, view.why())
     available = int(obj["spec"].get("minReadySeconds") or 0) if is_ready(pod) else 0
     if waiting := next(filter(None, (dwelling(view, change, i, available) for i in others if available)), None):
         return waiting
     if reason := next(view.dying_claims([ordinal]), ""):
         return Stop(reason)
-    return delete_member(view, ordinal, f"delete {name}, which comes back with the old revision")
-
-
-def _diagnose(view: SetView) -> str:
-    return f"quorate diagnose statefulset/{view.name} -n {view.namespace}"
+    return Do.delete(f"delete {name}, which comes back with the old revision", view.pods[ordinal])
 
 
 def _until_reverted(view: SetView, change: Change) -> Wait:

@@ -5,27 +5,17 @@ strategy OnDelete just until its successor exists. docs/decisions/026-the-leader
 """
 
 from collections.abc import Collection
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Do, Stop, Wait
-from quorate.change.replacement import FROZEN
-from quorate.change.rollout_state import (
-    Change,
-    Plan,
-    change_of,
-    content_of,
-    delete_member,
-    is_on_delete,
-    patch,
-    pod_names,
-    rolling,
-    updated_members,
-)
-from quorate.change.view import SetView, ordinals
+from quorate.change.rollout_state import Change, Plan, change_of, patch, pod_names, rolling, updated_members
+from quorate.change.view import SetView
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND
+from quorate.kube.stateful_sets import FROZEN, is_on_delete, ordinals
+from quorate.model.command import get
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
@@ -48,8 +38,8 @@ def update_next(view: SetView, change: Change, old: list[int], leaders: Collecti
     if following in ordinals(view.obj)[partition:]:
         return patch(view, f"update {name}", strategy=rolling(change, partition))
     if reached != list(change.reached):
-        return record.update(view, f"note that {name} is next", content_of(replace(change, reached=reached)))
-    return delete_member(view, following, f"update {name}") if is_on_delete(view.obj) else _open(view, [following])
+        return record.update(view, f"note that {name} is next", asdict(replace(change, reached=reached)))
+    return Do.delete(f"update {name}", view.pods[following]) if is_on_delete(view.obj) else _open(view, [following])
 
 
 def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | Wait | None:
@@ -63,8 +53,7 @@ def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | 
         return None
     if not is_on_delete(obj):
         return _open(view, away)
-    hint = f"why: quorate diagnose statefulset/{view.name} -n {view.namespace}"
-    return Wait(f"until {pod_names(view, away)} has a new pod", Plan(**change.plan).deadline * SECOND, hint)
+    return Wait(f"until {pod_names(view, away)} has a new pod", Plan(**change.plan).deadline * SECOND, view.why())
 
 
 def hold(view: SetView) -> Do | None:
@@ -110,6 +99,6 @@ def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None
     budget = next((b["metadata"]["name"] for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
     if not budget:
         return None
-    hint = f"see kubectl get poddisruptionbudget {budget} -n {view.namespace}; if it never allows that, add --ignore-budgets"
+    hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; if it never allows that, add --ignore-budgets"
     until = f"until PodDisruptionBudget/{budget} allows the restart of {pod['metadata']['name']}"
     return Wait(until, plan.deadline * SECOND, hint)

@@ -6,10 +6,11 @@ from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Wait
-from quorate.change.view import SetView, ordinals, revision_of
+from quorate.change.view import SetView, revision_of
 from quorate.kube.clock import HOUR, SECOND
+from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
-from quorate.model.fix import Delete, ObjectRef, Patch
+from quorate.model.fix import Patch
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
@@ -75,26 +76,10 @@ def change_of(view: SetView) -> Change:
     return change
 
 
-def content_of(change: Change) -> Obj:
-    return {f: getattr(change, f) for f in Change.__dataclass_fields__}
-
-
 def updated_members(view: SetView, change: Change) -> list[int]:
     """Return the ordinals of the pods that do not have the revision before the rollout."""
     members = ordinals(view.obj) if view.obj is not None else ()
     return [i for i in members if i in view.pods and revision_of(view.pods[i]) != change.revision]
-
-
-def is_on_delete(obj: Obj) -> bool:
-    return bool((obj["spec"].get("updateStrategy") or {}).get("type") == "OnDelete")
-
-
-def partition_of(obj: Obj) -> int:
-    return int(((obj["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}).get("partition") or 0)
-
-
-def is_unobserved(obj: Obj) -> bool:
-    return int((obj.get("status") or {}).get("observedGeneration") or 0) < int(obj["metadata"]["generation"])
 
 
 def rolling(change: Change, partition: int) -> Obj:
@@ -117,11 +102,6 @@ def patch(view: SetView, summary: str, *, strategy: Obj | None = None, template:
     return Do(summary, Patch(view.ref, body, "json"), meta["uid"], meta["resourceVersion"])
 
 
-def delete_member(view: SetView, ordinal: int, summary: str) -> Do:
-    ref = ObjectRef("Pod", view.namespace, pod_name(view.name, ordinal))
-    return Do(summary, Delete(ref), view.pods[ordinal]["metadata"]["uid"])
-
-
 def finish(view: SetView, obj: Obj, change: Change, end: Done) -> Decision:
     if (obj["spec"].get("updateStrategy") or {}) != change.strategy:
         return patch(view, f"give {view.ref.label} its update strategy back", strategy=change.strategy)
@@ -141,16 +121,8 @@ def dwelling(view: SetView, change: Change, ordinal: int, dwell: int) -> Wait | 
     if not left:
         return None
     until = f"until {pod_name(view.name, ordinal)} has been ready for {human_duration(dwell * SECOND)}"
-    return Wait(until, (Plan(**change.plan).deadline + dwell) * SECOND, why(view, ordinal), at_least=left)
-
-
-def why(view: SetView, ordinal: int) -> str:
-    return f"why: quorate diagnose pod/{pod_name(view.name, ordinal)} -n {view.namespace}"
+    return Wait(until, (Plan(**change.plan).deadline + dwell) * SECOND, view.why(ordinal), at_least=left)
 
 
 def pod_names(view: SetView, members: Iterable[int]) -> str:
     return ", ".join(pod_name(view.name, i) for i in members)
-
-
-def until_ready(names: Sequence[str]) -> str:
-    return f"until {', '.join(names)} {'is' if len(names) == 1 else 'are'} ready"

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Collection
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Literal
 
@@ -12,6 +12,7 @@ from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, read_view
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration
+from quorate.model.command import get
 from quorate.model.fix import Create, Delete
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
@@ -69,82 +70,8 @@ def run(
     An interrupt, a signal or a closed terminal takes effect as soon as the set exists: between its deletion and its creation
     nothing may stop.
     """
-    wait: Wait | None = None
-    since = writer.now
-    # By what was awaited, since the last write: a member that is ready now and then must not renew its time.
-    waited: Counter[str] = Counter()
-    leaders, records = KnownLeaders(leads or partial(read_leaders, writer)), _Records()
-    failing_since: Instant | None = None
-    interrupted, is_missing, has_failed = False, False, False
-    view: Any = None
-    counts: Counter[str] = Counter()
-
-    def tell(event: Event) -> None:
-        nonlocal interrupted
-        try:
-            show(event)
-        except (OSError, SystemExit, KeyboardInterrupt):  # also when the terminal has gone
-            interrupted = True
-
-    while True:
-        try:
-            if has_failed:
-                has_failed = False
-                writer.wait(POLL_INTERVAL)
-            view = read(writer, namespace, name)
-            is_missing = isinstance(view, SetView) and view.is_missing
-            if interrupted and not is_missing:
-                raise KeyboardInterrupt
-            if isinstance(view, SetView):
-                if reason := records.reason_to_leave(view):
-                    return Stop(reason)
-                view = records.remembered(view)
-            leaders.on_look(writer.now)
-            decision = decide(view)
-            if isinstance(decision, WhoLeads) and not leaders.is_current(view, decision.stated):
-                leaders.ask(view, decision.stated)
-                continue  # Meanwhile a member may have failed, or somebody may have paused the change.
-            decision = _answered(decision, writer, judge, leaders)
-            if isinstance(decision, Do):
-                if not is_missing and (difference := _unexpected(decision, counts, planned)):
-                    return Stop(difference)
-                send(decision, writer)
-                counts[decision.summary] += 1
-                wait, failing_since = None, None
-                waited.clear()
-                tell(event_of(decision, writer.now, view))
-                if decision.end is not None:
-                    return decision.end
-                continue
-            failing_since = None
-            if not isinstance(decision, Wait):
-                return decision
-            if wait is not None:
-                waited[wait.until] += writer.now - since
-            if wait is None or wait.until != decision.until:
-                tell(Event(writer.now, "waiting", decision.until, view))
-            wait, since = decision, writer.now
-            if waited[wait.until] >= decision.within:
-                hint = f": {decision.hint}" if decision.hint else ""
-                return Stop(f"waited {human_duration(waited[wait.until])} {decision.until}{hint}")
-            writer.wait(POLL_INTERVAL_WHILE_MISSING if is_missing else POLL_INTERVAL)
-        except KeyboardInterrupt:
-            if interrupted:
-                raise
-            interrupted = True
-        except RequestError as error:
-            # Without an answer the server may have executed the write: the next view tells. While the set does not exist, there is
-            # nothing better to do than to try again, whatever the reason.
-            if failing_since is None:
-                failing_since = writer.now
-                if is_missing:
-                    tell(Event(failing_since, "waiting", f"until the server accepts {name}: {error}", view))
-                elif error.code in TEMPORARY and error.code != CONFLICT:
-                    tell(Event(failing_since, "waiting", f"until the server answers: {error}", view))
-            patience = PATIENCE_WHILE_MISSING if is_missing else PATIENCE if error.code in TEMPORARY else 0
-            if writer.now - failing_since >= patience:
-                return Stop(str(error))
-            has_failed = True
+    known = KnownLeaders(leads or partial(read_leaders, writer))
+    return _Run(decide, writer, partial(read, writer, namespace, name), show, judge, planned, known, name).to_the_end()
 
 
 class _Records:
@@ -170,11 +97,117 @@ class _Records:
         return replace(view, record=self.last) if self.is_lost else replace(view, former=self.last)
 
 
+@dataclass
+class _Run:
+    """What `run` remembers from one look at the cluster to the next."""
+
+    decide: Decide
+    writer: ClusterWriter
+    read: Callable[[], Any]
+    show: Show
+    judge: Judge
+    planned: Collection[str] | None
+    leaders: KnownLeaders
+    name: str
+    records: _Records = field(default_factory=_Records)
+    view: Any = None
+    sent: Counter[str] = field(default_factory=Counter)
+    waited: Counter[str] = field(default_factory=Counter)
+    """By what was awaited, since the last write: a member that is ready now and then must not renew its time."""
+    waiting: tuple[str, Instant] | None = None
+    """What was awaited at the last look, and when that was."""
+    failing_since: Instant | None = None
+    is_interrupted: bool = False
+
+    @property
+    def is_missing(self) -> bool:
+        return isinstance(self.view, SetView) and self.view.is_missing
+
+    def to_the_end(self) -> Done | Stop:
+        has_failed = False
+        while True:
+            try:
+                if has_failed:
+                    has_failed = False
+                    self.writer.wait(POLL_INTERVAL)
+                if (result := self._step()) is not None:
+                    return result
+            except KeyboardInterrupt:
+                if self.is_interrupted:
+                    raise
+                self.is_interrupted = True
+            except RequestError as error:
+                if self._gives_up(error):
+                    return Stop(str(error))
+                has_failed = True
+
+    def _step(self) -> Done | Stop | None:
+        """Look once, and write or wait."""
+        self.view = self.read()
+        if self.is_interrupted and not self.is_missing:
+            raise KeyboardInterrupt
+        if isinstance(self.view, SetView):
+            if reason := self.records.reason_to_leave(self.view):
+                return Stop(reason)
+            self.view = self.records.remembered(self.view)
+        self.leaders.on_look(self.writer.now)
+        decision = self.decide(self.view)
+        if isinstance(decision, WhoLeads) and not self.leaders.is_current(self.view, decision.stated):
+            self.leaders.ask(self.view, decision.stated)
+            return None  # Meanwhile a member may have failed, or somebody may have paused the change.
+        answered = _answered(decision, self.writer, self.judge, self.leaders)
+        if isinstance(answered, Do):
+            return self._write(answered)
+        self.failing_since = None
+        return self._wait(answered) if isinstance(answered, Wait) else answered
+
+    def _write(self, do: Do) -> Done | Stop | None:
+        if not self.is_missing and (difference := _unexpected(do, self.sent, self.planned)):
+            return Stop(difference)
+        send(do, self.writer)
+        self.sent[do.summary] += 1
+        self.waiting = self.failing_since = None
+        self.waited.clear()
+        self._tell(event_of(do, self.writer.now, self.view))
+        return do.end
+
+    def _wait(self, wait: Wait) -> Stop | None:
+        if self.waiting is not None:
+            self.waited[self.waiting[0]] += self.writer.now - self.waiting[1]
+        if self.waiting is None or self.waiting[0] != wait.until:
+            self._tell(Event(self.writer.now, "waiting", wait.until, self.view))
+        self.waiting = wait.until, self.writer.now
+        if self.waited[wait.until] >= wait.within:
+            hint = f": {wait.hint}" if wait.hint else ""
+            return Stop(f"waited {human_duration(self.waited[wait.until])} {wait.until}{hint}")
+        self.writer.wait(POLL_INTERVAL_WHILE_MISSING if self.is_missing else POLL_INTERVAL)
+        return None
+
+    def _gives_up(self, error: RequestError) -> bool:
+        """Without an answer the server may have executed the write: the next look tells.
+
+        While the set does not exist, there is nothing better to do than to try again, whatever the reason.
+        """
+        if self.failing_since is None:
+            self.failing_since = self.writer.now
+            if self.is_missing or (error.code in TEMPORARY and error.code != CONFLICT):
+                until = f"accepts {self.name}" if self.is_missing else "answers"
+                self._tell(Event(self.failing_since, "waiting", f"until the server {until}: {error}", self.view))
+        patience = PATIENCE_WHILE_MISSING if self.is_missing else PATIENCE if error.code in TEMPORARY else 0
+        return self.writer.now - self.failing_since >= patience
+
+    def _tell(self, event: Event) -> None:
+        try:
+            self.show(event)
+        except (OSError, SystemExit, KeyboardInterrupt):  # also when the terminal has gone
+            self.is_interrupted = True
+
+
 def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -> str:
     """Return why this write must not be sent now, "" if it may."""
     if counts[do.summary] >= MAX_REPEATS:
         ref = do.action.ref
-        who = f"kubectl get {ref.label.lower()} -n {ref.namespace} -o yaml --show-managed-fields"
+        who = get(ref.argument, n=ref.namespace, o="yaml", show_managed_fields=True)
         return f"somebody undoes this each time: {do.summary} (who: {who})"
     if planned is not None and not do.urgent and do.action.ref.kind != "ConfigMap" and do.summary not in planned:
         return (

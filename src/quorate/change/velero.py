@@ -5,24 +5,22 @@ left out, as they could have the disks of the original. Files of pods (PodVolume
 cannot be drilled.
 """
 
-from collections.abc import Sequence
-from fnmatch import fnmatch
 from typing import Any
 
 from quorate.change.decision import Stop, Wait
-from quorate.kube.clock import HOUR, Instant
-from quorate.model.events import instant
+from quorate.kube.clock import HOUR
+from quorate.model.backups import BACKUPS, includes_claims, started_at
+from quorate.model.command import command
 from quorate.model.fix import ObjectRef
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, restores
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
-BACKUPS, RESTORES = "backups.velero.io", "restores.velero.io"
+RESTORES = "restores.velero.io"
 OF_RESTORE = "velero.io/restore-name"
 """Label of what a Restore has created: its name."""
 REBOUND = "velero.io/dynamic-pv-restore"
 """In the selector of a claim whose data is on its way: no other volume fits."""
-CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc", "*")
 
 
 def newest_velero_backup(writer: ClusterWriter, namespace: str) -> Obj | None:
@@ -31,24 +29,8 @@ def newest_velero_backup(writer: ClusterWriter, namespace: str) -> Obj | None:
     return max((b for b in backups if _contains_claims(b, namespace)), key=started_at, default=None)
 
 
-def started_at(backup: Obj) -> Instant:
-    return instant((backup.get("status") or {}).get("startTimestamp")) or 0
-
-
 def _contains_claims(backup: Obj, namespace: str) -> bool:
     return (backup.get("status") or {}).get("phase") == "Completed" and includes_claims(backup["spec"], namespace)
-
-
-def includes_claims(spec: Obj, namespace: str) -> bool:
-    """Whether the spec of a Backup, or the template of a Schedule, includes the claims of a namespace. Labels are not looked at."""
-
-    def has(kind: str, names: Sequence[str]) -> bool:
-        included, excluded = spec.get(f"included{kind}") or ["*"], spec.get(f"excluded{kind}") or ()
-        return any(fnmatch(n, p) for p in included for n in names) and not any(
-            fnmatch(n, p) for p in excluded for n in names
-        )
-
-    return has("Namespaces", [namespace]) and has("Resources", CLAIM_NAMES[:-1])
 
 
 def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) -> tuple[ObjectRef, Obj]:
@@ -70,12 +52,13 @@ def unfinished(restore: Obj) -> Wait | Stop | None:
     """Return what the claims wait for. `WaitingForPluginOperations`: they exist, and their data is on its way."""
     status = restore.get("status") or {}
     phase, name = status.get("phase") or "New", restore["metadata"]["name"]
+    details_command = str(command("velero", "restore", "describe", name, details=True))
     if "Failed" in phase:
         errors = [status.get("failureReason"), *(status.get("validationErrors") or ())]
-        details = "; ".join(filter(None, errors)) or f"velero restore describe {name} --details"
+        details = "; ".join(filter(None, errors)) or details_command
         return Stop(f"Velero could not restore the claims ({phase}): {details}")
     if phase in ("New", "InProgress"):
-        return Wait("until Velero has restored the claims", HOUR, f"velero restore describe {name} --details")
+        return Wait("until Velero has restored the claims", HOUR, details_command)
     return None
 
 

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube.budgets import BUDGETS, budgets_selecting
-from quorate.kube.claims import requested_storage
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_ready, is_terminating
-from quorate.kube.quantity import compare
 from quorate.kube.selectors import selector
+from quorate.kube.stateful_sets import is_on_delete, is_unobserved, ordinals
 from quorate.kube.times import parse_time
+from quorate.model.command import Command, kubectl, quorate
 from quorate.model.fix import ObjectRef
 from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name, parse_pod_name, pod_name
 from quorate.sources.cluster.api_writer import ClusterWriter
@@ -76,6 +76,14 @@ class SetView:
     def budgets_of(self, pod: Obj) -> list[Obj]:
         return budgets_selecting(self.budgets, pod["metadata"].get("labels"))
 
+    def why(self, ordinal: int | None = None) -> str:
+        """Return the hint to the diagnosis of the set, or of one of its members."""
+        target = self.ref.argument if ordinal is None else f"pod/{pod_name(self.name, ordinal)}"
+        return f"why: {quorate('diagnose', target, n=self.namespace)}"
+
+    def rollout_command(self, verb: str) -> Command:
+        return kubectl("rollout", verb, self.ref.argument, n=self.namespace)
+
     def dying_claims(self, members: Iterable[int]) -> Iterator[str]:
         """Yield a sentence for each claim that is deleted as soon as its pod is: a restart would lose its data."""
         templates = (self.obj or {}).get("spec", {}).get("volumeClaimTemplates") or ()
@@ -97,10 +105,6 @@ def claim_ref(claim: Obj) -> ObjectRef:
     return ObjectRef("PersistentVolumeClaim", claim["metadata"]["namespace"], claim["metadata"]["name"])
 
 
-def record_ref(namespace: str, set_name: str) -> ObjectRef:
-    return ObjectRef("ConfigMap", namespace, f"quorate-change-{set_name}")
-
-
 def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     """Read the present state: five requests. Raises RequestError."""
     # The record first: a change that another process ends meanwhile leaves a set that is complete.
@@ -116,12 +120,6 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets)
 
 
-def is_growing(claim: Obj) -> bool:
-    """Whether a claim has a volume that is smaller than its request."""
-    capacity = ((claim.get("status") or {}).get("capacity") or {}).get("storage")
-    return bool(capacity) and compare(capacity or "0", requested_storage(claim)) < 0
-
-
 def revision_of(pod: Obj) -> str:
     return str((pod["metadata"].get("labels") or {}).get("controller-revision-hash") or "")
 
@@ -131,11 +129,11 @@ def open_rollout(view: SetView) -> str:
     keeps the revision that was there first.
     """
     assert view.obj is not None
-    spec, status = view.obj["spec"], view.obj.get("status") or {}
+    status = view.obj.get("status") or {}
     current, new = status.get("currentRevision"), status.get("updateRevision")
-    if int(status.get("observedGeneration") or 0) < int(view.obj["metadata"].get("generation") or 0):
+    if is_unobserved(view.obj):
         return "its newest fields were not seen by the controller yet"
-    if (spec.get("updateStrategy") or {}).get("type") == "OnDelete":
+    if is_on_delete(view.obj):
         old = [
             pod_name(view.name, i) for i in ordinals(view.obj) if i in view.pods and revision_of(view.pods[i]) != new
         ]
@@ -150,8 +148,5 @@ def _may_belong(pod: Obj, obj: Obj | None, set_name: str) -> bool:
     return obj is None or selector(obj["spec"]["selector"]).matches(pod["metadata"].get("labels"))
 
 
-def ordinals(obj: Obj) -> range:
-    """Return the ordinals of a set's members."""
-    spec = obj["spec"]
-    start, replicas = int((spec.get("ordinals") or {}).get("start") or 0), spec.get("replicas")
-    return range(start, start + (1 if replicas is None else int(replicas)))
+def record_ref(namespace: str, set_name: str) -> ObjectRef:
+    return ObjectRef("ConfigMap", namespace, f"quorate-change-{set_name}")

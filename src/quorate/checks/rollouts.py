@@ -4,9 +4,6 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import partial
 
-from quorate.change import rollout_state
-from quorate.change.guards import last_applied
-from quorate.change.view import ordinals
 from quorate.checks.check import check
 from quorate.checks.resources import PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
@@ -15,8 +12,10 @@ from quorate.diagnose.unfinished_change import change_of_set
 from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.drills.ports import RehearsalError
 from quorate.drills.steps import workload as steps
+from quorate.kube import stateful_sets
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
@@ -24,7 +23,7 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.leaders import has_leading_label
-from quorate.model.managed_fields import spec_writes
+from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
 from quorate.simulator.runtime.plan import Obj
@@ -36,7 +35,7 @@ CONFIG_MAPS = "configmaps"
 
 
 def is_on_delete(workload: AuditedWorkload) -> bool:
-    return rollout_state.is_on_delete(workload.obj)
+    return stateful_sets.is_on_delete(workload.obj)
 
 
 def rolling_update(spec: Obj) -> Obj:
@@ -44,7 +43,7 @@ def rolling_update(spec: Obj) -> Obj:
 
 
 def partition_of(workload: AuditedWorkload) -> int:
-    return 0 if is_on_delete(workload) else rollout_state.partition_of(workload.obj)
+    return 0 if is_on_delete(workload) else stateful_sets.partition_of(workload.obj)
 
 
 def status_of(workload: AuditedWorkload) -> Obj:

@@ -14,6 +14,7 @@ from quorate.cli.options import (
     target_argument,
 )
 from quorate.cli.parsing import DURATION, command, flag, option, refuse_if
+from quorate.model.command import quorate
 from quorate.report.output import progress
 
 EPILOG = """\
@@ -57,12 +58,13 @@ def claims(
     output: str,
 ) -> int:
     """List the PersistentVolumeClaims that nobody uses, and mark, back up or delete them."""
+    from quorate.change.claim_removal import read_inventory
     from quorate.change.claims_report import claims_formats
     from quorate.change.decision import RefusedError
     from quorate.change.run import MANAGER
     from quorate.cli.claims_change import ClaimChange
     from quorate.cli.live_change import place_of
-    from quorate.model.claim_usage import claims_of, read_inventory
+    from quorate.model.claim_usage import claims_of
     from quorate.sources.cluster.api_writer import live_writer
 
     verb, *rest = target if target and target[0] in VERBS else ["", *target]
@@ -80,7 +82,7 @@ def claims(
     if wanted:
         by_name = {c.obj["metadata"]["name"]: c for c in found}
         missing = ", ".join(name for name in wanted if name not in by_name)
-        refuse_if(missing, f"no claim {missing} in namespace {where} (quorate claims --all -n {where})")
+        refuse_if(missing, f"no claim {missing} in namespace {where} ({quorate('claims', all=True, n=where)})")
         found = [by_name[name] for name in dict.fromkeys(wanted)]
     if not verb:
         claims_formats(seen, found, where, price, everything=everything or bool(wanted)).print(output)

@@ -17,11 +17,13 @@ from quorate.change.decision import Done, Stop
 from quorate.change.report import ChangePrinter
 from quorate.change.run import Show, send
 from quorate.cli.live_change import GOOD
-from quorate.kube import go_yaml
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
-from quorate.model.claim_usage import Claim, Inventory
+from quorate.model.claim_usage import Claim
+from quorate.model.evidence import Evidence
 from quorate.model.external_owners import helm_release
+from quorate.model.fix import Create
+from quorate.model.kubectl import commands_for
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Step = Callable[[Show], Done | Stop]
@@ -30,7 +32,7 @@ Step = Callable[[Show], Done | Stop]
 class ClaimChange:
     """A change of these claims. The methods return the exit code."""
 
-    def __init__(self, writer: ClusterWriter, seen: Inventory, claims: Sequence[Claim], output: str) -> None:
+    def __init__(self, writer: ClusterWriter, seen: Evidence, claims: Sequence[Claim], output: str) -> None:
         self.writer, self.seen, self.claims = writer, seen, claims
         self.printer = ChangePrinter(output if output in ("json", "yaml") else "text")
 
@@ -69,7 +71,7 @@ class ClaimChange:
             elif with_backup:
                 fate = "its volume goes with it; the data is kept in a VolumeSnapshot"
                 steps.append(self._backup_of(claim))
-                restored.append(go_yaml.dump(restored_claim(claim, backup_name(claim, self.seen))))
+                restored.append(Create.of(restored_claim(claim, backup_name(claim, self.seen))))
             else:
                 fate = "its volume and data are lost" + ("" if claim.volume else ", if its reclaim policy is Delete")
             steps.append(partial(delete, self.writer, claim))
@@ -84,7 +86,7 @@ class ClaimChange:
             return self.end("planned", "--dry-run: nothing was changed", notes=fates)
         if place and not self.printer.ask(place):
             return self.end("declined", "Nothing was changed.")
-        again = "to get the data back:\nkubectl apply -f - <<'EOF'\n" + "---\n".join(restored) + "EOF"
+        again = "\n".join(("to get the data back:", *map(str, commands_for(restored, as_yaml=True))))
         return self._run(steps, [again] if restored else [])
 
     def _run(self, steps: Sequence[Step], notes: Sequence[str] = ()) -> int:

@@ -14,8 +14,10 @@ from quorate.change.machine import Begin, Machine
 from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
-from quorate.change.view import SetView, ordinals, read_view
+from quorate.change.view import SetView, read_view
+from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
+from quorate.model.command import get
 from quorate.model.leaders import Leaders
 from quorate.report.output import progress
 from quorate.sources.cluster.api_connection import ClusterError, RequestError
@@ -69,7 +71,9 @@ class LiveChange:
         kind = kind_of(record)
         what = f" ({self.machine.describe(self.view)})" if kind == self.machine.kind else ""
         commands = (
-            MACHINES[kind].next_commands(self._target) if kind in MACHINES else "End it with the quorate that began it."
+            MACHINES[kind].next_commands(self.view.ref)
+            if kind in MACHINES
+            else "End it with the quorate that began it."
         )
         return self.end("refused", f"a {kind} of {label} is under way{what}\n{commands}")
 
@@ -160,7 +164,12 @@ class LiveChange:
         from quorate.watch.silences import tail_after_restarts
         from quorate.watch.silencing import silenced
 
-        wanted = {(view.namespace, view.name): f"A {self.machine.kind} of {self._target} is under way."}
+        wanted = {
+            (
+                view.namespace,
+                view.name,
+            ): f"A {self.machine.kind} of {view.ref.argument} -n {view.namespace} is under way."
+        }
         with silenced(self.silencer, wanted) as ending:
             if not self.silencer.failure:
                 self.printer.say(f"  The alerts of {view.ref.label} are silenced meanwhile, but not a lost quorum.")
@@ -183,7 +192,7 @@ class LiveChange:
                 if i not in now or now[i]["metadata"]["uid"] != p["metadata"]["uid"]
             ]
             if names := [meta["name"] for meta in pods if meta["name"] not in planned]:
-                events = f"kubectl get events -n {before.namespace}"
+                events = get("events", n=before.namespace)
                 yield f"not in the plan: {', '.join(names)} restarted or went away meanwhile ({events})"
 
     def _rehearse(self, begin: Begin | None, new: Sequence[Obj], leaders: Leaders | None) -> Rehearsal:
@@ -199,8 +208,4 @@ class LiveChange:
 
     @property
     def next_commands(self) -> str:
-        return self.machine.next_commands(self._target)
-
-    @property
-    def _target(self) -> str:
-        return f"statefulset/{self.view.name} -n {self.view.namespace}"
+        return self.machine.next_commands(self.view.ref)

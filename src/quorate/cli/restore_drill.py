@@ -22,6 +22,7 @@ from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.times import human_duration
+from quorate.model.command import describe, get, quorate
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.report.output import echo, print_data, progress
@@ -130,12 +131,12 @@ class RestoreDrill:
             elif causes := causes_of(self.cluster, replace(drill.pod, name=LISTENER)):
                 notes.append(causes)
             if not options.keep and (isinstance(result, Stop) or result.verdict == "failed"):
-                notes.append(f"to look at it, add --keep; then: kubectl describe pods -n {drill.namespace}")
+                notes.append(f"to look at it, add --keep; then: {describe('pods', n=drill.namespace)}")
         except KeyboardInterrupt:
             result = Stop("interrupted")
         finally:
             if options.keep:
-                notes.append(f"look at it: kubectl describe pods -n {drill.namespace}; then remove it: {self.abort}")
+                notes.append(f"look at it: {describe('pods', n=drill.namespace)}; then remove it: {self.abort}")
             else:
                 left = self._remove()
                 notes.append(left.reason if isinstance(left, Stop) else left.summary)
@@ -145,7 +146,7 @@ class RestoreDrill:
 
     @property
     def abort(self) -> str:
-        return f"quorate drill restore statefulset/{self.name} -n {self.namespace} --abort"
+        return str(quorate("drill", "restore", f"statefulset/{self.name}", n=self.namespace, abort=True))
 
     def _remove(self) -> Done | Stop:
         """Remove what is there of drills. A Stop says how to go on."""
@@ -166,7 +167,7 @@ class RestoreDrill:
             f"no member of {view.ref.label} has a VolumeSnapshot of all its claims that is ready to use, and no complete backup of "
             "Velero has them",
         )
-        notes = [f"what there is: kubectl get volumesnapshots -n {self.namespace}"]
+        notes = [f"what there is: {get('volumesnapshots', n=self.namespace)}"]
         return self._end("failed", result.summary, notes + ([] if dry_run else self._note(result)), result)
 
     def _note(self, result: Result) -> list[str]:

@@ -112,10 +112,11 @@ def rollout(
     from quorate.change import rollout as machine
     from quorate.change.decision import RefusedError
     from quorate.change.leadership import notes_on_leader
-    from quorate.change.rollout_state import Plan, partition_of
+    from quorate.change.rollout_state import Plan
     from quorate.change.user_checks import UserChecks
     from quorate.cli.live_change import LiveChange
     from quorate.kube.clock import SECOND
+    from quorate.kube.stateful_sets import partition_of
     from quorate.sources.prometheus import Prometheus
 
     verb = target[0] if len(target) > 1 and target[0] in VERBS else ""
@@ -183,7 +184,7 @@ def _leadership(
     from quorate.change.leadership import NOBODY, read_leaders
     from quorate.change.rollout_state import Plan, change_of
     from quorate.change.user_checks import UserChecks
-    from quorate.change.view import ordinals
+    from quorate.kube.stateful_sets import ordinals
     from quorate.model.leaders import leaders_among
     from quorate.simulator.controllers.statefulset.names import pod_name
 
@@ -256,8 +257,8 @@ def _status(change: LiveChange) -> int:
     from quorate.change.decision import Stop, WhoLeads
     from quorate.change.leadership import read_leaders
     from quorate.change.rollout_order import hold
-    from quorate.change.view import ordinals
     from quorate.cli.restore_drill import causes_of
+    from quorate.kube.stateful_sets import ordinals
     from quorate.model.fix import ObjectRef
 
     view, state, lines = change.view, "under way", [machine.describe(change.view)]

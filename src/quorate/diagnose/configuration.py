@@ -14,7 +14,7 @@ from quorate.diagnose.secret_makers import maker_of, maker_of_another
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, describe, get, kubectl, placeholder
-from quorate.model.external_owners import owner_of
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
@@ -145,7 +145,7 @@ def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> H
         _creation(pods[0].pod, case.ref_to(holder, name)),
     )
     objects = [*(p.label for p in pods), f"{holder}/{name}"]
-    owner = owner_of(case)
+    owner = owner_of_object(case.obj, case.evidence)
     if owner is not None and owner.label and name.startswith(owner.label.partition("/")[2]):
         # Operators name what they make after their custom resource.
         objects.append(owner.label)

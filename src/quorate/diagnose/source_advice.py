@@ -13,7 +13,7 @@ from quorate.kube.api_resources import by_resource
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
 from quorate.model.command import command, has_placeholder
-from quorate.model.external_owners import helm_release, owner_of, owner_of_object
+from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import (
     ALL_CONTAINERS,
     Delete,
@@ -47,7 +47,7 @@ class Source:
 
 def advise_at_source(case: Case, finding: Hypothesis) -> Hypothesis:
     """Return the finding with advice that lasts: commands that change an object which others write are replaced."""
-    owner = owner_of(case)
+    owner = owner_of_object(case.obj, case.evidence)
     if owner is not None and "static pod" in owner.name:
         node = str(case.obj["spec"].get("nodeName") or "")
         file = f"/etc/kubernetes/manifests/{case.name.removesuffix(f'-{node}')}.yaml"

@@ -5,9 +5,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from quorate.drills.cluster_size import replicas_of
-from quorate.drills.pod_data import NO_PROVISIONER
 from quorate.kube import Obj
-from quorate.kube.claims import has_class, requested_storage, storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, has_class, requested_storage, storage_class_name
 from quorate.kube.names import HOSTNAME
 
 EVERY_ZONE = "standard"

@@ -3,17 +3,8 @@
 from collections.abc import Callable
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import HOSTNAME
 from quorate.model.workload import keeps_data
-
-NO_PROVISIONER = "kubernetes.io/no-provisioner"
-_LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")
-
-
-def is_on_nodes(name: str) -> bool:
-    """Whether the name of a provisioner or StorageClass tells that its volumes are on the disks of the nodes, like local-path."""
-    return _LOCAL.search(name) is not None
 
 
 def hosts_of_volume(volume: Obj) -> list[str]:

@@ -4,9 +4,8 @@ Examples are zones, node labels, storage classes, and referenced ConfigMaps, Sec
 """
 
 from collections.abc import Collection, Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate.drills.disks import (
     PODS_ON_A_NODE,
@@ -16,11 +15,11 @@ from quorate.drills.disks import (
     served_by_volumes,
     with_class_for_all_claims,
 )
-from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
 from quorate.kube import Obj
+from quorate.kube.claims import NO_PROVISIONER, is_on_nodes
 from quorate.kube.names import HOSTNAME, REGION, ZONE
 from quorate.model.manifests import Manifest
-from quorate.model.references import DRIVER, EXISTS, identity_namespace, merge_keys, referenced_objects
+from quorate.model.references import DRIVER, EXISTS, identity_namespace, merge_keys, referenced_objects, until_malformed
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
 WITHOUT_WARNING = frozenset({REGION, "kubernetes.io/os", "kubernetes.io/arch"})
@@ -30,7 +29,6 @@ CURRENT = {f"beta.kubernetes.io/{name}": f"kubernetes.io/{name}" for name in ("o
 DEFAULT_SCHEDULER = "default-scheduler"
 NODE_PORTS = range(30000, 32768)
 """Others need an API server with --service-node-port-range."""
-T = TypeVar("T")
 
 
 Rule = tuple[str, str, list[str]]
@@ -301,9 +299,3 @@ def _add_missing_objects(out: ClusterRequirements, running: frozenset[str]) -> N
                 )
             added[key] = Manifest(f"assumed for {manifest.source}", obj)
     out.manifests = (*added.values(), *out.manifests)
-
-
-def until_malformed(items: Iterator[T]) -> Iterator[T]:
-    """Yield the items up to the first error that a field of the wrong type causes."""
-    with suppress(AttributeError, KeyError, TypeError, ValueError):
-        yield from items

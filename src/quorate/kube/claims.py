@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from quorate.kube import Obj
+from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import selector
 
@@ -23,6 +24,9 @@ BETA_DEFAULT_CLASS = "storageclass.beta.kubernetes.io/is-default-class"
 
 CLAIM_PROTECTION = "kubernetes.io/pvc-protection"
 VOLUME_PROTECTION = "kubernetes.io/pv-protection"
+
+NO_PROVISIONER = "kubernetes.io/no-provisioner"
+_LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")
 
 
 def annotation(obj: Obj, name: str) -> str | None:
@@ -210,3 +214,14 @@ def allows_multi_attach(volume: Obj) -> bool:
     """Whether the volume can be attached to several nodes at once."""
     modes: Iterable[str] = volume["spec"].get("accessModes") or ()
     return any(mode in ("ReadWriteMany", "ReadOnlyMany") for mode in modes)
+
+
+def is_growing(claim: Obj) -> bool:
+    """Whether a claim has a volume that is smaller than its request."""
+    capacity = ((claim.get("status") or {}).get("capacity") or {}).get("storage")
+    return bool(capacity) and compare(capacity or "0", requested_storage(claim)) < 0
+
+
+def is_on_nodes(name: str) -> bool:
+    """Whether the name of a provisioner or StorageClass tells that its volumes are on the disks of the nodes, like local-path."""
+    return _LOCAL.search(name) is not None

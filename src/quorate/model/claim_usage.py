@@ -3,15 +3,16 @@
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.change.backups import taken_at
-from quorate.change.view import ordinals
 from quorate.kube import quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, condition, is_finished
+from quorate.kube.stateful_sets import ordinals
+from quorate.model.backups import taken_at
 from quorate.model.events import about_of, instant
-from quorate.model.evidence_time import latest_time
+from quorate.model.evidence import Evidence
 from quorate.model.managed_fields import managed_fields_of, spec_writes
 from quorate.simulator.controllers.statefulset.names import (
     CLAIMS,
@@ -22,8 +23,6 @@ from quorate.simulator.controllers.statefulset.names import (
     pod_name,
 )
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]
 Key = tuple[str, str]
@@ -39,22 +38,6 @@ CONTROLLERS = "kube-controller-manager"
 DELETED = "set deleted"
 NEEDS = ("", "stopped", "scaled down", "finished")
 """Why a workload does not use its claim, the one that needs it most first."""
-
-
-@dataclass(frozen=True, slots=True)
-class Inventory:
-    """The objects that tell about claims, by resource; those that the cluster does not serve are missing.
-
-    unread   the resources that the user may not list
-    now      the time of the cluster
-    """
-
-    objects: dict[str, list[Obj]]
-    unread: tuple[str, ...]
-    now: Instant
-
-    def list(self, resource: str) -> list[Obj]:
-        return self.objects.get(resource) or []
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,52 +80,25 @@ def marked_until(obj: Obj) -> Instant | None:
     return instant(f"{text}T00:00:00Z" if len(text) == len("2026-01-01") else text)
 
 
-def key_of(obj: Obj) -> Key:
-    return obj["metadata"].get("namespace", ""), obj["metadata"]["name"]
-
-
-def read_inventory(writer: ClusterWriter, namespace: str) -> Inventory:
-    """Read what tells about the claims of a namespace, or of all (""): one list a resource. Raises RequestError."""
-    objects: dict[str, list[Obj]] = {}
-    unread: list[str] = []
-
-    def read(resource: str) -> None:
-        try:
-            objects[resource] = writer.list(resource, "" if resource in VELERO else namespace)
-        except RequestError as error:
-            if resource in (CLAIMS, PODS) or error.code not in (403, 404):
-                raise
-            if error.code == 403 and resource not in VELERO:
-                unread.append(resource)
-
-    for resource in (CLAIMS, PODS, *WORKLOADS, VOLUMES, SNAPSHOTS, *VELERO):
-        read(resource)
-    now = writer.server_time or latest_time(o for items in objects.values() for o in items)
-    if any(c.idle == DELETED and c.since is None for c in claims_of(Inventory(objects, (), now))):
-        # Only the events of its pods are left of a deleted set, usually for an hour.
-        read(EVENTS)
-    return Inventory(objects, tuple(unread), now)
-
-
-def claims_of(seen: Inventory) -> list[Claim]:
-    """Return all claims, the largest first."""
+def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
+    """Return the claims of the namespace `only`, or of all, the largest first."""
     pods: dict[Key, list[str]] = {}
-    for pod in seen.list(PODS):
+    for pod in seen.list(PODS, only):
         for name in () if is_finished(pod) else claim_names(pod):
             pods.setdefault((key_of(pod)[0], name), []).append(_label(pod))
     workloads: dict[Key, list[Obj]] = {}
-    for workload in (w for resource in WORKLOADS for w in seen.list(resource)):
+    for workload in (w for resource in WORKLOADS for w in seen.list(resource, only)):
         for name in claim_names(_pod_of(workload)):
             workloads.setdefault((key_of(workload)[0], name), []).append(workload)
     sets = {
         (key_of(s)[0], parse_pod_name(claim_name(t["metadata"]["name"], key_of(s)[1], 0))[0]): s
-        for s in seen.list(STATEFULSETS)
+        for s in seen.list(STATEFULSETS, only)
         for t in s["spec"].get("volumeClaimTemplates") or ()
     }
-    set_keys = {key_of(s) for s in seen.list(STATEFULSETS)}
+    set_keys = {key_of(s) for s in seen.list(STATEFULSETS, only)}
     killings = sorted(
         (e.get("lastTimestamp") or e.get("eventTime") or "", about_of(e).get("namespace"), about_of(e).get("name"))
-        for e in seen.list(EVENTS)
+        for e in seen.list(EVENTS, only)
         if e.get("reason") == "Killing"
     )
     stops = {(namespace, name): instant(at) for at, namespace, name in killings}
@@ -182,10 +138,10 @@ def claims_of(seen: Inventory) -> list[Claim]:
             backup if backup >= created else None,
         )
 
-    return sorted(map(claim, seen.list(CLAIMS)), key=lambda c: (-quantity.parse(c.size), key_of(c.obj)))
+    return sorted(map(claim, seen.list(CLAIMS, only)), key=lambda c: (-quantity.parse(c.size), key_of(c.obj)))
 
 
-def released_volumes(seen: Inventory, namespace: str) -> list[Obj]:
+def released_volumes(seen: Evidence, namespace: str) -> list[Obj]:
     """Return the volumes whose claim, in this namespace or any (""), was deleted."""
     return [
         v
@@ -244,7 +200,7 @@ def _set_name(claim: Obj, prefix: str) -> str:
     return next((name for name in names if f"{name}-".startswith(values)), names[0] if names else "")
 
 
-def _backups(seen: Inventory) -> dict[Key | str, Instant]:
+def _backups(seen: Evidence) -> dict[Key | str, Instant]:
     """Return the times of the last backups by the claim's key (VolumeSnapshots) or uid (Velero)."""
     found: dict[Key | str, Instant] = {}
     for snapshot in filter(is_ready, seen.list(SNAPSHOTS)):

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.case import Case
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence
@@ -66,13 +65,11 @@ class Owner:
         return kubectl("edit", self.ref.argument, n=self.ref.namespace) if self.ref is not None else None
 
 
-def owner_of(case: Case) -> Owner | None:
-    """Return the operator (by ownerReference) or the GitOps tool (by field manager, label or annotation); None if there is none."""
-    return owner_of_object(case.obj, case.evidence)
-
-
 def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
-    """Return the external owner of any object, as `owner_of`. With `evidence` it is the first of a chain of custom resources."""
+    """Return the operator (by ownerReference) or the GitOps tool (by field manager, label or annotation); None if there is none.
+
+    With `evidence` it is the first of a chain of custom resources.
+    """
     ref, managed_fields_of = controller_of(obj), spec_writes(obj)
     label = f"{obj['kind']}/{obj['metadata']['name']}"
     if ref is not None and ref.get("kind") == "Node":

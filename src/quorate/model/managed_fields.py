@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
+import orjson
+
 from quorate.kube.clock import Instant
 from quorate.model.events import instant
 
@@ -10,6 +12,8 @@ Obj = dict[str, Any]
 
 SYSTEM_MANAGERS = frozenset({"kube-controller-manager", "kube-scheduler", "kubelet", "kube-apiserver"})
 """Field managers of the control plane."""
+
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,3 +83,11 @@ def _item(key: str) -> str:
     if key.startswith("k:"):
         return ",".join(part.partition(":")[2].strip('"{} ') for part in text.strip("{}").split(",") if ":" in part)
     return text.strip('"')
+
+
+def last_applied(obj: Obj) -> Obj:
+    """Return the spec that kubectl or Argo CD applied last; empty if the object does not tell."""
+    try:
+        return dict(orjson.loads((obj["metadata"].get("annotations") or {}).get(LAST_APPLIED) or "{}")["spec"])
+    except (ValueError, TypeError, KeyError):
+        return {}

@@ -1,12 +1,15 @@
 """The objects that a manifest refers to by name, each with the minimal contents that the manifest needs."""
 
 from collections.abc import Iterator
+from contextlib import suppress
+from typing import TypeVar
 
-from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
 from quorate.kube import Obj
-from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, is_on_nodes, storage_class_name
 from quorate.kube.pod import config_references
 from quorate.model.workload import is_rehearsed, namespace_of
+
+T = TypeVar("T")
 
 DRIVER = "csi.sim.quorate.dev"
 BUILT_IN_CLASSES = frozenset({"standard", "topology-aware", "retained"})
@@ -88,3 +91,9 @@ def _config_references(spec: Obj) -> Iterator[tuple[str, str, list[str]]]:
             required.setdefault((kind, name), {}).update(dict.fromkeys(keys))
     for (kind, name), all_keys in required.items():
         yield kind, name, list(all_keys)
+
+
+def until_malformed(items: Iterator[T]) -> Iterator[T]:
+    """Yield the items up to the first error that a field of the wrong type causes."""
+    with suppress(AttributeError, KeyError, TypeError, ValueError):
+        yield from items

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
-from quorate.change.view import is_growing
 from quorate.checks.alerts.rules import covering_alerts
 from quorate.checks.backups.status import (
     can_be_drilled,
@@ -17,7 +16,7 @@ from quorate.checks.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.claims import MemberVolume, member_volumes
 from quorate.checks.trial import Simulator
-from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import is_growing, storage_class_name
 from quorate.kube.pod import is_ready
 from quorate.model.command import Syntax, quorate
 from quorate.model.kubectl import commands_for

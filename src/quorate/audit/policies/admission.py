@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from quorate.audit.ignoring import ANNOTATION, NO_REASONS
 from quorate.audit.policies import Policy, load
 from quorate.audit.policies.terms import expanded
-from quorate.change.replacement import FROZEN
 from quorate.checks import Check
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.kube import Obj
+from quorate.kube.stateful_sets import FROZEN
 from quorate.model.evidence import is_namespaced
 
 API_VERSION = "admissionregistration.k8s.io/v1"

@@ -5,15 +5,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from quorate.change.backups import taken_at
-from quorate.change.velero import BACKUPS, includes_claims, started_at
-from quorate.change.view import ordinals
 from quorate.checks.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS, pod_template
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import matches
+from quorate.kube.stateful_sets import ordinals
+from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
 from quorate.model.command import describe, grep, kubectl
 from quorate.model.events import instant
 from quorate.model.finding import NO_FIX

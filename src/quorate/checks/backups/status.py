@@ -5,7 +5,6 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Literal
 
-from quorate.change.velero import BACKUPS
 from quorate.checks.backups.sources import SCHEDULES, Backup, BackupSchedule, backups_of, other_tool, schedules_of
 from quorate.checks.resources import CRON_JOBS, DUMP_AGAIN, NOT_IN_DUMP
 from quorate.checks.scope import AuditedWorkload
@@ -13,6 +12,7 @@ from quorate.checks.storage.claims import member_volumes
 from quorate.kube import cron
 from quorate.kube.clock import DAY, HOUR, Duration, Instant
 from quorate.kube.times import human_duration
+from quorate.model.backups import BACKUPS
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.events import instant
 from quorate.model.finding import NO_FIX, Finding, undecided

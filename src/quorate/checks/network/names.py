@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from quorate.change.view import ordinals
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
 from quorate.kube.selectors import of_labels
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.finding import SEVERITIES, Finding
 from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from quorate.change.view import ordinals
 from quorate.checks.check import check
 from quorate.checks.clusters import BareServer
 from quorate.checks.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS, pod_template, username_of
@@ -13,6 +12,7 @@ from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.command import kubectl
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Fix, ObjectRef

@@ -5,14 +5,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from quorate.change.view import ordinals
 from quorate.checks.backups.sources import member_claims
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.drills.pod_data import NO_PROVISIONER
-from quorate.kube.claims import default_class, has_class, storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef, Patch
 from quorate.model.workload import named_claims, title_of

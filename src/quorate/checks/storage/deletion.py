@@ -25,27 +25,15 @@ from quorate.checks.storage.simulations import NAMESPACE, bound_claim, new_class
 from quorate.checks.trial import Trial, built_in_drill, consequence
 from quorate.diagnose.case import plural, verb
 from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
-from quorate.drills.pod_data import NO_PROVISIONER
 from quorate.drills.ports import RehearsalError
 from quorate.kube import quantity
-from quorate.kube.claims import CLAIM_PROTECTION, capacity, storage_class_name
+from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
 from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import human_duration
-from quorate.model.claim_usage import (
-    DELETE_AFTER,
-    DELETED,
-    EVENTS,
-    VELERO,
-    WORKLOADS,
-    Claim,
-    Inventory,
-    claims_of,
-    marked_until,
-    released_volumes,
-)
+from quorate.model.claim_usage import DELETE_AFTER, DELETED, Claim, claims_of, marked_until, released_volumes
 from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
@@ -298,11 +286,10 @@ def claim_unused(scope: Scope) -> Iterator[Finding]:
     """A claim is left over from a member that was scaled away, or from a set that was deleted. Its volume costs money."""
     if not scope.namespace or not scope.list(CLAIMS):
         return
-    resources = (CLAIMS, PODS, *WORKLOADS, VOLUMES, SNAPSHOTS, *VELERO, EVENTS)
     targets = ((a.get("spec") or {}).get("scaleTargetRef") or {} for a in scope.list(AUTOSCALERS))
     autoscaled = {f"{t.get('kind')}/{t.get('name')}" for t in targets}
     by_owner: dict[str, list[Claim]] = {}
-    for claim in claims_of(Inventory({r: list(scope.list(r)) for r in resources}, (), scope.now)):
+    for claim in claims_of(scope.evidence, scope.namespace):
         if _is_left_over(scope, claim) and claim.owner not in autoscaled:
             by_owner.setdefault(claim.owner, []).append(claim)
     for claims in by_owner.values():
@@ -376,9 +363,8 @@ def volume_released(scope: Scope) -> Iterator[Finding]:
     """
     if scope.namespace:
         return  # The namespace of a volume's claim may be gone.
-    inventory = Inventory({VOLUMES: list(scope.list(VOLUMES))}, (), scope.now)
     by_class: dict[str, list[Obj]] = {}
-    for volume in (v for n in scope.evidence.namespaces or ("",) for v in released_volumes(inventory, n)):
+    for volume in (v for n in scope.evidence.namespaces or ("",) for v in released_volumes(scope.evidence, n)):
         is_retained = volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain" and not is_terminating(volume)
         if is_retained and _kept_until(volume) <= scope.now:
             by_class.setdefault(storage_class_name(volume), []).append(volume)

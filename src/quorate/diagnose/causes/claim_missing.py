@@ -8,7 +8,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get, grep
-from quorate.model.external_owners import owner_of
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix
 from quorate.model.unseen import is_from_text
 
@@ -52,7 +52,7 @@ def detect(case: Case) -> Hypothesis | None:
             assessment.supports(
                 0.7, f"the scheduler reports it too: {pod.message}", f"{pod.label} condition PodScheduled"
             )
-        owner = owner_of(case)
+        owner = owner_of_object(case.obj, case.evidence)
         # A claim that another pod uses, or that belongs to another member, is never a substitute.
         claims = [c["metadata"]["name"] for c in case.evidence.list("persistentvolumeclaims", case.namespace)]
         free = [c for c in claims if not case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{c}")]

@@ -8,7 +8,7 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
-from quorate.model.external_owners import owner_of
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix, Remedy
 
 ID = "on-delete-drift"
@@ -57,7 +57,7 @@ def detect(case: Case) -> Hypothesis | None:
         () if blocker else (Remedy("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),)),),
     )
     objects = [case.label, *(p.label for p in case.outdated)]
-    owner = owner_of(case)
+    owner = owner_of_object(case.obj, case.evidence)
     field = field_above(case.evidence, case.obj, ID) if owner is not None else ""
     if owner is not None and field:
         assessment.supports(0.5, f"{owner.label} asks for OnDelete", f"{owner.label} {field}", since)

@@ -5,7 +5,7 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
-from quorate.model.external_owners import is_person, owner_of
+from quorate.model.external_owners import is_person, owner_of_object
 from quorate.model.fix import Fix
 from quorate.model.managed_fields import SYSTEM_MANAGERS
 
@@ -18,7 +18,7 @@ SOON = 10 * MINUTE
 
 
 def detect(case: Case) -> Hypothesis | None:
-    owner = owner_of(case)
+    owner = owner_of_object(case.obj, case.evidence)
     if owner is None or not owner.manager:
         return None
     owner_writes = [w for w in case.spec_writes if w.manager == owner.manager and w.at is not None]

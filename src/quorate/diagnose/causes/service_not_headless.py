@@ -7,7 +7,7 @@ from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logged_problems import logged, misses_no_name
 from quorate.model.command import get
-from quorate.model.external_owners import HELM_RELEASE, owner_of
+from quorate.model.external_owners import HELM_RELEASE, owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "service-not-headless"
@@ -38,7 +38,9 @@ def detect(case: Case) -> Hypothesis | None:
         return None
     if case.desired == 1 and logged(case, "unresolved") is None:
         return None  # A single member has no peers, and clients call the Service.
-    if not service["spec"].get("selector") or ((owner := owner_of(case)) is not None and not owner.gitops):
+    if not service["spec"].get("selector") or (
+        (owner := owner_of_object(case.obj, case.evidence)) is not None and not owner.gitops
+    ):
         return None  # Patroni and other operators write its endpoints, and name the members in their own way.
     ip = service["spec"]["clusterIP"]
     assessment = Assessment().supports(0.8, f"Service {name} has the cluster IP {ip}", f"Service/{name} spec.clusterIP")

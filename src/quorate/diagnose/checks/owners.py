@@ -2,13 +2,13 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.observation import Observation
-from quorate.model.external_owners import owner_of
+from quorate.model.external_owners import owner_of_object
 
 ID = "owners"
 
 
 def observe(case: Case) -> Observation:
-    owner = owner_of(case)
+    owner = owner_of_object(case.obj, case.evidence)
     read = (f"{case.resource}: ownerReferences, managedFields, labels and annotations",)
     lines = (
         (f"{owner.name} owns it, and will revert direct changes",)

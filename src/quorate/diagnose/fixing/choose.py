@@ -11,7 +11,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.remedies import RemedyModule, load
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
-from quorate.model.external_owners import Owner, helm_release, owner_of, owner_of_object
+from quorate.model.external_owners import Owner, helm_release, owner_of_object
 from quorate.model.fix import Evict, Remedy, Wait
 from quorate.model.kubectl import shell_lines
 
@@ -106,7 +106,7 @@ def _owner(case: Case, step: PlanStep) -> Owner | None:
     """Return the external owner that would revert a step. There is none for an eviction: the controller re-creates the pod."""
     if step.expected is None or isinstance(step.action, Wait | Evict):
         return None
-    operator = owner_of(case)
+    operator = owner_of_object(case.obj, case.evidence)
     if operator is not None and operator.gitops:
         operator = None
     resource = step.action.ref.resource

@@ -13,6 +13,7 @@ from typing import TypeVar
 from quorate.kube import Obj, api_resources
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.indexer import Indexer, key_of
+from quorate.model.managed_fields import LAST_APPLIED
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import ClusterClient
@@ -27,7 +28,6 @@ MAX_CONCURRENT_LISTS = 4
 BACKOFF, FORBIDDEN_DELAY = Backoff(SECOND, 30 * SECOND), 300 * SECOND
 """Until the next attempt: after failures, and for a forbidden resource."""
 BETWEEN_WATCHES = 200 * MILLISECOND
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _SNAPSHOTS = api_resources.APIResource(
     "snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "volumesnapshots", "volumesnapshot", True, ""
 )

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.requirements import until_malformed
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
+from quorate.model.command import kubectl
 from quorate.model.manifests import Manifest, name_of
-from quorate.model.references import referenced_objects
+from quorate.model.references import referenced_objects, until_malformed
 
 
 def in_common_namespace(manifests: Sequence[Manifest]) -> tuple[tuple[Manifest, ...], tuple[str, ...]]:
@@ -24,7 +24,7 @@ def in_common_namespace(manifests: Sequence[Manifest]) -> tuple[tuple[Manifest, 
     more = f" (and {len(without) - 1} more)" if len(without) > 1 else ""
     warning = (
         f"{without[0].source}: {without[0].obj['kind']} {name_of(without[0].obj)}{more} without a namespace: {namespace} is "
-        f"assumed, as with kubectl apply -n {namespace}"
+        f"assumed, as with {kubectl('apply', n=str(namespace))}"
     )
     return tuple(_moved(m, namespace) if m in without else m for m in manifests), (warning,)
 

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import combinations
 from pathlib import Path
-from shlex import quote
 from typing import Any
 
 from quorate.kube import go_yaml
 from quorate.kube.go_yaml import YamlError, load
+from quorate.model.command import quorate
 
 SUFFIXES = (".yaml", ".yml", ".json")
 KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
@@ -18,8 +18,11 @@ CHART = "Chart.yaml"
 class ChoiceError(Exception):
     """A folder holds several environments of the same objects. The message has a command for each of them."""
 
-    def __init__(self, folder: Path, what: str, commands: Iterable[str]) -> None:
-        lines = (f"{folder} holds {what}: choose one", *(f"  quorate rehearse {command}" for command in commands))
+    def __init__(self, folder: Path, what: str, choices: Iterable[Sequence[object]]) -> None:
+        lines = (
+            f"{folder} holds {what}: choose one",
+            *(f"  {quorate('rehearse').followed_by(*map(str, words))}" for words in choices),
+        )
         super().__init__("\n".join(lines))
 
 
@@ -60,7 +63,7 @@ def contents_of(folder: Path) -> FolderContents:
     files = tuple(p for p in plain if p.suffix in SUFFIXES)
     overlays = [k for k in kustomizations if k.resolve() not in referenced]
     if _share_a_base(overlays, kustomizations):
-        raise ChoiceError(folder, "several overlays of one base", (f"-k {quote(str(k))}" for k in overlays))
+        raise ChoiceError(folder, "several overlays of one base", (("-k", k) for k in overlays))
     _check_charts(folder, charts, [*overlays, *(f for f in files if charts and _has_stateful_set(f))])
     return FolderContents(files, tuple(overlays), tuple(charts), tuple(p for p in plain if p.suffix not in SUFFIXES))
 
@@ -70,9 +73,9 @@ def _check_charts(folder: Path, charts: Sequence[Path], others: Sequence[Path]) 
     commands = [(str(chart), file) for chart in charts for file in ("", *_values_files(chart))]
     if len(commands) < 2 and not (charts and others):
         return
-    choices = [f"--chart {quote(chart)}" + (f" -f {quote(str(file))}" if file else "") for chart, file in commands]
+    choices: list[Sequence[object]] = [("--chart", chart, *(("-f", file) if file else ())) for chart, file in commands]
     if others:
-        choices += [quote(str(p)) for p in dict.fromkeys(_entry(folder, other) for other in others)]
+        choices += [(p,) for p in dict.fromkeys(_entry(folder, other) for other in others)]
     raise ChoiceError(folder, "a chart with several files of values" if len(charts) == 1 else "several charts", choices)
 
 
@@ -97,9 +100,8 @@ def choose_environment(folder: Path, files_of_sets: Mapping[Any, Sequence[Path]]
         common = Path(*_common_parts([place.parent for place in places]))
         environments = list(dict.fromkeys(_entry(common, place) for place in places))
         shared = [e for e in dict.fromkeys(_entry(folder, f) for f in files) if not _overlaps(e, environments)]
-        also = "".join(f" {quote(str(s))}" for s in shared)
         raise ChoiceError(
-            folder, "several environments that define the same objects", (quote(str(e)) + also for e in environments)
+            folder, "several environments that define the same objects", ((e, *shared) for e in environments)
         )
 
 

@@ -3,10 +3,10 @@
 import json
 import re
 from pathlib import Path
-from shlex import quote
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources
+from quorate.model.command import Command
 from quorate.model.manifests import Chart
 
 KUBERNETES_VERSION = "1.36.0"
@@ -36,11 +36,11 @@ def build_kustomization(folder: str) -> str:
     if command is None:
         raise RenderError(
             f"{folder}: a kustomization, and neither kubectl nor kustomize is in PATH. Install one of them, or build it "
-            f"elsewhere: kubectl kustomize {quote(folder)} | quorate rehearse -"
+            f"elsewhere: {_piped('kubectl', 'kustomize', folder)}"
         )
     text, error = _run([*command, "--", folder])
     if "enable-helm" in error:
-        error = f"it has Helm charts: {' '.join(command)} --enable-helm {quote(folder)} | quorate rehearse -"
+        error = f"it has Helm charts: {_piped(*command, '--enable-helm', folder)}"
     if error:
         raise RenderError(f"{folder}: {' '.join(command)}: {error}")
     return text
@@ -55,10 +55,9 @@ def render_chart(chart: Chart, values: Obj | None = None) -> str:
     from tempfile import NamedTemporaryFile
 
     if shutil.which("helm") is None:
-        command = " ".join(quote(a) for a in ("helm", "template", *helm_arguments(chart)))
         raise RenderError(
             f"{chart.path}: a Helm chart, and helm is not in PATH. Install it (https://helm.sh/docs/intro/install), or "
-            f"render the chart elsewhere: {command} | quorate rehearse -"
+            f"render the chart elsewhere: {_piped('helm', 'template', *helm_arguments(chart))}"
         )
     served = ",".join(f"{r.api_version}/{r.kind}" for r in built_in_resources())
     options = ["--include-crds", "--kube-version", KUBERNETES_VERSION, "--api-versions", served]
@@ -70,9 +69,8 @@ def render_chart(chart: Chart, values: Obj | None = None) -> str:
         text, error = _run(["helm", "template", *helm_arguments(chart), *options], chart.stdin)
     if "missing in charts/" in error:
         missing = error.rpartition("directory: ")[2]
-        raise RenderError(
-            f"{chart.path}: charts that it needs are missing ({missing}): helm dependency build {quote(chart.path)}"
-        )
+        build = Command(("helm", "dependency", "build", chart.path))
+        raise RenderError(f"{chart.path}: charts that it needs are missing ({missing}): {build}")
     if error:
         raise RenderError(f"{chart.path}: helm template: {error}")
     return text
@@ -94,3 +92,8 @@ def _run(command: list[str], stdin: bytes | None = None) -> tuple[str, str]:
     start = next((i for i, line in enumerate(lines) if line.lower().startswith("error:")), 0)
     error = " ".join(" ".join(lines[start:]).split())
     return "", error.removeprefix("error: ").removeprefix("Error: ") or f"exit code {done.returncode}"
+
+
+def _piped(*words: str) -> Command:
+    """Return the command that rehearses what this one prints."""
+    return Command(words) | Command(("quorate", "rehearse", "-"))
