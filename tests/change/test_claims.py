@@ -20,9 +20,9 @@ from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.run import send
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
+from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS
 from quorate.model.claim_usage import CLAIMS, Claim, claims_of
 from quorate.model.evidence import Evidence
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
 

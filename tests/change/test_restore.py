@@ -17,10 +17,10 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
 from quorate.kube.times import time_text
+from quorate.kube.volume_snapshots import CONTENTS, GROUP, SNAPSHOTS
 from quorate.model.fix import Create
 from quorate.monitoring.metrics import render
 from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, SNAPSHOTS
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.api_connection import RequestError

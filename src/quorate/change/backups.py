@@ -8,11 +8,10 @@ from quorate.change.restored_pod import template_names
 from quorate.change.velero import newest_velero_backup
 from quorate.change.view import SetView
 from quorate.kube.clock import Instant
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name
+from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim
 from quorate.model.backups import started_at, taken_at
 from quorate.model.fix import ObjectRef
-from quorate.simulator.controllers.statefulset.names import claim_name, parse_pod_name
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 

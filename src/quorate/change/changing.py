@@ -17,13 +17,13 @@ from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.stateful_sets import PODS, parse_pod_name
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.leaders import Leaders
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
-from quorate.simulator.controllers.statefulset.names import PODS, parse_pod_name
 from quorate.simulator.runtime.plan import Key
 from quorate.simulator.world import World
 from quorate.sources.cluster.api_connection import RequestError

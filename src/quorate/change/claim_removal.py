@@ -14,17 +14,9 @@ from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_terminating
+from quorate.kube.stateful_sets import CLAIMS, PODS
 from quorate.kube.times import time_text
-from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
-from quorate.model.command import describe, kubectl, quorate
-from quorate.model.events import instant
-from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
-from quorate.model.evidence_time import latest_time
-from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Create, Delete, ObjectRef
-from quorate.model.kubectl import command_for
-from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS
-from quorate.simulator.nodes.csi.snapshotter.names import (
+from quorate.kube.volume_snapshots import (
     CLASSES,
     DEFAULT_CLASS,
     GROUP,
@@ -34,6 +26,14 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     is_ready,
     status_of,
 )
+from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
+from quorate.model.command import describe, kubectl, quorate
+from quorate.model.events import instant
+from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
+from quorate.model.evidence_time import latest_time
+from quorate.model.external_owners import owner_of_object
+from quorate.model.fix import Create, Delete, ObjectRef
+from quorate.model.kubectl import command_for
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 

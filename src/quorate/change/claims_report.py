@@ -7,11 +7,11 @@ from quorate.kube import quantity
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.times import human_duration, parse_time, time_text
+from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
 from quorate.model.claim_usage import Claim, released_volumes
 from quorate.model.evidence import Evidence
 from quorate.report.document import Block, Document, Gap, Paragraph, table
 from quorate.report.formats import Formats
-from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, status_of
 
 Row = dict[str, Any]
 GB = 2**30

@@ -8,10 +8,9 @@ from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.fix import Delete, ObjectRef
 from quorate.model.kubectl import command_for
-from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 

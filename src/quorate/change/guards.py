@@ -12,13 +12,12 @@ from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, req
 from quorate.kube.names import repository
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.workload import Workload
-from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")

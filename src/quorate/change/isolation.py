@@ -9,8 +9,8 @@ from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.pod import is_ready, phase
+from quorate.kube.stateful_sets import PODS
 from quorate.model.fix import ObjectRef
-from quorate.simulator.controllers.statefulset.names import PODS
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 
 Obj = dict[str, Any]

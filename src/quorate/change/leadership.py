@@ -6,10 +6,9 @@ from typing import Any
 
 from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.leaders import Leaders, leaders_among, leaders_of, lock_holders
 from quorate.model.workload import Workload
-from quorate.simulator.controllers.statefulset.names import pod_name
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]

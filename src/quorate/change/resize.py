@@ -32,11 +32,10 @@ from quorate.kube.conditions import find_condition
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
-from quorate.kube.stateful_sets import is_unobserved, ordinals
+from quorate.kube.stateful_sets import is_unobserved, ordinals, parse_pod_name, pod_name
 from quorate.model.command import kubectl, quorate
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for
-from quorate.simulator.controllers.statefulset.names import parse_pod_name, pod_name
 
 Obj = dict[str, Any]
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")

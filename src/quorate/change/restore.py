@@ -30,11 +30,11 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, config_references, is_terminating
 from quorate.kube.pod import is_ready as is_pod_ready
 from quorate.kube.quantity import compare, value
+from quorate.kube.stateful_sets import CLAIMS, PODS, claim_name
 from quorate.kube.times import parse_time
+from quorate.kube.volume_snapshots import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
-from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]

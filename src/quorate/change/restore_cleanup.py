@@ -12,11 +12,11 @@ from quorate.change.isolation import DRILL
 from quorate.change.velero import OF_RESTORE, RESTORES
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import is_terminating
+from quorate.kube.volume_snapshots import CONTENTS
+from quorate.kube.volume_snapshots import content_ref as content_ref_of
 from quorate.model.command import get
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
-from quorate.simulator.nodes.csi.snapshotter.names import content_ref as content_ref_of
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 

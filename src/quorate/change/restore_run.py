@@ -14,10 +14,10 @@ from quorate.kube import quantity
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import is_terminating
+from quorate.kube.stateful_sets import CLAIMS
 from quorate.kube.times import human_duration, time_text
 from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
-from quorate.simulator.controllers.statefulset.names import CLAIMS
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 

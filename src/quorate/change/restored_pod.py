@@ -11,7 +11,7 @@ from typing import Any
 
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
-from quorate.simulator.controllers.statefulset.names import claim_name, pod_name
+from quorate.kube.stateful_sets import claim_name, pod_name
 
 Obj = dict[str, Any]
 

@@ -30,8 +30,7 @@ from quorate.change.rollout_state import (
 from quorate.change.view import SetView, revision_of
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import is_ready, is_terminating
-from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of
-from quorate.simulator.controllers.statefulset.names import pod_name
+from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of, pod_name
 
 Obj = dict[str, Any]
 

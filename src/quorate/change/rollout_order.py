@@ -14,9 +14,8 @@ from quorate.change.rollout_state import Change, Plan, change_of, patch, pod_nam
 from quorate.change.view import SetView
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND
-from quorate.kube.stateful_sets import FROZEN, is_on_delete, ordinals
+from quorate.kube.stateful_sets import FROZEN, is_on_delete, ordinals, pod_name
 from quorate.model.command import get
-from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 

@@ -8,10 +8,9 @@ from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.view import SetView, revision_of
 from quorate.kube.clock import HOUR, SECOND
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.kube.times import human_duration
 from quorate.model.fix import Patch
-from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 

@@ -9,10 +9,10 @@ from typing import Any
 
 from quorate.change.decision import Stop, Wait
 from quorate.kube.clock import HOUR
+from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, restores
 from quorate.model.backups import BACKUPS, includes_claims, started_at
 from quorate.model.command import command
 from quorate.model.fix import ObjectRef
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, restores
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]

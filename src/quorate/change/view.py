@@ -9,11 +9,19 @@ from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import selector
-from quorate.kube.stateful_sets import is_on_delete, is_unobserved, ordinals
+from quorate.kube.stateful_sets import (
+    CLAIMS,
+    PODS,
+    claim_name,
+    is_on_delete,
+    is_unobserved,
+    ordinals,
+    parse_pod_name,
+    pod_name,
+)
 from quorate.kube.times import parse_time
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.fix import ObjectRef
-from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name, parse_pod_name, pod_name
 from quorate.sources.cluster.api_writer import ClusterWriter
 
 Obj = dict[str, Any]

@@ -184,9 +184,8 @@ def _leadership(
     from quorate.change.leadership import NOBODY, read_leaders
     from quorate.change.rollout_state import Plan, change_of
     from quorate.change.user_checks import UserChecks
-    from quorate.kube.stateful_sets import ordinals
+    from quorate.kube.stateful_sets import ordinals, pod_name
     from quorate.model.leaders import leaders_among
-    from quorate.simulator.controllers.statefulset.names import pod_name
 
     view = change.view
     members = [pod_name(view.name, i) for i in ordinals(view.obj)] if view.obj is not None else []

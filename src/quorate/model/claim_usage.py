@@ -9,20 +9,12 @@ from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, condition, is_finished
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
+from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.model.backups import taken_at
 from quorate.model.events import about_of, instant
 from quorate.model.evidence import Evidence
 from quorate.model.managed_fields import managed_fields_of, spec_writes
-from quorate.simulator.controllers.statefulset.names import (
-    CLAIMS,
-    PODS,
-    STATEFULSETS,
-    claim_name,
-    parse_pod_name,
-    pod_name,
-)
-from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
 
 Obj = dict[str, Any]
 Key = tuple[str, str]

@@ -11,12 +11,12 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.claims import with_annotations
 from quorate.kube.errors import StatusError
 from quorate.kube.times import without_null_times
+from quorate.kube.volume_snapshots import CONTENTS
 from quorate.model.evidence import Evidence, as_stored
 from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig

@@ -16,11 +16,11 @@ from quorate.checks.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.claims import MemberVolume, member_volumes
 from quorate.checks.trial import Simulator
+from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import is_growing, storage_class_name
 from quorate.kube.pod import is_ready
 from quorate.model.command import Syntax, quorate
 from quorate.model.kubectl import commands_for
-from quorate.simulator.nodes.csi.snapshotter import names as snapshots
 
 NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
 RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")

@@ -33,20 +33,12 @@ from quorate.checks.trial import Trial
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.selectors import matches
 from quorate.kube.times import human_duration
+from quorate.kube.volume_snapshots import CLASSES, DEFAULT_CLASS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.model.command import command
 from quorate.model.finding import Finding, Observed, Simulated, Unknown, refuted, undecided
 from quorate.model.fix import Create, Fix, Manual, ObjectRef, Patch
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.nodes.csi.snapshotter.names import (
-    CLASSES,
-    DEFAULT_CLASS,
-    GROUP,
-    KIND,
-    SNAPSHOTS,
-    is_ready,
-    status_of,
-)
 from quorate.simulator.runtime.plan import Obj
 
 # backup-missing

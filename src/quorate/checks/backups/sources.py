@@ -7,19 +7,18 @@ from typing import Literal
 
 from quorate.checks.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS, pod_template
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import matches
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import claim_name, ordinals
+from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
 from quorate.model.command import describe, grep, kubectl
 from quorate.model.events import instant
 from quorate.model.finding import NO_FIX
 from quorate.model.fix import Fix, ObjectRef
-from quorate.simulator.controllers.statefulset.names import claim_name
-from quorate.simulator.nodes.csi.snapshotter import names as snapshots
-from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of, image_name
 

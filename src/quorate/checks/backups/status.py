@@ -12,13 +12,13 @@ from quorate.checks.storage.claims import member_volumes
 from quorate.kube import cron
 from quorate.kube.clock import DAY, HOUR, Duration, Instant
 from quorate.kube.times import human_duration
+from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.backups import BACKUPS
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.events import instant
 from quorate.model.finding import NO_FIX, Finding, undecided
 from quorate.model.fix import Fix
 from quorate.monitoring.restore_drills import HISTORY, newest_results
-from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 
 # The newest backup of a workload's data: there is one, there is none, or that is not known.
 

@@ -10,11 +10,10 @@ from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
 from quorate.kube.selectors import of_labels
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.finding import SEVERITIES, Finding
 from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels
-from quorate.simulator.controllers.statefulset.names import pod_name
 from quorate.software.configuration import SET_NAME, Text, configuration_of
 
 CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch", "configmaps")

@@ -12,7 +12,7 @@ from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import kubectl
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Fix, ObjectRef
@@ -30,7 +30,6 @@ from quorate.simulator.apiserver.access.rbac import (
 )
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
 from quorate.simulator.apiserver.access.user import User, user_named
-from quorate.simulator.controllers.statefulset.names import claim_name
 
 # The roles and bindings by which a user may delete the claims of a namespace.
 

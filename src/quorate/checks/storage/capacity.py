@@ -43,6 +43,7 @@ from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import claim_names, is_finished, is_ready, phase
 from quorate.kube.selectors import node_selector_matches
+from quorate.kube.stateful_sets import claim_name
 from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
@@ -50,7 +51,6 @@ from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, r
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.measurements import VolumeStats
 from quorate.model.wording import join_words
-from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES

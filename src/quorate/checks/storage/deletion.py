@@ -33,13 +33,13 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import human_duration
+from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.claim_usage import DELETE_AFTER, DELETED, Claim, claims_of, marked_until, released_volumes
 from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, Manual, ObjectRef, edit
 from quorate.model.wording import join_words
-from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 from quorate.simulator.runtime.plan import Obj
 
 # reclaim-deletes

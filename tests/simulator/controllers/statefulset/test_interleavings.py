@@ -6,7 +6,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from quorate.kube.clock import SECOND
-from quorate.simulator.controllers.statefulset.names import parse_pod_name
+from quorate.kube.stateful_sets import parse_pod_name
 from quorate.simulator.runtime.plan import Create, Delete
 
 ORDINALS = st.integers(0, 4)

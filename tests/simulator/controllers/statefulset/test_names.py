@@ -1,6 +1,6 @@
 import pytest
 
-from quorate.simulator.controllers.statefulset.names import claim_name, parse_pod_name, pod_name
+from quorate.kube.stateful_sets import claim_name, parse_pod_name, pod_name
 
 
 def test_names() -> None:

@@ -7,8 +7,8 @@ import pytest
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
+from quorate.kube.volume_snapshots import BOUND_FINALIZER, CLAIM_FINALIZER, SOURCE_FINALIZER
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.nodes.csi.snapshotter.names import BOUND_FINALIZER, CLAIM_FINALIZER, SOURCE_FINALIZER
 from quorate.simulator.world import World, WorldConfig, create_world
 
 Obj = dict[str, Any]

@@ -8,8 +8,8 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from quorate.kube import Obj
+from quorate.kube.stateful_sets import CLAIMS, claim_name
 from quorate.simulator.controllers.statefulset import pods
-from quorate.simulator.controllers.statefulset.names import CLAIMS, claim_name
 from quorate.simulator.runtime.plan import Action, Create, Update
 
 

@@ -16,13 +16,13 @@ from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_available, is_terminating, next_available
 from quorate.kube.quantity import scaled_value
+from quorate.kube.stateful_sets import PODS, REVISIONS, STATEFULSETS, pod_name
 from quorate.simulator.controllers import pod_control as slowstart
 from quorate.simulator.controllers.adoption import adopt, claim_objects
 from quorate.simulator.controllers.history import template_of
 from quorate.simulator.controllers.statefulset import claims, revisions
 from quorate.simulator.controllers.statefulset import pods as events
 from quorate.simulator.controllers.statefulset.claims import ClaimOwners
-from quorate.simulator.controllers.statefulset.names import PODS, REVISIONS, STATEFULSETS, pod_name
 from quorate.simulator.controllers.statefulset.pods import (
     Replica,
     desired_ordinals,

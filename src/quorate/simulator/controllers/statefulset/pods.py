@@ -5,8 +5,8 @@ from typing import Literal, NamedTuple
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_available, is_ready
+from quorate.kube.stateful_sets import claim_name, parse_pod_name, pod_name
 from quorate.simulator.controllers.pod_control import pod_metadata
-from quorate.simulator.controllers.statefulset.names import claim_name, parse_pod_name, pod_name
 from quorate.simulator.runtime.plan import ActionEvents, RecordEvent
 
 POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"

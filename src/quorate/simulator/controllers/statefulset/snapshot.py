@@ -11,9 +11,7 @@ from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
-from quorate.simulator.controllers.adoption import concerned_keys, orphan_namespace, owner_of
-from quorate.simulator.controllers.history import sort_revisions
-from quorate.simulator.controllers.statefulset.names import (
+from quorate.kube.stateful_sets import (
     CLAIMS,
     PODS,
     REVISIONS,
@@ -23,6 +21,8 @@ from quorate.simulator.controllers.statefulset.names import (
     pod_name,
     split_claim_name,
 )
+from quorate.simulator.controllers.adoption import concerned_keys, orphan_namespace, owner_of
+from quorate.simulator.controllers.history import sort_revisions
 from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordinals, replica_from_pod
 from quorate.simulator.controllers.statefulset.revisions import RevisionName, has_template, new_revision_name
 from quorate.simulator.runtime.controller import Index, Watch, own_key

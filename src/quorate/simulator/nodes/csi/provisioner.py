@@ -26,17 +26,7 @@ from quorate.kube.indexer import key_of
 from quorate.kube.names import ZONE
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
-from quorate.simulator.nodes.csi.driver import (
-    DRIVERS,
-    FAULT,
-    PROVISION_AFTER,
-    PROVISIONER,
-    RETRY_BACKOFF,
-    duration,
-    provisioner,
-    stable_uid,
-)
-from quorate.simulator.nodes.csi.snapshotter.names import (
+from quorate.kube.volume_snapshots import (
     CONTENTS,
     GROUP,
     KIND,
@@ -49,6 +39,16 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     is_ready,
     refers_to,
     status_of,
+)
+from quorate.simulator.nodes.csi.driver import (
+    DRIVERS,
+    FAULT,
+    PROVISION_AFTER,
+    PROVISIONER,
+    RETRY_BACKOFF,
+    duration,
+    provisioner,
+    stable_uid,
 )
 from quorate.simulator.runtime.controller import Controller, Index, Watch
 from quorate.simulator.runtime.plan import (

@@ -1,8 +1,8 @@
 """The CRDs of volume snapshots as external-snapshotter 8 installs them, and a class for the simulated driver."""
 
 from quorate.kube import Obj
+from quorate.kube.volume_snapshots import CLASSES, CONTENTS, DEFAULT_CLASS, GROUP, SNAPSHOTS
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.nodes.csi.snapshotter.names import CLASSES, CONTENTS, DEFAULT_CLASS, GROUP, SNAPSHOTS
 
 _TEXT: Obj = {"type": "string"}
 _FLAG: Obj = {"type": "boolean"}

@@ -14,8 +14,7 @@ from quorate.kube.patch.json_patch import quoted
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import from_value, is_zero
 from quorate.kube.times import time_text
-from quorate.simulator.nodes.csi.snapshotter import writes
-from quorate.simulator.nodes.csi.snapshotter.names import (
+from quorate.kube.volume_snapshots import (
     BEING_DELETED,
     BOUND_FINALIZER,
     CLAIM_FINALIZER,
@@ -39,6 +38,7 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     source_content,
     status_of,
 )
+from quorate.simulator.nodes.csi.snapshotter import writes
 from quorate.simulator.runtime.controller import Watch, own_key
 from quorate.simulator.runtime.plan import (
     IGNORE_EXISTING,

@@ -16,9 +16,7 @@ from quorate.kube.clock import Duration, Instant
 from quorate.kube.patch.json_patch import quoted
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
-from quorate.simulator.nodes.csi.driver import DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid
-from quorate.simulator.nodes.csi.snapshotter import writes
-from quorate.simulator.nodes.csi.snapshotter.names import (
+from quorate.kube.volume_snapshots import (
     BEING_CREATED,
     BEING_DELETED,
     CLASSES,
@@ -31,6 +29,8 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     content_ref,
     status_of,
 )
+from quorate.simulator.nodes.csi.driver import DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid
+from quorate.simulator.nodes.csi.snapshotter import writes
 from quorate.simulator.runtime.controller import Controller, Index, Watch
 from quorate.simulator.runtime.plan import NOTHING, Action, Key, Plan
 

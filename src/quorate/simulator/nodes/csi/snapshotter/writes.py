@@ -5,7 +5,7 @@ from typing import Any, Literal
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
-from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, finalizers, status_of
+from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, finalizers, status_of
 from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, ActionEvents, Patch, RecordEvent, Ref
 
 
