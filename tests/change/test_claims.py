@@ -133,7 +133,11 @@ def test_the_condition_unused_and_the_backups_of_velero_are_believed() -> None:
     unused = {"type": "Unused", "status": "True", "lastTransitionTime": time_text(5 * HOUR)}
     uploads = [
         {
-            "metadata": {"creationTimestamp": time_text(at * HOUR), "labels": {"velero.io/pvc-uid": "a"}},
+            "metadata": {
+                "name": phase,
+                "creationTimestamp": time_text(at * HOUR),
+                "labels": {"velero.io/pvc-uid": "a"},
+            },
             "status": {"phase": phase},
         }
         for at, phase in ((6, "Completed"), (7, "Failed"))

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from quorate.change.restored_pod import template_names
 from quorate.change.velero import newest_velero_backup
 from quorate.change.view import SetView
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim
@@ -14,8 +14,6 @@ from quorate.model.backups import started_at, taken_at
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import Any
 
 from quorate.change.decision import Decision, Do, Done, Stop, Wait
 from quorate.change.leadership import Leads
@@ -13,6 +12,7 @@ from quorate.change.view import SetView, read_view
 from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
@@ -32,7 +32,6 @@ from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import read
 from quorate.sources.simulated import WorldTransport
 
-Obj = dict[str, Any]
 COPIED = (
     *(ListRequest(r, required=True) for r in ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes")),
     ListRequest("storageclasses.storage.k8s.io", required=True),

@@ -4,12 +4,12 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
 
 from quorate.change.backups import content_ref
 from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.run import Show, run
 from quorate.change.view import claim_ref
+from quorate.kube import Obj
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.indexer import key_of
@@ -37,7 +37,6 @@ from quorate.model.kubectl import command_for
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 
-Obj = dict[str, Any]
 SAVED_CLAIM = "quorate.dev/claim"
 """Label of a VolumeSnapshot whose content is retained: the uid of the claim."""
 FRESH = 10 * MINUTE

@@ -5,14 +5,13 @@ should be. One with a whole number as `minAvailable` goes on allowing them.
 """
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from quorate.change.decision import Do, RefusedError, Wait
 from quorate.change.view import SetView
+from quorate.kube import Obj
 from quorate.kube.budgets import holds_orphans
 from quorate.kube.clock import MINUTE
 
-Obj = dict[str, Any]
 DRAINING = ("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted")
 """The taints of node autoscalers, which drain a node without a cordon."""
 WAYS_OUT = "wait for the end of the drain; if there is none, add --ignore-cordons"

@@ -1,18 +1,15 @@
 """Restarting the members of a set that was created again with a further claim template."""
 
-from typing import Any
-
 from quorate.change.decision import Decision, Do, Stop, Wait
 from quorate.change.replacement import lacks_volumes
 from quorate.change.view import SetView
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.fix import Delete, ObjectRef
 from quorate.model.kubectl import command_for
-
-Obj = dict[str, Any]
 
 
 def give_volumes(view: SetView, obj: Obj) -> Decision | None:

@@ -7,7 +7,7 @@ from typing import Any
 from quorate.change.decision import RefusedError
 from quorate.change.replacement import IMMUTABLE
 from quorate.change.view import SetView, open_rollout
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage
 from quorate.kube.names import repository
 from quorate.kube.pod import is_ready, is_terminating
@@ -19,7 +19,6 @@ from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.workload import Workload
 
-Obj = dict[str, Any]
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.change.decision import Stop, Wait
 from quorate.change.restored_pod import complaint
+from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
@@ -12,8 +13,6 @@ from quorate.kube.pod import is_ready, phase
 from quorate.kube.stateful_sets import PODS
 from quorate.model.fix import ObjectRef
 from quorate.simulator.nodes.simulated.annotations import PREFIX
-
-Obj = dict[str, Any]
 
 DRILL = "quorate.dev/restore-drill"
 """Label of the namespace of a drill, and of its objects outside of it: the name of the namespace."""

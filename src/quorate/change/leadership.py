@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Iterator
 from functools import partial
-from typing import Any
 
 from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration, Instant
@@ -11,7 +10,6 @@ from quorate.model.leaders import Leaders, leaders_among, leaders_of, lock_holde
 from quorate.model.workload import Workload
 from quorate.sources.cluster.api_writer import ClusterWriter
 
-Obj = dict[str, Any]
 NOBODY = "none"
 """In place of a pod's name: the ordinals alone give the order."""
 

@@ -6,21 +6,20 @@ a second change away.
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any, TypeVar, get_origin, get_type_hints
+from typing import TypeVar, get_origin, get_type_hints
 
 import orjson
 
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
 from quorate.errors import QuorateError
+from quorate.kube import Obj
+from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.model.command import get
 from quorate.model.fix import Create
 
-Obj = dict[str, Any]
 C = TypeVar("C")
 FIELD = "change.json"
-LABEL = "quorate.dev/change"
-"""On the ConfigMap: the kind of the change."""
 
 
 class DamagedRecordError(QuorateError):
@@ -29,7 +28,7 @@ class DamagedRecordError(QuorateError):
 
 def kind_of(record: Obj) -> str:
     """Return the kind of the change that a ConfigMap records, e.g. "resize"."""
-    return str((record["metadata"].get("labels") or {}).get(LABEL) or "")
+    return str((record["metadata"].get("labels") or {}).get(RECORD_LABEL) or "")
 
 
 def load(record: Obj) -> Obj:
@@ -102,7 +101,7 @@ def create(view: SetView, kind: str, content: Obj) -> Do:
     meta = {
         "name": ref.name,
         "namespace": ref.namespace,
-        "labels": {"app.kubernetes.io/managed-by": "quorate", LABEL: kind},
+        "labels": {"app.kubernetes.io/managed-by": "quorate", RECORD_LABEL: kind},
     }
     obj = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {FIELD: _text(content)}}
     return Do(f"note the {kind} in {ref.label}", Create(ref, obj))

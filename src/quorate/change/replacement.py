@@ -8,10 +8,9 @@ frozen         the same as it is created: no pod is restarted, and no claim dele
 from collections.abc import Collection, Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.stateful_sets import FROZEN
-
-Obj = dict[str, Any]
 
 IMMUTABLE = ("serviceName", "podManagementPolicy")
 """The fields that can be changed beside the claim templates. Another selector would give up the pods."""

@@ -7,7 +7,6 @@ fields; it adopts the pods as they are. docs/resize.md describes each request.
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
-from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhichNodes, until_all
@@ -26,6 +25,7 @@ from quorate.change.replacement import (
 )
 from quorate.change.run import MANAGER
 from quorate.change.view import SetView, open_rollout, revision_of
+from quorate.kube import Obj
 from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import MINUTE
 from quorate.kube.conditions import find_condition
@@ -37,7 +37,6 @@ from quorate.model.command import kubectl, quorate
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for
 
-Obj = dict[str, Any]
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")
 """The fields that a change writes."""
 MAX_REPLACEMENTS = 2

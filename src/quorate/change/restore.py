@@ -6,7 +6,6 @@ written. restore_cleanup.py removes everything again, also after a drill that wa
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from quorate.change.backups import Backup, content_ref, read_contents
 from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
@@ -25,6 +24,7 @@ from quorate.change.isolation import (
 from quorate.change.restored_pod import combined_terms, complaint, notes_on_pod, restored_pod
 from quorate.change.velero import RESTORES, missing_data, restore_of, unfinished
 from quorate.change.view import CONFIG_MAPS, SetView
+from quorate.kube import Obj
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, config_references, is_terminating
@@ -36,8 +36,6 @@ from quorate.kube.volume_snapshots import CONTENTS, GROUP, KIND, SNAPSHOTS, is_r
 from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.sources.cluster.api_writer import ClusterWriter
-
-Obj = dict[str, Any]
 
 MAX_RESTARTS = 5
 MAX_PODS = 4

@@ -5,11 +5,11 @@ The disks of a drill are deleted with its namespace, whatever their class says; 
 
 from collections import Counter
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.change.decision import Decision, Do, Done, Wait, until_all
 from quorate.change.isolation import DRILL
 from quorate.change.velero import OF_RESTORE, RESTORES
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import is_terminating
 from quorate.kube.volume_snapshots import CONTENTS
@@ -19,8 +19,6 @@ from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

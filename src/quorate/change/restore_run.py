@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, Literal
+from typing import Literal
 
 import orjson
 
@@ -10,7 +10,7 @@ from quorate.change import restore, restore_cleanup
 from quorate.change.backups import Backup
 from quorate.change.decision import Decision, Do, Done, Stop
 from quorate.change.run import Event, Judge, Show, run
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import is_terminating
@@ -21,7 +21,6 @@ from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 
-Obj = dict[str, Any]
 MAX_RESULTS = 50
 """Results that are kept of each StatefulSet."""
 CHECK_PATIENCE: Duration = MINUTE

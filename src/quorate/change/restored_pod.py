@@ -7,13 +7,11 @@ by which Services, GitOps tools and operators recognise what is theirs.
 
 from collections.abc import Iterator
 from itertools import product
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.kube.stateful_sets import claim_name, pod_name
-
-Obj = dict[str, Any]
 
 POD_FIELDS = (
     "enableServiceLinks",

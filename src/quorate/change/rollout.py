@@ -7,7 +7,6 @@ back. docs/rollout.md describes each request.
 from collections.abc import Mapping
 from dataclasses import asdict, replace
 from functools import partial
-from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, WhoLeads, until_all
@@ -28,11 +27,10 @@ from quorate.change.rollout_state import (
     updated_members,
 )
 from quorate.change.view import SetView, revision_of
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of, pod_name
-
-Obj = dict[str, Any]
 
 
 def begin(view: SetView, template: Obj, plan: Plan) -> Do:

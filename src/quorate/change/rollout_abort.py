@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from functools import partial
-from typing import Any
 
 from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhoLeads, until_all
 from quorate.change.rollout_state import (
@@ -16,11 +15,10 @@ from quorate.change.rollout_state import (
     updated_members,
 )
 from quorate.change.view import SetView
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of, pod_name
-
-Obj = dict[str, Any]
 
 
 def go_back(view: SetView, obj: Obj, change: Change) -> Decision:

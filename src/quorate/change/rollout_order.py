@@ -6,18 +6,16 @@ strategy OnDelete just until its successor exists. docs/decisions/026-the-leader
 
 from collections.abc import Collection
 from dataclasses import asdict, replace
-from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Do, Stop, Wait
 from quorate.change.rollout_state import Change, Plan, change_of, patch, pod_names, rolling, updated_members
 from quorate.change.view import SetView
+from quorate.kube import Obj
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND
 from quorate.kube.stateful_sets import FROZEN, is_on_delete, ordinals, pod_name
 from quorate.model.command import get
-
-Obj = dict[str, Any]
 
 
 def update_next(view: SetView, change: Change, old: list[int], leaders: Collection[int]) -> Do | Wait | Stop:

@@ -2,17 +2,15 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.view import SetView, revision_of
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.kube.times import human_duration
 from quorate.model.fix import Patch
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, Which
 from quorate.change.leadership import KnownLeaders, Leads, read_leaders
 from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, read_view
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration
 from quorate.model.command import get
@@ -17,7 +18,6 @@ from quorate.model.fix import Create, Delete
 from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.api_writer import ClusterWriter
 
-Obj = dict[str, Any]
 Decide = Callable[[Any], Decision]
 """Takes what is seen now, usually a SetView."""
 Judge = Callable[[str], str]

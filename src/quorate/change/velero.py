@@ -5,9 +5,8 @@ left out, as they could have the disks of the original. Files of pods (PodVolume
 cannot be drilled.
 """
 
-from typing import Any
-
 from quorate.change.decision import Stop, Wait
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, restores
 from quorate.model.backups import BACKUPS, includes_claims, started_at
@@ -15,7 +14,6 @@ from quorate.model.command import command
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.api_writer import ClusterWriter
 
-Obj = dict[str, Any]
 RESTORES = "restores.velero.io"
 OF_RESTORE = "velero.io/restore-name"
 """Label of what a Restore has created: its name."""

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
@@ -12,6 +12,7 @@ from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import (
     CLAIMS,
     PODS,
+    RECORD_PREFIX,
     claim_name,
     is_on_delete,
     is_unobserved,
@@ -24,7 +25,6 @@ from quorate.model.command import Command, kubectl, quorate
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.api_writer import ClusterWriter
 
-Obj = dict[str, Any]
 CONFIG_MAPS = "configmaps"
 
 
@@ -157,4 +157,4 @@ def _may_belong(pod: Obj, obj: Obj | None, set_name: str) -> bool:
 
 
 def record_ref(namespace: str, set_name: str) -> ObjectRef:
-    return ObjectRef("ConfigMap", namespace, f"quorate-change-{set_name}")
+    return ObjectRef("ConfigMap", namespace, RECORD_PREFIX + set_name)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate.change import resize, rollout
 from quorate.change.changing import Rehearsal, begin_and_run, copy_of, rehearse_change
@@ -15,6 +15,7 @@ from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
 from quorate.change.view import SetView, read_view
+from quorate.kube import Obj
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.model.command import get
@@ -24,12 +25,10 @@ from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient
 from quorate.system.signals import interrupted_by_signals
-
-if TYPE_CHECKING:
-    from quorate.watch.silencing import Silencer
+from quorate.watch.silences import tail_after_restarts
+from quorate.watch.silencing import Silencer, silenced
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
-Obj = dict[str, Any]
 GOOD = ("done", "planned", "unneeded", "paused", "under way")
 """The results with exit code 0."""
 
@@ -54,7 +53,7 @@ class LiveChange:
         name: str,
         machine: Machine,
         output: str,
-        silencer: "Silencer | None" = None,
+        silencer: Silencer | None = None,
     ) -> None:
         self.silencer = silencer
         self.cluster, self.machine, self.printer = cluster, machine, ChangePrinter(output)
@@ -161,16 +160,8 @@ class LiveChange:
     def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
         if self.silencer is None:
             return act()
-        from quorate.watch.silences import tail_after_restarts
-        from quorate.watch.silencing import silenced
-
-        wanted = {
-            (
-                view.namespace,
-                view.name,
-            ): f"A {self.machine.kind} of {view.ref.argument} -n {view.namespace} is under way."
-        }
-        with silenced(self.silencer, wanted) as ending:
+        comment = f"A {self.machine.kind} of {view.ref.argument} -n {view.namespace} is under way."
+        with silenced(self.silencer, {(view.namespace, view.name): comment}) as ending:
             if not self.silencer.failure:
                 self.printer.say(f"  The alerts of {view.ref.label} are silenced meanwhile, but not a lost quorum.")
             result = act()

@@ -18,8 +18,8 @@ from quorate.drills.disks import (
 from quorate.kube import Obj
 from quorate.kube.claims import NO_PROVISIONER, is_on_nodes
 from quorate.kube.names import HOSTNAME, REGION, ZONE
-from quorate.model.manifests import Manifest
-from quorate.model.references import DRIVER, EXISTS, identity_namespace, merge_keys, referenced_objects, until_malformed
+from quorate.model.manifests import Manifest, identity_namespace
+from quorate.model.references import DRIVER, EXISTS, merge_keys, referenced_objects, until_malformed
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
 WITHOUT_WARNING = frozenset({REGION, "kubernetes.io/os", "kubernetes.io/arch"})

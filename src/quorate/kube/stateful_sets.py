@@ -35,6 +35,8 @@ def is_unobserved(obj: Obj) -> bool:
 
 STATEFULSETS, PODS, CLAIMS = "statefulsets.apps", "pods", "persistentvolumeclaims"
 REVISIONS = "controllerrevisions.apps"
+RECORD_PREFIX, RECORD_LABEL = "quorate-change-", "quorate.dev/change"
+"""The ConfigMap in which Quorate records a running change: its name before that of the set, and its label with the kind."""
 
 _POD = re.compile(r"(.*)-([0-9]+)\Z")
 _MAX_ORDINAL = 2**31 - 1

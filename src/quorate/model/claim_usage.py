@@ -1,9 +1,8 @@
 """Which PersistentVolumeClaims nobody uses, since when, whose they were, and when they were last backed up."""
 
 from dataclasses import dataclass
-from typing import Any
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
@@ -16,7 +15,6 @@ from quorate.model.events import about_of, instant
 from quorate.model.evidence import Evidence
 from quorate.model.managed_fields import managed_fields_of, spec_writes
 
-Obj = dict[str, Any]
 Key = tuple[str, str]
 """(namespace, name)"""
 

@@ -1,13 +1,11 @@
 """Events in one form. The API has three for their times: core/v1 counts, series, and events.k8s.io."""
 
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Duration, Instant
 from quorate.kube.times import parse_time
 from quorate.model.redaction import redact
-
-Obj = dict[str, Any]
 
 EVENT_TTL: Duration = HOUR
 """How long an API server keeps events by default (--event-ttl)."""

@@ -8,7 +8,7 @@ from dataclasses import KW_ONLY, dataclass, field
 from functools import cached_property
 from typing import Any, Literal, Protocol
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
@@ -21,7 +21,6 @@ from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.model.redaction import redact
 from quorate.software.log_phrases import Phrase
 
-Obj = dict[str, Any]
 Events = list[Event]
 """Oldest first."""
 LogKey = tuple[str, str, str, bool]

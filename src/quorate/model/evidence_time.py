@@ -3,10 +3,9 @@
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.model.events import instant
-
-Obj = dict[str, Any]
 
 
 def latest_time(objects: Iterable[Obj]) -> Instant:

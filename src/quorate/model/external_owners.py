@@ -1,15 +1,13 @@
 """External owners of a workload that would revert a change: operators and GitOps tools."""
 
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry, spec_writes
-
-Obj = dict[str, Any]
 
 GITOPS = {
     "argocd-controller": "Argo CD",

@@ -1,14 +1,12 @@
 """Read managedFields: which client wrote which fields, and when."""
 
 from dataclasses import dataclass
-from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.model.events import instant
-
-Obj = dict[str, Any]
 
 SYSTEM_MANAGERS = frozenset({"kube-controller-manager", "kube-scheduler", "kubelet", "kube-apiserver"})
 """Field managers of the control plane."""

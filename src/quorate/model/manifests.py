@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.model.references import identity_namespace
 
+CLUSTER_SCOPED = frozenset({"StorageClass", "PriorityClass", "Namespace", "PersistentVolume", "RuntimeClass"})
 HELM_HOOK = "helm.sh/hook"
 
 
@@ -91,3 +91,8 @@ def is_custom(obj: Obj) -> bool:
 def name_of(obj: Obj) -> str:
     meta = obj["metadata"]
     return str(meta.get("name") or meta.get("generateName"))
+
+
+def identity_namespace(obj: Obj) -> str:
+    """Return the object's namespace; "" if its kind is cluster-scoped."""
+    return "" if obj.get("kind") in CLUSTER_SCOPED else (obj.get("metadata") or {}).get("namespace") or "default"

@@ -14,7 +14,6 @@ T = TypeVar("T")
 DRIVER = "csi.sim.quorate.dev"
 BUILT_IN_CLASSES = frozenset({"standard", "topology-aware", "retained"})
 """Storage classes that every world has."""
-CLUSTER_SCOPED = frozenset({"StorageClass", "PriorityClass", "Namespace", "PersistentVolume", "RuntimeClass"})
 EXISTS = "it is assumed to exist"
 
 
@@ -54,11 +53,6 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
 def merge_keys(obj: Obj, other: Obj) -> Obj:
     """Return a ConfigMap or Secret with the keys of both."""
     return {**obj, **{field: {**obj[field], **other[field]} for field in ("data", "stringData") if field in obj}}
-
-
-def identity_namespace(obj: Obj) -> str:
-    """Return the object's namespace; "" if its kind is cluster-scoped."""
-    return "" if obj.get("kind") in CLUSTER_SCOPED else namespace_of(obj)
 
 
 def _storage_classes(obj: Obj) -> Iterator[tuple[Obj, str]]:

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from functools import partial
 from math import ceil
 
-from quorate.change.view import record_ref
 from quorate.checks.check import check
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, DUMP_STATS, NODES, NOT_IN_DUMP, PODS, SETS, VOLUMES
@@ -43,7 +42,7 @@ from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import claim_names, is_finished, is_ready, phase
 from quorate.kube.selectors import node_selector_matches
-from quorate.kube.stateful_sets import claim_name
+from quorate.kube.stateful_sets import RECORD_PREFIX, claim_name
 from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
@@ -390,7 +389,7 @@ def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
     """
     for workload in scope.stateful_sets:
         sources = [s for s in claim_sources(workload) if s.is_template and _smaller(s)]
-        if not sources or scope.get("configmaps", record_ref(scope.namespace, workload.ref.name).name) is not None:
+        if not sources or scope.get("configmaps", RECORD_PREFIX + workload.ref.name) is not None:
             continue
         source = sources[0]
         size, largest = requested_storage(source.obj), _largest(source)

@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 import orjson
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.times import without_null_times
@@ -14,7 +14,6 @@ from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.sources.cluster.api_connection import ClusterError, RequestError, status_message
 from quorate.sources.cluster.client import ClusterClient, path_of
 
-Obj = dict[str, Any]
 Query = dict[str, str]
 Response = tuple[int, bytes]
 """(HTTP status, body)"""

@@ -12,7 +12,7 @@ from typing import Any
 
 import orjson
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.model.evidence import NOT_SERVED
@@ -28,7 +28,6 @@ from quorate.sources.cluster.api_connection import (
     status_message,
 )
 
-Obj = dict[str, Any]
 Lines = list[str]
 Objs = list[Obj]
 

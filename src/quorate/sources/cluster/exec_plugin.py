@@ -5,14 +5,13 @@ import json
 import os
 import subprocess
 import sys
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time
 from quorate.sources.cluster.credentials import Credential
 from quorate.sources.cluster.kubeconfig_loader import Entry
 
-Obj = dict[str, Any]
 VERSIONS = ("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1")
 CLUSTER_EXTENSION = "client.authentication.k8s.io/exec"
 """The cluster's extension that plugins get as `spec.cluster.config`."""

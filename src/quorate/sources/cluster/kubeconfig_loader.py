@@ -7,10 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.sources.cluster.api_connection import ClusterError
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,8 @@
 """What a dump leaves out: workloads that only their pods tell of, and lists that lack pods."""
 
 from collections.abc import Container, Iterable, Iterator
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.kube.owners import WORKLOADS, controller_of, hash_label
 from quorate.kube.pod import is_finished, is_ready
@@ -11,7 +11,6 @@ from quorate.model.unseen import AT_LEAST
 
 # Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets.
 
-Obj = dict[str, Any]
 
 OWN_LABELS = (
     "controller-revision-hash",

@@ -18,6 +18,7 @@ from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence, collect
 from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
 from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary
+from quorate.model.wording import some
 from quorate.sources.dump.documents import ParseError, kind_from_path, parse_documents, unfold
 from quorate.sources.dump.files import (
     ARCHIVE_SUFFIXES,
@@ -105,12 +106,12 @@ class Dump:
             for path in self.paths:
                 self._read(files_in(path))
         if self._nested:
-            self.remarks.append(f"archives within the dump are not opened: {_some(self._nested)}")
+            self.remarks.append(f"archives within the dump are not opened: {some(self._nested)}")
         if not self.objects and not self.listed:
             nothing = f"{NOT_TOLD}: {', '.join(dict.fromkeys(self._hints))}" if self._hints else NO_OBJECTS
             raise DumpError(f"{self.source}: {self.remarks[0] if self.remarks else nothing}")
         if self._long:
-            self.remarks.append(f"only the end was read of files larger than {MAX_TEXT >> 20} MB: {_some(self._long)}")
+            self.remarks.append(f"only the end was read of files larger than {MAX_TEXT >> 20} MB: {some(self._long)}")
         if self.printed:
             from quorate.sources.kubectl_text.completion import complete
             from quorate.sources.kubectl_text.content import Statement, merge
@@ -150,7 +151,7 @@ class Dump:
             wrong += [f"{obj['kind']}/{obj['metadata'].get('name')} {path}" for path in paths]
         self.objects = [obj for obj in repaired if obj.get("metadata")]
         if wrong:
-            self.remarks.append(f"left out, because no API server returns such values: {_some(wrong)}")
+            self.remarks.append(f"left out, because no API server returns such values: {some(wrong)}")
 
     def _time(self) -> tuple[Instant, str]:
         latest = latest_time(self.objects)
@@ -249,10 +250,6 @@ class Dump:
             self.listed.add(resource)
             self.within.setdefault(resource, set()).update(namespaces)
         return True
-
-
-def _some(names: Sequence[str]) -> str:
-    return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
 
 
 @contextmanager

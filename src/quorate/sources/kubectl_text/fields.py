@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
@@ -13,7 +13,6 @@ from quorate.model.unseen import UNNAMED_CONTAINER
 
 # The parts of which objects are built: a text tells only some fields of each.
 
-Obj = dict[str, Any]
 _NUMBER = lazy_regex(r"\d+")
 
 
