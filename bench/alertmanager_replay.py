@@ -23,8 +23,7 @@ from bench.three_days import receiver
 from quorate.kube.clock import HOUR, MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.times import parse_duration
 from quorate.sources.alertmanager import Alertmanager
-from quorate.watch.silences import SetKey
-from quorate.watch.silencing import Silencer
+from quorate.sources.silences import SetKey, Silencer
 
 SPEED = 240
 ROUND = 30 * MINUTE

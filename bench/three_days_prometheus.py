@@ -22,9 +22,9 @@ from tests.watch.monitored import Monitored
 from bench.alertmanager_replay import Message, replay
 from bench.prometheus_replay import Firing, evaluate
 from quorate.change import resize, rollout
-from quorate.change.changing import CopyWriter, begin_and_run
-from quorate.change.decision import Done
-from quorate.change.rollout_state import Plan
+from quorate.change.machine import Done
+from quorate.change.rollout import Plan
+from quorate.change.trial import CopyWriter, begin_and_run
 from quorate.change.view import read_view
 from quorate.cli.main import app
 from quorate.kube import Obj
@@ -36,8 +36,8 @@ from quorate.monitoring.slo.objective import DEFAULT, Objective
 from quorate.rehearse.alerts.sampling import INTERVAL, Sampler, Samples, Scrape
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
+from quorate.sources.silences import SetKey
 from quorate.watch.planned_silences import PlannedSilences
-from quorate.watch.silences import SetKey
 
 BUDGET = "quorate:slo_budget_left:ratio"
 DELAY = INTERVAL + 30 * SECOND

@@ -14,8 +14,8 @@ from quorate.diagnose.target import parse_target
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.times import parse_time
 from quorate.model.evidence import NOT_SERVED, Evidence
-from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS
+from quorate.sources.cluster.connection import RequestError
 from quorate.sources.dump.reader import Dump
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"

@@ -3,8 +3,7 @@
 import copy
 from typing import Any
 
-from quorate.change.rollout import begin
-from quorate.change.rollout_state import Plan
+from quorate.change.rollout import Plan, begin
 from quorate.change.view import SetView
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Create

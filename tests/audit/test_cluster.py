@@ -10,9 +10,9 @@ from quorate.audit.reading import NEEDS, read_cluster
 from quorate.audit.report.report import advice_text
 from quorate.checks.resources import POLICIES, POLICY_BINDINGS
 from quorate.model.evidence import Evidence, UnreadResource, collect
-from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import MAX_REQUESTS
 from quorate.sources.cluster.connect import connect
+from quorate.sources.cluster.connection import ClusterError
 from quorate.testing import Cluster
 
 RBAC = "rbac.authorization.k8s.io"

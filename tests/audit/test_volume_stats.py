@@ -7,8 +7,8 @@ import pytest
 from tests.checks.storage import Example
 
 from quorate.model.measurements import VolumeStats
-from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.reader import with_volume_stats
 from quorate.sources.prometheus import Prometheus, stats_queries, with_monitoring
 

@@ -2,17 +2,16 @@
 
 from typing import Any
 
-from quorate.change.changing import COPIED, CopyWriter, begin_and_run
-from quorate.change.decision import Done
-from quorate.change.machine import Begin, Machine
+from quorate.change.machine import Begin, Done, Machine
 from quorate.change.run import Event
+from quorate.change.trial import COPIED, CopyWriter, begin_and_run
 from quorate.change.view import SetView, read_view
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import is_namespaced
 from quorate.model.fix import Create, Delete, Evict, Patch
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.writer import ClusterWriter
 
 Obj = dict[str, Any]
 NAMESPACE, NAME = "shop", "db"

@@ -12,18 +12,18 @@ from tests.change.test_resize import LARGER, WAL
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
 from quorate.change import record, resize, rollout
-from quorate.change.changing import Members, begin_and_run, rehearse_change, send_first
-from quorate.change.decision import Done, RefusedError, Stop
-from quorate.change.drains import check_drains
 from quorate.change.leadership import Leads
-from quorate.change.rollout_state import Plan, change_of
+from quorate.change.machine import Done, RefusedError, Stop
+from quorate.change.resize import check_drains
+from quorate.change.rollout import Plan, change_of
 from quorate.change.run import Event, run
+from quorate.change.trial import Members, begin_and_run, rehearse_change, send_first
 from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Create, Patch
 from quorate.model.leaders import Leaders
 from quorate.simulator.world import World
-from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.connection import RequestError
 
 Obj = dict[str, Any]
 RECORD = f"quorate-change-{NAME}"

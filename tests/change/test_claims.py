@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, identities, statefulset
 
-from quorate.change.claim_removal import (
+from quorate.change.claims import (
     back_up,
     backup_name,
     choose_class,
@@ -16,7 +16,7 @@ from quorate.change.claim_removal import (
     reasons_to_keep,
     snapshot_class,
 )
-from quorate.change.decision import Done, RefusedError, Stop
+from quorate.change.machine import Done, RefusedError, Stop
 from quorate.change.run import send
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text

@@ -21,11 +21,11 @@ from tests.change.cluster import (
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
 from quorate.change import rollout
-from quorate.change.changing import Members, rehearse_change
-from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_restarts
 from quorate.change.leadership import notes_on_leader, read_leaders
-from quorate.change.rollout_state import Plan
+from quorate.change.machine import Done, Stop
+from quorate.change.rollout import Plan
+from quorate.change.trial import Members, rehearse_change
 from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
@@ -34,7 +34,7 @@ from quorate.kube.times import time_text
 from quorate.model.fix import Delete
 from quorate.model.leaders import LEASES, Leaders
 from quorate.simulator.world import World, world_from_bytes
-from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.connection import RequestError
 
 Obj = dict[str, Any]
 QUICK = Plan(dwell=2)

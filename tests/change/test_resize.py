@@ -19,16 +19,16 @@ from tests.change.cluster import (
 )
 
 from quorate.change import resize
-from quorate.change.changing import Members
-from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.guards import EBS, check_repository, check_set, choose_sizes, notes_on_driver, notes_on_nodes
+from quorate.change.machine import Done, RefusedError, Stop
 from quorate.change.run import Event, run
+from quorate.change.trial import Members
 from quorate.kube.claims import STORAGE_PROVISIONER
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Delete
 from quorate.model.managed_fields import LAST_APPLIED
 from quorate.simulator.world import World
-from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.connection import RequestError
 
 STATEFULSETS, CLAIMS = "statefulsets.apps", "persistentvolumeclaims"
 LARGER = partial(resize.begin, sizes={"data": "2Gi"}, fields={})

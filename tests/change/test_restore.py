@@ -6,13 +6,12 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAME, NAMESPACE, KilledError, identities, view, world_with_set
 
-from quorate.change import isolation, restore
+from quorate.change import restore, restored_pod
 from quorate.change.backups import newest_backup, read_newest_backup, read_volume_snapshots
-from quorate.change.changing import CopyWriter
-from quorate.change.decision import Done, RefusedError, Stop
-from quorate.change.restore_cleanup import read_leftovers
-from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
+from quorate.change.machine import Done, RefusedError, Stop
+from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform, read_leftovers
 from quorate.change.run import Event
+from quorate.change.trial import CopyWriter
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
@@ -23,7 +22,7 @@ from quorate.monitoring.metrics import render
 from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, world_from_bytes
-from quorate.sources.cluster.api_connection import RequestError
+from quorate.sources.cluster.connection import RequestError
 
 Obj = dict[str, Any]
 DRILL = restore.drill_namespace(NAMESPACE, NAME)
@@ -42,10 +41,10 @@ class Writer(CopyWriter):
         if self.left == 0 and self.before:
             raise KilledError
         answer = super().send(do, uid, version, dry_run)
-        if isinstance(do, Create) and do.ref.name == isolation.TESTER and self.connects:
-            notes = {"sim.quorate.dev/fault": "Failed", "sim.quorate.dev/exit-code": str(isolation.CONNECTED)}
+        if isinstance(do, Create) and do.ref.name == restored_pod.TESTER and self.connects:
+            notes = {"sim.quorate.dev/fault": "Failed", "sim.quorate.dev/exit-code": str(restored_pod.CONNECTED)}
             self.transport.world.client(manager="test").patch(  # type: ignore[attr-defined]
-                "pods", DRILL, isolation.TESTER, {"metadata": {"annotations": notes}}
+                "pods", DRILL, restored_pod.TESTER, {"metadata": {"annotations": notes}}
             )
         if self.left == 0:
             raise KilledError
@@ -232,7 +231,10 @@ def test_nothing_is_restored_where_policies_are_not_enforced(backed_up: bytes) -
     result = perform(drill, backup, Writer(world, connects=True), lambda _: None)
     assert isinstance(result, Stop)
     assert "does not enforce NetworkPolicies" in result.reason
-    assert {p["metadata"]["name"] for p in world.reader.list("pods", DRILL)} == {isolation.LISTENER, isolation.TESTER}
+    assert {p["metadata"]["name"] for p in world.reader.list("pods", DRILL)} == {
+        restored_pod.LISTENER,
+        restored_pod.TESTER,
+    }
 
 
 @pytest.mark.parametrize(
@@ -250,8 +252,8 @@ def test_a_test_that_does_not_end_is_given_up_at_the_deadline(
     client = world.client(manager="test")
 
     def disturb(event: Event) -> None:
-        if open_network and event.text == f"create Pod/{isolation.TESTER}":
-            client.patch("pods", DRILL, isolation.TESTER, {"metadata": {"annotations": {FAULT: None}}})
+        if open_network and event.text == f"create Pod/{restored_pod.TESTER}":
+            client.patch("pods", DRILL, restored_pod.TESTER, {"metadata": {"annotations": {FAULT: None}}})
             client.patch(POLICIES, DRILL, "deny-all", {"spec": {"policyTypes": ["Ingress"]}})
 
     if not open_network:

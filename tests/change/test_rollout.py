@@ -20,10 +20,10 @@ from tests.change.cluster import (
 )
 
 from quorate.change import rollout
-from quorate.change.changing import Members, rehearse_change
-from quorate.change.decision import Do, Done, Stop
+from quorate.change.machine import Do, Done, Stop
 from quorate.change.record import load
-from quorate.change.rollout_state import Plan
+from quorate.change.rollout import Plan
+from quorate.change.trial import Members, rehearse_change
 from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence

@@ -9,9 +9,9 @@ import pytest
 import yaml
 from tests.change.cluster import NAMESPACE, statefulset
 
+from quorate.change.restore_drill import causes_of
 from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
-from quorate.cli.restore_drill import causes_of
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster

@@ -12,7 +12,7 @@ from quorate.cli.main import main
 from quorate.cli.parsing import candidates
 from quorate.cli.watch import EVENTS, what_if_targets
 from quorate.kube import Obj
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.watch.questions import targets
 from quorate.watch.questions.reading import read_cluster
 

@@ -17,8 +17,8 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Delete
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.simulated import WorldTransport
 
 Obj = dict[str, Any]

@@ -15,7 +15,7 @@ from typing import Any
 from tests.forks.server import exit_code, warm_up
 
 from quorate.kube.clock import SECOND
-from quorate.sources.cluster.api_writer import ClusterTransport
+from quorate.sources.cluster.writer import ClusterTransport
 
 SPEED = 200
 """Of the cluster's clock."""

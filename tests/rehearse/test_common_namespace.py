@@ -1,7 +1,7 @@
 """Manifests of which only some name their namespace."""
 
 from quorate.model.manifests import Manifest
-from quorate.sources.manifests.common_namespace import in_common_namespace
+from quorate.sources.manifests.reader import in_common_namespace
 
 CONFIG = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}}
 ROLE = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "reader"}}

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from quorate.model.manifests import Chart
-from quorate.sources.manifests.chart_values import values_of
+from quorate.sources.manifests.rendering import values_of
 
 
 def write_chart(folder: Path, name: str, values: str, more: str = "") -> Path:

@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from quorate.simulator.server.kubeconfig import kubeconfig
-from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.connect import connect, context_names
+from quorate.sources.cluster.connection import ClusterError
 
 
 def write(path: Path, name: str, namespace: str = "") -> Path:

@@ -15,10 +15,10 @@ import yaml
 from tests.simulator.server.echo_server import EchoServer, Proxy, SocksProxy, running
 
 from quorate.simulator.server.credentials import CertificateAuthority
-from quorate.sources.cluster import user_credentials
-from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster import kubeconfig as user_credentials
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connect import connect
+from quorate.sources.cluster.connection import ClusterError
 from quorate.system.http_client import proxy_from_environment
 
 Obj = dict[str, Any]

@@ -16,9 +16,9 @@ from quorate.kube.clock import MILLISECOND
 from quorate.monitoring.metrics import CONTENT_TYPE
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster import reflector
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.connect import connect
-from quorate.sources.cluster.listwatch import ListWatch
+from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.reflector import ListWatch
 from quorate.system.listening import ListenError
 from quorate.testing.cluster import Cluster
 from quorate.watch.exporting import ClusterMetrics, ExportOptions, metrics_server
@@ -121,7 +121,7 @@ def test_data_of_secrets_and_config_maps_is_never_read(cluster: Cluster, metrics
 
 def test_an_interrupted_watch_is_resumed(cluster: Cluster, messages: Lines, monkeypatch: pytest.MonkeyPatch) -> None:
     """It resumes from its last version: no second list, no missed change."""
-    monkeypatch.setattr("quorate.sources.cluster.listwatch.WATCH_SECONDS", 1)
+    monkeypatch.setattr("quorate.sources.cluster.reflector.WATCH_SECONDS", 1)
     made = ClusterMetrics(ExportOptions(kubeconfig=cluster.kubeconfig), messages.append)
     try:
         assert made.reflector.wait_for_sync(30)

@@ -10,8 +10,8 @@ import pytest
 
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.sources.cluster.api_connection import ApiConnection, ClusterError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ApiConnection, ClusterError
 from quorate.sources.cluster.credentials import Credential, Credentials
 
 POD = {

@@ -11,10 +11,9 @@ from tests.e2e.prometheus import free_port, until
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import parse_time
+from quorate.sources import silences
 from quorate.sources.alertmanager import Alertmanager
-from quorate.watch import silencing
-from quorate.watch.silences import NEVER_SILENCED, RENEWAL, RETRY
-from quorate.watch.silencing import Silencer, silenced
+from quorate.sources.silences import NEVER_SILENCED, RENEWAL, RETRY, Silencer, silenced
 
 pytestmark = needs_alertmanager
 
@@ -29,7 +28,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningAlertman
 def clock(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     """The time of the Silencer's machine, which is decades from Alertmanager's."""
     now = [MINUTE]
-    monkeypatch.setattr(silencing, "wall_microseconds", lambda: now[0])
+    monkeypatch.setattr(silences, "wall_microseconds", lambda: now[0])
     return now
 
 
@@ -137,7 +136,7 @@ def test_another_server_is_reported(server: RunningAlertmanager) -> None:
 def test_a_block_is_silenced_until_its_limit(
     server: RunningAlertmanager, clock: list[int], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(silencing, "TICK", SECOND // 100)
+    monkeypatch.setattr(silences, "TICK", SECOND // 100)
     lines: list[str] = []
     with silenced(
         Silencer(Alertmanager(server.url), lines.append), {("limit", "db"): "a drain"}, 60 * MINUTE

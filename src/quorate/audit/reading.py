@@ -35,8 +35,8 @@ from quorate.simulator.apiserver.access.rbac import (
     matching_subject,
 )
 from quorate.simulator.apiserver.access.user import user_named
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reader import ClusterReader, check_namespace, with_volume_stats
 
 ROLES_OF_EVERYONE = frozenset(

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from quorate.change.decision import RefusedError
-from quorate.change.replacement import IMMUTABLE
+from quorate.change.machine import RefusedError
+from quorate.change.resize import IMMUTABLE
 from quorate.change.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage

@@ -8,7 +8,7 @@ from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.leaders import Leaders, leaders_among, leaders_of, lock_holders
 from quorate.model.workload import Workload
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.writer import ClusterWriter
 
 NOBODY = "none"
 """In place of a pod's name: the ordinals alone give the order."""

@@ -1,12 +1,124 @@
-"""The functions of a change, as the commands use them."""
+"""What a state machine decides (write, wait, stop, or be done), and the functions of a change as the commands use them."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass, field
+from typing import Any
 
-from quorate.change.decision import Decision, Do
 from quorate.change.view import SetView
+from quorate.kube import Obj
+from quorate.kube.clock import MINUTE, Duration
 from quorate.model.command import quorate
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import Create, Delete, ObjectRef, Patch
+
+# What a state machine decides: write something, wait, stop, or be done.
+
+
+class RefusedError(Exception):
+    """The change must not begin. `reasons` has a line for each reason, with what to do. Nothing was written."""
+
+    def __init__(self, *reasons: str) -> None:
+        super().__init__("\n".join(reasons))
+        self.reasons = reasons
+
+
+@dataclass(frozen=True, slots=True)
+class Wait:
+    """Wait until something holds, for at most `within`; after that the change stops with `hint`.
+
+    at_least   how long it is known to take
+    awaited    the write by somebody else that ends it: in a copy of the cluster nobody else is there to send it
+    """
+
+    until: str
+    within: Duration = 5 * MINUTE
+    hint: str = ""
+    at_least: Duration = 0
+    awaited: "Do | None" = None
+
+
+@dataclass(frozen=True, slots=True)
+class Stop:
+    """The change cannot go on by itself. It can be resumed or aborted later. `wanted`: the user asked for this pause."""
+
+    reason: str
+    wanted: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Done:
+    """The change has ended. `notes` are what the user should know about the result."""
+
+    summary: str
+    notes: tuple[str, ...] = field(default=())
+
+
+@dataclass(frozen=True, slots=True)
+class Do:
+    """One write. `uid` and `version` are its preconditions: the server refuses it if the object is another one, or has changed.
+
+    end     the result of the change, if this is its last write
+    tried   a creation that has to follow this write; the server is asked first whether it accepts that
+    urgent  it answers what has happened meanwhile and restarts nothing, so that it is sent although nobody planned it
+    """
+
+    summary: str
+    action: Patch | Delete | Create
+    uid: str = ""
+    version: str = ""
+    end: Done | Stop | None = None
+    tried: Create | None = None
+    urgent: bool = False
+
+    @classmethod
+    def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":
+        """Return a merge patch of an object, provided that it is still as it was seen."""
+        return cls(
+            summary, Patch(ObjectRef.of(obj), body), obj["metadata"]["uid"], obj["metadata"]["resourceVersion"], **more
+        )
+
+    @classmethod
+    def delete(cls, summary: str, obj: Obj, **more: Any) -> "Do":
+        """Return the deletion of an object, provided that no other one has taken its name."""
+        return cls(summary, Delete(ObjectRef.of(obj)), obj["metadata"]["uid"], **more)
+
+
+@dataclass(frozen=True, slots=True)
+class Check:
+    """Ask the user's own checks about the new members. `passed` is written if all agree."""
+
+    pods: tuple[str, ...]
+    passed: Do
+
+
+@dataclass(frozen=True, slots=True)
+class WhoLeads:
+    """Ask which members lead now; `then` takes their ordinals.
+
+    stated       the pod that the user has named, or ""
+    leaderless   what follows instead if a leader was known before, and none is now
+    """
+
+    stated: str
+    then: Callable[[Collection[int]], Do | Wait | Stop]
+    leaderless: Do | Wait | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class WhichNodes:
+    """Ask for the nodes, which are too many to be read at every look; `then` takes them."""
+
+    then: Callable[[Sequence[dict[str, Any]]], Do | Wait]
+
+
+Decision = Do | Wait | Check | WhoLeads | WhichNodes | Stop | Done
+
+
+def until_all(names: Sequence[str], state: str) -> str:
+    """Return what a Wait waits for: "until db-0, db-1 are ready"."""
+    return f"until {', '.join(names)} {'is' if len(names) == 1 else 'are'} {state}"
+
+
+# The functions of a change, as the commands use them.
 
 Begin = Callable[[SetView], Do]
 """Returns the first write of a change, which stores its record."""

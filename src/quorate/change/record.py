@@ -10,7 +10,7 @@ from typing import TypeVar, get_origin, get_type_hints
 
 import orjson
 
-from quorate.change.decision import Do, Done, Stop
+from quorate.change.machine import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
 from quorate.errors import QuorateError
 from quorate.kube import Obj

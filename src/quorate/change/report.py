@@ -9,8 +9,8 @@ from quorate.report import output
 from quorate.report.document import Span, Style, code
 
 if TYPE_CHECKING:
-    from quorate.change.changing import Rehearsal
     from quorate.change.run import Event
+    from quorate.change.trial import Rehearsal
 
 STYLES: Mapping[str, Style] = {
     "done": "good",

@@ -4,38 +4,201 @@ The claims grow one by one, the highest ordinal first. Then the set is deleted w
 fields; it adopts the pods as they are. docs/resize.md describes each request.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
+from typing import Any
 
 from quorate.change import record
-from quorate.change.decision import Decision, Do, Done, Stop, Wait, WhichNodes, until_all
-from quorate.change.drains import unless_drained
-from quorate.change.further_volumes import give_volumes
-from quorate.change.machine import Machine
-from quorate.change.replacement import (
-    IMMUTABLE,
-    frozen,
-    has_same_immutable_fields,
-    keeping,
-    lacks_volumes,
-    manifest_of,
-    with_changes,
-    without_mounts,
-)
+from quorate.change.machine import Decision, Do, Done, Machine, RefusedError, Stop, Wait, WhichNodes, until_all
 from quorate.change.run import MANAGER
 from quorate.change.view import SetView, open_rollout, revision_of
 from quorate.kube import Obj
+from quorate.kube.budgets import holds_orphans
 from quorate.kube.claims import is_growing, requested_storage
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.conditions import find_condition
+from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
-from quorate.kube.stateful_sets import is_unobserved, ordinals, parse_pod_name, pod_name
+from quorate.kube.stateful_sets import FROZEN, is_unobserved, ordinals, parse_pod_name, pod_name
 from quorate.model.command import kubectl, quorate
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for
+
+# Replacing a StatefulSet by one with other immutable fields, while its pods and claims stay.
+#
+# manifest_of    what has to be created again, taken from the live object
+# with_changes   the same with other immutable fields
+# frozen         the same as it is created: no pod is restarted, and no claim deleted, whatever else happens
+
+IMMUTABLE = ("serviceName", "podManagementPolicy")
+"""The fields that can be changed beside the claim templates. Another selector would give up the pods."""
+
+
+def manifest_of(obj: Obj) -> Obj:
+    """Return a StatefulSet without what the server sets."""
+    meta = {k: v for k, v in obj["metadata"].items() if k not in SERVER_FIELDS}
+    return {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": obj["spec"]}
+
+
+def with_changes(manifest: Obj, sizes: dict[str, str], fields: Obj, added: Sequence[Obj] = ()) -> Obj:
+    """Return the manifest with these storage requests by claim template, these fields of the spec, and further volumes.
+
+    added   {"name", "size", "path", "container"} for each
+    """
+    for volume in added:
+        manifest = _with_volume(manifest, volume)
+    templates = [
+        _with_size(t, sizes.get(t["metadata"]["name"])) for t in manifest["spec"].get("volumeClaimTemplates") or ()
+    ]
+    spec = {**manifest["spec"], **fields}
+    return {**manifest, "spec": {**spec, "volumeClaimTemplates": templates} if templates else spec}
+
+
+def _with_volume(manifest: Obj, volume: Obj) -> Obj:
+    spec, template = manifest["spec"], manifest["spec"]["template"]
+    present = spec.get("volumeClaimTemplates") or []
+    usual = {"accessModes": ["ReadWriteOnce"], "volumeMode": "Filesystem"}
+    kept = {
+        k: v for k, v in (present[0]["spec"] if present else {}).items() if k in ("accessModes", "storageClassName")
+    }
+    claim = {
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
+        "metadata": {"name": volume["name"]},
+        "spec": {**usual, **kept, "resources": {"requests": {"storage": volume["size"]}}},
+    }
+    mount = {"name": volume["name"], "mountPath": volume["path"]}
+    containers = [
+        {**c, "volumeMounts": [*(c.get("volumeMounts") or ()), mount]} if c["name"] == volume["container"] else c
+        for c in template["spec"]["containers"]
+    ]
+    template = {**template, "spec": {**template["spec"], "containers": containers}}
+    return {**manifest, "spec": {**spec, "template": template, "volumeClaimTemplates": [*present, claim]}}
+
+
+def without_mounts(template: Obj, names: Collection[str]) -> Obj:
+    """Return a pod template whose containers do not mount these volumes."""
+    containers = []
+    for container in template["spec"]["containers"]:
+        mounts = [m for m in container.get("volumeMounts") or () if m["name"] not in names]
+        rest = {k: v for k, v in container.items() if k != "volumeMounts"}
+        containers.append({**rest, "volumeMounts": mounts} if mounts else rest)
+    return {**template, "spec": {**template["spec"], "containers": containers}}
+
+
+def lacks_volumes(pod: Obj, obj: Obj) -> bool:
+    """Whether a running pod has no volume of a claim template of its set. It only gets one when it is made again."""
+    names = {v["name"] for v in pod["spec"].get("volumes") or () if "persistentVolumeClaim" in v}
+    return any(t["metadata"]["name"] not in names for t in obj["spec"].get("volumeClaimTemplates") or ())
+
+
+def _with_size(template: Obj, size: str | None) -> Obj:
+    if size is None:
+        return template
+    resources = template["spec"].get("resources") or {}
+    requests = {**(resources.get("requests") or {}), "storage": size}
+    return {**template, "spec": {**template["spec"], "resources": {**resources, "requests": requests}}}
+
+
+def frozen(manifest: Obj) -> Obj:
+    """Return the manifest with a partition that restarts no pod, and with claims that outlive the set."""
+    spec = manifest["spec"]
+    strategy = spec.get("updateStrategy") or {}
+    if strategy.get("type", "RollingUpdate") == "RollingUpdate":
+        rolling = {**(strategy.get("rollingUpdate") or {}), "partition": FROZEN}
+        spec = {**spec, "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": rolling}}
+    return {**manifest, "spec": {**spec, "persistentVolumeClaimRetentionPolicy": keeping(spec)}}
+
+
+def keeping(spec: Obj) -> Obj:
+    """Return the retention policy with claims that outlive their set."""
+    return {"whenScaled": "Retain", **(spec.get("persistentVolumeClaimRetentionPolicy") or {}), "whenDeleted": "Retain"}
+
+
+def has_same_immutable_fields(obj: Obj, manifest: Obj) -> bool:
+    """Whether a live set has the claim templates and other immutable fields of a manifest."""
+    live, wanted = obj["spec"], manifest["spec"]
+    return all(live.get(f) == wanted.get(f) for f in IMMUTABLE) and _templates(live) == _templates(wanted)
+
+
+def _templates(spec: Obj) -> list[tuple[Any, Any]]:
+    return [(t["metadata"]["name"], t["spec"]) for t in spec.get("volumeClaimTemplates") or ()]
+
+
+# Members that a drain could take while their set does not exist, so that nothing would bring them back.
+#
+# A budget with `maxUnavailable` or a percentage allows no eviction of pods without a controller, as it cannot tell how many there
+# should be. One with a whole number as `minAvailable` goes on allowing them.
+
+DRAINING = ("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted")
+"""The taints of node autoscalers, which drain a node without a cordon."""
+WAYS_OUT = "wait for the end of the drain; if there is none, add --ignore-cordons"
+
+
+def check_drains(view: SetView, nodes: Sequence[Obj]) -> None:
+    """Raise RefusedError if a drain could take a member."""
+    if exposed := ", ".join(_exposed(view, nodes)):
+        raise RefusedError(
+            f"a drain may evict {exposed} while {view.ref.label} is replaced and cannot bring it back, and no budget with "
+            f"maxUnavailable would prevent that: {WAYS_OUT}"
+        )
+
+
+def unless_drained(view: SetView, delete: Do, nodes: Sequence[Obj]) -> Do | Wait:
+    """Return the deletion of the set, or the wait before it: a drain may have begun while the claims grew."""
+    exposed = ", ".join(_exposed(view, nodes))
+    return Wait(f"until no drain can evict {exposed}", 10 * MINUTE, WAYS_OUT) if exposed else delete
+
+
+def _exposed(view: SetView, nodes: Sequence[Obj]) -> Iterator[str]:
+    drained = {n["metadata"]["name"]: state for n in nodes if (state := _drain_of(n.get("spec") or {}))}
+    for _, pod in sorted(view.pods.items()):
+        node = pod["spec"].get("nodeName")
+        if node in drained and not any(holds_orphans(b["spec"]) for b in view.budgets_of(pod)):
+            yield f"{pod['metadata']['name']} ({node} {drained[node]})"
+
+
+def _drain_of(spec: Obj) -> str:
+    taint = next((t["key"] for t in spec.get("taints") or () if t["key"] in DRAINING), "")
+    return "is cordoned" if spec.get("unschedulable") else f"has the taint {taint}" if taint else ""
+
+
+# Restarting the members of a set that was created again with a further claim template.
+
+
+def give_volumes(view: SetView, obj: Obj) -> Decision | None:
+    """Return the next step for pods without a volume of each claim template; None if all have them.
+
+    Until the lowest of them is made again, the controller tries in vain to change it, and does nothing for the others. So they are
+    restarted by us, the lowest ordinal first.
+    """
+    members = ordinals(obj)
+    lacking = [i for i in members if i in view.pods and lacks_volumes(view.pods[i], obj)]
+    if not lacking:
+        return None
+    lowest, name = view.pods[lacking[0]], pod_name(view.name, lacking[0])
+    if not is_controlled_by(lowest, obj) and not is_terminating(lowest):
+        return Wait(f"until {view.ref.label} has adopted its pods")
+    unready = view.unready(i for i in members if i != lacking[0])
+    if lost := [pod_name(view.name, i) for i in members if i > lacking[0] and i not in view.pods]:
+        return Stop(
+            f"{', '.join(lost)} cannot come back before {name} was restarted. If the group can do without both for a while: "
+            f"{command_for(Delete(ObjectRef.of(lowest)))}; otherwise go back, which brings back {', '.join(lost)} at once"
+        )
+    if unready or is_terminating(lowest):
+        return Wait(f"until {', '.join(unready or [name])} is ready", 10 * MINUTE, "one member at a time is restarted")
+    seconds = int(obj["spec"].get("minReadySeconds") or 0)
+    for ordinal in members:
+        if ordinal != lacking[0] and (left := view.time_until_ready_for(ordinal, seconds)):
+            until = f"until {pod_name(view.name, ordinal)} has been ready for minReadySeconds"
+            return Wait(until, 10 * MINUTE + seconds * SECOND, at_least=left)
+    if reason := next(view.dying_claims(lacking[:1]), ""):
+        return Stop(reason)
+    return Do.delete(f"restart {name} with its new volume", lowest)
+
 
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")
 """The fields that a change writes."""

@@ -7,22 +7,24 @@ written. restore_cleanup.py removes everything again, also after a drill that wa
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from quorate.change.backups import Backup, content_ref, read_contents
-from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
-from quorate.change.isolation import (
+from quorate.change.backups import RESTORES, Backup, content_ref, missing_data, read_contents, restore_of, unfinished
+from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait
+from quorate.change.restored_pod import (
     ACCOUNT,
     DRILL,
     LISTENER,
     TEST_IMAGE,
     TESTER,
+    combined_terms,
+    complaint,
     deny_all,
     network_test,
     new_object,
+    notes_on_pod,
+    restored_pod,
     unfinished_test,
     with_address,
 )
-from quorate.change.restored_pod import combined_terms, complaint, notes_on_pod, restored_pod
-from quorate.change.velero import RESTORES, missing_data, restore_of, unfinished
 from quorate.change.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
@@ -35,7 +37,7 @@ from quorate.kube.times import parse_time
 from quorate.kube.volume_snapshots import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.writer import ClusterWriter
 
 MAX_RESTARTS = 5
 MAX_PODS = 4

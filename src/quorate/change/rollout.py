@@ -4,33 +4,286 @@ The partition holds the set back before the template changes. rollout_order.py r
 back. docs/rollout.md describes each request.
 """
 
-from collections.abc import Mapping
-from dataclasses import asdict, replace
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from quorate.change import record
-from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, WhoLeads, until_all
 from quorate.change.leadership import NOBODY
-from quorate.change.machine import Machine
-from quorate.change.rollout_abort import go_back
-from quorate.change.rollout_order import hold, holding_partition, let_return, partition_for, update_next
-from quorate.change.rollout_state import (
-    Change,
-    Plan,
-    change_of,
-    dwelling,
-    finish,
-    patch,
-    pod_names,
-    rolling,
-    until_committed,
-    updated_members,
-)
+from quorate.change.machine import Check, Decision, Do, Done, Machine, Stop, Wait, WhoLeads, until_all
 from quorate.change.view import SetView, revision_of
 from quorate.kube import Obj
-from quorate.kube.clock import SECOND
+from quorate.kube.budgets import refusal
+from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of, pod_name
+from quorate.kube.times import human_duration
+from quorate.model.command import get
+from quorate.model.fix import Patch
+
+# What a rollout stores, how far it is, and the writes that both of its directions need.
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """How a rollout goes on.
+
+    batch      members that are updated between two judgements, after the first one
+    dwell      seconds that a new member has to stay ready, without a restart
+    deadline   seconds that it may take to get ready
+    stop_at    the number of updated members at which to wait for the user; -1: never
+    committed  whether a GitOps tool writes the template, so that this waits for it
+    leader     the pod that leads, as the user says, or leadership.NOBODY; "": the cluster tells
+    budgets    whether a member is only restarted if its disruption budgets allow that
+    """
+
+    batch: int = 1
+    dwell: int = 30
+    deadline: int = 600
+    stop_at: int = -1
+    committed: bool = False
+    leader: str = ""
+    budgets: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """What the record stores.
+
+    old, new   the pod templates before and after
+    strategy   the update strategy before
+    revision   the name of the revision before
+    plan       see Plan
+    judged     the uids of the updated pods that were found good
+    aborting   whether the user wants the old template back
+    reached    the ordinals whose turn has come, noted whenever a leader is passed over: the partition cannot tell them
+    """
+
+    old: Obj
+    new: Obj
+    strategy: Obj
+    revision: str
+    plan: Obj
+    judged: Sequence[str] = ()
+    aborting: bool = False
+    reached: Sequence[int] = ()
+
+    @property
+    def kept(self) -> int:
+        """The number of members that the set's own partition keeps at the old template."""
+        return int((self.strategy.get("rollingUpdate") or {}).get("partition") or 0)
+
+
+def change_of(view: SetView) -> Change:
+    """Raises DamagedRecordError."""
+    assert view.record is not None
+    change = record.parse(Change, view.record)
+    record.parse(Plan, view.record, change.plan)
+    if not all(isinstance(t.get("spec"), dict) for t in (change.old, change.new)):
+        raise record.damaged(view.record)
+    return change
+
+
+def updated_members(view: SetView, change: Change) -> list[int]:
+    """Return the ordinals of the pods that do not have the revision before the rollout."""
+    members = ordinals(view.obj) if view.obj is not None else ()
+    return [i for i in members if i in view.pods and revision_of(view.pods[i]) != change.revision]
+
+
+def rolling(change: Change, partition: int) -> Obj:
+    """Return the update strategy that the set had, with this partition."""
+    return {
+        "type": "RollingUpdate",
+        "rollingUpdate": {**(change.strategy.get("rollingUpdate") or {}), "partition": partition},
+    }
+
+
+def patch(view: SetView, summary: str, *, strategy: Obj | None = None, template: Obj | None = None) -> Do:
+    """Return one write of the update strategy and the template."""
+    assert view.obj is not None
+    body = []
+    if strategy is not None:
+        body.append({"op": "add", "path": "/spec/updateStrategy", "value": strategy})
+    if template is not None:
+        body.append({"op": "replace", "path": "/spec/template", "value": template})
+    meta = view.obj["metadata"]
+    return Do(summary, Patch(view.ref, body, "json"), meta["uid"], meta["resourceVersion"])
+
+
+def finish(view: SetView, obj: Obj, change: Change, end: Done) -> Decision:
+    if (obj["spec"].get("updateStrategy") or {}) != change.strategy:
+        return patch(view, f"give {view.ref.label} its update strategy back", strategy=change.strategy)
+    return record.delete(view, end)
+
+
+def until_committed(view: SetView, which: str, template: Obj, how: str) -> Wait:
+    """Return the wait until a GitOps tool has given the set this template; `which` is "new" or "old"."""
+    sync = patch(view, f"you {how}, and {view.ref.label} gets the {which} template", template=template)
+    until = f"until the {which} template of {view.ref.label} is applied from the repository: {how} now"
+    return Wait(until, HOUR, awaited=sync)
+
+
+def dwelling(view: SetView, change: Change, ordinal: int, dwell: int) -> Wait | None:
+    """Return the wait until a ready member has been so for `dwell` seconds; None if it has."""
+    left = view.time_until_ready_for(ordinal, dwell)
+    if not left:
+        return None
+    until = f"until {pod_name(view.name, ordinal)} has been ready for {human_duration(dwell * SECOND)}"
+    return Wait(until, (Plan(**change.plan).deadline + dwell) * SECOND, view.why(ordinal), at_least=left)
+
+
+def pod_names(view: SetView, members: Iterable[int]) -> str:
+    return ", ".join(pod_name(view.name, i) for i in members)
+
+
+# Which member a rollout updates next, and how: the highest ordinal first, the leader last.
+#
+# A partition only releases the members from one ordinal upwards. A member below a leader is deleted instead, and the set has the
+# strategy OnDelete just until its successor exists. docs/decisions/026-the-leader-goes-last.md has the reasons.
+
+
+def update_next(view: SetView, change: Change, old: list[int], leaders: Collection[int]) -> Do | Wait | Stop:
+    """Return the next step towards updating one of these members.
+
+    One at a time, as sets with the policy Parallel, or with maxUnavailable, would update several at once.
+    """
+    assert view.obj is not None
+    following = min(old, key=lambda i: (i in leaders, i not in change.reached, -i))
+    name, updated = pod_name(view.name, following), updated_members(view, change)
+    if reason := next(view.dying_claims([following]), ""):
+        return Stop(reason)
+    if waiting := _until_budget_allows(view, Plan(**change.plan), following):
+        return hold(view) or waiting
+    reached = sorted({*change.reached, *updated, following})
+    partition = partition_for(view.obj, change, {*updated, following})
+    if following in ordinals(view.obj)[partition:]:
+        return patch(view, f"update {name}", strategy=rolling(change, partition))
+    if reached != list(change.reached):
+        return record.update(view, f"note that {name} is next", asdict(replace(change, reached=reached)))
+    return Do.delete(f"update {name}", view.pods[following]) if is_on_delete(view.obj) else _open(view, [following])
+
+
+def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | Wait | None:
+    """Return the next step for members below the partition that are away and have to come back new; None if there are none.
+
+    These are the one that was just deleted, and an updated one that is lost. While any other is away too, all come back old.
+    """
+    members = ordinals(obj)
+    away = [i for i in view.away(members) if i not in members[partition:]]
+    if not away or not set(away) <= set(change.reached):
+        return None
+    if not is_on_delete(obj):
+        return _open(view, away)
+    return Wait(f"until {pod_names(view, away)} has a new pod", Plan(**change.plan).deadline * SECOND, view.why())
+
+
+def hold(view: SetView) -> Do | None:
+    """Return the write that ends OnDelete, so that lost members come back old again; None if none is needed."""
+    obj = view.obj
+    if view.record is None or obj is None or not is_on_delete(obj):
+        return None
+    if record.kind_of(view.record) != "rollout":
+        return None
+    change = change_of(view)
+    if change.aborting or not change.reached or len(updated_members(view, change)) == len(ordinals(obj)):
+        return None
+    # The number tells these writes apart: the same one is only sent a few times.
+    summary = f"hold {view.ref.label} back again, with {len(change.reached)} of {len(ordinals(obj))} members released"
+    return replace(patch(view, summary, strategy=rolling(change, holding_partition(view, obj, change))), urgent=True)
+
+
+def holding_partition(view: SetView, obj: Obj, change: Change) -> int:
+    """Return the lowest partition that restarts no member."""
+    if obj["spec"]["template"] != change.new:
+        return FROZEN
+    returning = set(view.away(ordinals(obj))).intersection(change.reached)
+    return partition_for(obj, change, {*updated_members(view, change), *returning})
+
+
+def partition_for(obj: Obj, change: Change, new: Collection[int]) -> int:
+    """Return the lowest partition that releases only members among these; FROZEN if it releases none."""
+    members = ordinals(obj)
+    index = len(members)
+    while index > change.kept and members[index - 1] in new:
+        index -= 1
+    return index if index < len(members) else FROZEN
+
+
+def _open(view: SetView, members: list[int]) -> Do:
+    summary = f"switch to OnDelete, so that {pod_names(view, members)} comes back with the new template"
+    return replace(patch(view, summary, strategy={"type": "OnDelete"}), urgent=True)
+
+
+def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None:
+    """Rollouts of Kubernetes ask no budget. A pod that is not ready counts in none."""
+    pod = view.pods[ordinal]
+    budget = next((b["metadata"]["name"] for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
+    if not budget:
+        return None
+    hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; if it never allows that, add --ignore-budgets"
+    until = f"until PodDisruptionBudget/{budget} allows the restart of {pod['metadata']['name']}"
+    return Wait(until, plan.deadline * SECOND, hint)
+
+
+# The way back of a rollout. The partition is raised first: from then on a deleted pod comes back with the old template.
+
+
+def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
+    """Return the next step of an abort."""
+    label, plan = view.ref.label, Plan(**change.plan)
+    is_new = obj["spec"]["template"] == change.new
+    if not is_new and obj["spec"]["template"] != change.old:
+        return finish(view, obj, change, Done(f"{label} gets the pod template that somebody else gave it meanwhile"))
+    status = obj.get("status") or {}
+    updated = updated_members(view, change)
+    # Once all members were updated, or the set was created again, the old revision is no longer the current one: a pod only comes
+    # back with it if the set has the old template. With OnDelete that restarts nobody, so that the order stays ours.
+    is_forgotten = bool(updated) and status.get("currentRevision") not in (None, "", change.revision)
+    template = change.old if is_new and not plan.committed else None
+    if is_forgotten and (template or not is_on_delete(obj)):
+        summary = f"switch {label} to OnDelete" + (", and give it its old template back" if template else "")
+        return patch(view, summary, template=template, strategy={"type": "OnDelete"})
+    if is_forgotten and is_new:
+        return _until_reverted(view, change)
+    if not is_forgotten and partition_of(obj) != FROZEN and (is_new or updated):
+        return patch(view, f"hold {label} back", strategy=rolling(change, FROZEN))
+    if is_unobserved(obj):
+        return Wait(f"until the controller has seen the newest fields of {label}")
+    if updated:
+        take_back = partial(_take_back, view, obj, change, updated)
+        has_choice = len(updated) > 1 and not view.unready(ordinals(obj))
+        return WhoLeads(plan.leader, take_back) if has_choice else take_back(())
+    if unready := view.unready(ordinals(obj)):
+        return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.why())
+    if is_new:
+        if plan.committed:
+            return _until_reverted(view, change)
+        return patch(view, f"give {label} its old template back", template=change.old)
+    if status.get("updateRevision") != change.revision:
+        return Wait(f"until {label} has its old revision")
+    return finish(view, obj, change, Done(f"{label} is as it was before"))
+
+
+def _take_back(
+    view: SetView, obj: Obj, change: Change, updated: list[int], leaders: Collection[int]
+) -> Do | Wait | Stop:
+    """Return the next step for the updated members: those that are not ready first, the leader last."""
+    ordinal = min(updated, key=lambda i: (is_ready(view.pods[i]), i in leaders, -i))
+    pod, name = view.pods[ordinal], pod_name(view.name, ordinal)
+    others = [i for i in ordinals(obj) if i != ordinal]
+    if awaited := [name] if is_terminating(pod) else view.unready(others) if is_ready(pod) else []:
+        within = Plan(**change.plan).deadline * SECOND
+        return Wait(f"until {', '.join(awaited)} is back with the old revision", within, view.why())
+    available = int(obj["spec"].get("minReadySeconds") or 0) if is_ready(pod) else 0
+    if waiting := next(filter(None, (dwelling(view, change, i, available) for i in others if available)), None):
+        return waiting
+    if reason := next(view.dying_claims([ordinal]), ""):
+        return Stop(reason)
+    return Do.delete(f"delete {name}, which comes back with the old revision", view.pods[ordinal])
+
+
+def _until_reverted(view: SetView, change: Change) -> Wait:
+    return until_committed(view, "old", change.old, "revert the commit")
 
 
 def begin(view: SetView, template: Obj, plan: Plan) -> Do:

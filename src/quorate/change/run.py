@@ -6,8 +6,8 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Literal
 
-from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, WhichNodes, WhoLeads
 from quorate.change.leadership import KnownLeaders, Leads, read_leaders
+from quorate.change.machine import Check, Decision, Do, Done, Stop, Wait, WhichNodes, WhoLeads
 from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, read_view
 from quorate.kube import Obj
@@ -15,8 +15,8 @@ from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Create, Delete
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
 
 Decide = Callable[[Any], Decision]
 """Takes what is seen now, usually a SetView."""

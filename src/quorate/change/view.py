@@ -23,7 +23,7 @@ from quorate.kube.stateful_sets import (
 from quorate.kube.times import parse_time
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.fix import ObjectRef
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.writer import ClusterWriter
 
 CONFIG_MAPS = "configmaps"
 

@@ -58,14 +58,13 @@ def claims(
     output: str,
 ) -> int:
     """List the PersistentVolumeClaims that nobody uses, and mark, back up or delete them."""
-    from quorate.change.claim_removal import read_inventory
+    from quorate.change.claims import ClaimChange, read_inventory
     from quorate.change.claims_report import claims_formats
-    from quorate.change.decision import RefusedError
+    from quorate.change.live import place_of
+    from quorate.change.machine import RefusedError
     from quorate.change.run import MANAGER
-    from quorate.cli.claims_change import ClaimChange
-    from quorate.cli.live_change import place_of
     from quorate.model.claim_usage import claims_of
-    from quorate.sources.cluster.api_writer import live_writer
+    from quorate.sources.cluster.writer import live_writer
 
     verb, *rest = target if target and target[0] in VERBS else ["", *target]
     wanted = [name.rpartition("/")[2] for name in rest]  # also pvc/NAME

@@ -12,7 +12,7 @@ from quorate.diagnose.workload import KINDS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.times import human_duration, time_text
 from quorate.report.output import echo
-from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.connection import ClusterError
 
 
 def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose: bool, one: bool) -> int:

@@ -61,8 +61,8 @@ def restore(
     output: str,
 ) -> int:
     """Restore the newest backup of a StatefulSet beside it, check it, time it, and remove it again."""
-    from quorate.change.isolation import TEST_IMAGE
-    from quorate.cli.restore_drill import DrillOptions, RestoreDrill, show_results
+    from quorate.change.restore_drill import DrillOptions, RestoreDrill, show_results
+    from quorate.change.restored_pod import TEST_IMAGE
 
     check_consent(yes=yes or abort or past, dry_run=dry_run)
     refuse_if(not target and not past, "say which StatefulSet: quorate drill restore statefulset/NAME")

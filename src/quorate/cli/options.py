@@ -32,7 +32,7 @@ from quorate.report.output import echo
 
 if TYPE_CHECKING:
     from quorate.sources.cluster.client import ClusterClient
-    from quorate.watch.silencing import Silencer
+    from quorate.sources.silences import Silencer
 
 Typed = dict[str, Any]
 """The values of the parameters before the word to complete."""
@@ -270,6 +270,6 @@ def statefulset_name(target: Sequence[str]) -> str:
 def silencer_for(url: str, cluster_label: str | None, author: str) -> Silencer:
     """Return a Silencer that warns on stderr. Nothing is sent yet. Raises InputError."""
     from quorate.sources.alertmanager import Alertmanager
-    from quorate.watch.silencing import Silencer
+    from quorate.sources.silences import Silencer
 
     return Silencer(Alertmanager(url), lambda line: echo(f"quorate: {line}", err=True), cluster_label, author)

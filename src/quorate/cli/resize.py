@@ -91,10 +91,9 @@ def resize(
     """Enlarge the volumes of a StatefulSet, or change another immutable field, without restarting a pod."""
     from quorate.change import guards
     from quorate.change import resize as machine
-    from quorate.change.decision import RefusedError
-    from quorate.change.drains import check_drains
-    from quorate.change.replacement import with_changes
-    from quorate.cli.live_change import LiveChange
+    from quorate.change.live import LiveChange
+    from quorate.change.machine import RefusedError
+    from quorate.change.resize import check_drains, with_changes
 
     check_consent(yes=yes, dry_run=dry_run)
     has_values = storage or values or volumes

@@ -23,11 +23,11 @@ from quorate.errors import UsageError
 
 if TYPE_CHECKING:
     from quorate.change.leadership import Leads
+    from quorate.change.live import LiveChange
     from quorate.change.run import Judge
     from quorate.change.view import SetView
-    from quorate.cli.live_change import LiveChange
     from quorate.model.leaders import Leaders
-    from quorate.sources.cluster.api_writer import ClusterWriter
+    from quorate.sources.cluster.writer import ClusterWriter
 
 EPILOG = """\
 Examples:
@@ -110,11 +110,11 @@ def rollout(
     """Give a StatefulSet a new image or pod template: one member first, then the others, and back if you say so."""
     from quorate.change import guards
     from quorate.change import rollout as machine
-    from quorate.change.decision import RefusedError
     from quorate.change.leadership import notes_on_leader
-    from quorate.change.rollout_state import Plan
+    from quorate.change.live import LiveChange
+    from quorate.change.machine import RefusedError
+    from quorate.change.rollout import Plan
     from quorate.change.user_checks import UserChecks
-    from quorate.cli.live_change import LiveChange
     from quorate.kube.clock import SECOND
     from quorate.kube.stateful_sets import partition_of
     from quorate.sources.prometheus import Prometheus
@@ -182,7 +182,7 @@ def _leadership(
     The command's answer is added to `fields`, for whoever goes on without it.
     """
     from quorate.change.leadership import NOBODY, read_leaders
-    from quorate.change.rollout_state import Plan, change_of
+    from quorate.change.rollout import Plan, change_of
     from quorate.change.user_checks import UserChecks
     from quorate.kube.stateful_sets import ordinals, pod_name
     from quorate.model.leaders import leaders_among
@@ -220,9 +220,9 @@ def _act(
 ) -> int:
     """Carry out `status`, `pause`, ... on the rollout that is under way. `fields`: new values for its Plan."""
     from quorate.change import rollout as machine
-    from quorate.change.changing import hold, send_first
     from quorate.change.record import kind_of
-    from quorate.change.rollout_state import change_of
+    from quorate.change.rollout import change_of
+    from quorate.change.trial import hold, send_first
 
     view = change.view
     if view.record is None:
@@ -253,10 +253,10 @@ def _act(
 def _status(change: LiveChange) -> int:
     """Say how far the rollout is, what is wrong with members that are not ready, and how to go on or back."""
     from quorate.change import rollout as machine
-    from quorate.change.decision import Stop, WhoLeads
     from quorate.change.leadership import read_leaders
-    from quorate.change.rollout_order import hold
-    from quorate.cli.restore_drill import causes_of
+    from quorate.change.machine import Stop, WhoLeads
+    from quorate.change.restore_drill import causes_of
+    from quorate.change.rollout import hold
     from quorate.kube.stateful_sets import ordinals
     from quorate.model.fix import ObjectRef
 
@@ -280,9 +280,9 @@ def _status(change: LiveChange) -> int:
 
 def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file: Path | None) -> Any:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
-    from quorate.change.decision import RefusedError
+    from quorate.change.machine import RefusedError
     from quorate.model.fix import Patch
-    from quorate.sources.cluster.api_connection import RequestError
+    from quorate.sources.cluster.connection import RequestError
 
     assert view.obj is not None
     template = _from_file(file, view.name) if file else view.obj["spec"]["template"]

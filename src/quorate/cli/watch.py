@@ -38,8 +38,8 @@ from quorate.errors import UsageError
 from quorate.report.output import LossyOutput, echo, progress
 
 if TYPE_CHECKING:
+    from quorate.sources.silences import SetKey
     from quorate.watch.serving import ServingOptions
-    from quorate.watch.silences import SetKey
     from quorate.watch.watching import Watcher, WatchOptions
 
 EPILOG = """\
@@ -311,9 +311,9 @@ def silence(
     import asyncio
 
     from quorate.kube.times import human_duration
+    from quorate.sources.silences import silenced
     from quorate.system.command import run_command
     from quorate.system.signals import interrupted_by_signals
-    from quorate.watch.silencing import silenced
 
     names, command = _split(list(target))
     nodes = [name.removeprefix("node/") for name in node]
@@ -356,8 +356,8 @@ def _sets(kube: KubeOptions, names: list[str], nodes: list[str]) -> list[SetKey]
     """Raises UsageError for a set or a node that does not exist, and RequestError."""
     from quorate.change.view import statefulset_ref
     from quorate.model.fix import ObjectRef
-    from quorate.sources.cluster.api_writer import live_writer
-    from quorate.watch.silences import sets_on
+    from quorate.sources.cluster.writer import live_writer
+    from quorate.sources.silences import sets_on
 
     reader, where = live_writer(kube.cluster), kube.current_namespace
     for name in names:

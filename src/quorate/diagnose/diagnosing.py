@@ -93,7 +93,7 @@ def _limit_reached(wanted: "Sequence[Request]", limit: int) -> str:
 
 def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> DiagnosisRequest:
     """Return the request with the custom resources that its targets name. Raises TargetError for a kind that is not served."""
-    from quorate.sources.cluster.api_connection import RequestError
+    from quorate.sources.cluster.connection import RequestError
 
     targets = []
     for target, book in request.targets:

@@ -24,7 +24,7 @@ from quorate.rehearse.chart_values.replication import offer_replication
 from quorate.rehearse.engine import Report, rehearse
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.world import World, WorldConfig, create_world
-from quorate.sources.manifests.common_namespace import in_common_namespace
+from quorate.sources.manifests.reader import in_common_namespace
 from quorate.system.parallel import ParallelMap, WorkerError
 
 SPARE = 2

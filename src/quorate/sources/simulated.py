@@ -7,8 +7,8 @@ from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence, LogKey
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.simulator.world import World
-from quorate.sources.cluster.api_writer import Query, Response
 from quorate.sources.cluster.client import LOG_LINES
+from quorate.sources.cluster.writer import Query, Response
 
 
 def evidence_of_world(world: World) -> Evidence:

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from quorate.diagnose.controllers import LEASES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.sources.cluster.api_connection import RequestError
 from quorate.sources.cluster.client import ClusterClient, Lines
+from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.reflector import Reflector
 
 FRESH, REFUSED = 5.0, 300.0

@@ -7,8 +7,8 @@ from contextlib import suppress
 
 from quorate.kube import Obj
 from quorate.model.replication import depends_on_config_maps
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.watch.needs import config_maps_of
 from quorate.watch.workload import workload_id
 

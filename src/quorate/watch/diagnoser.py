@@ -11,8 +11,8 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import TargetError
 from quorate.kube import Obj
-from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient
+from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.cluster.reflector import Reflector
 from quorate.watch.cached_client import CachedClient
 from quorate.watch.diagnosis_queue import AT_ONCE, ROUND, DiagnosisQueue, is_troubled, target_of

@@ -11,8 +11,8 @@ from quorate.kube import Obj
 from quorate.monitoring.change_metrics import ChangeMetrics, ends_attaching
 from quorate.monitoring.metrics import CONTENT_TYPE, Exposition
 from quorate.monitoring.metrics import all_metrics as shown_kinds
-from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.connect import connect
+from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.cluster.reflector import Reflector, kind_of
 from quorate.system.listening import ListenError
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from quorate.kube.clock import MINUTE, Instant
+from quorate.sources.silences import SetKey, tail_after_restarts
 from quorate.watch.own_alerts import BURN
-from quorate.watch.silences import SetKey, tail_after_restarts
 from quorate.watch.workload import Workload
 
 AFTERWARDS = "a planned restart has spent error budget"

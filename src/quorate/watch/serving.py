@@ -8,6 +8,7 @@ from contextlib import ExitStack, closing
 from dataclasses import dataclass
 
 from quorate.sources.alertmanager import Alertmanager
+from quorate.sources.silences import Silencer
 from quorate.watch.history import HistoryError
 from quorate.watch.monitor import Step
 from quorate.watch.notify.destinations import Destination
@@ -17,7 +18,6 @@ from quorate.watch.own_alerts import BLIND_AFTER, blind_cluster
 from quorate.watch.page_routes import PageServer
 from quorate.watch.planned_silences import PlannedSilences
 from quorate.watch.questions.asking import WhatIf
-from quorate.watch.silencing import Silencer
 from quorate.watch.watching import INTERVAL, Watcher
 
 FIRST_DIAGNOSES = 10.0

@@ -16,8 +16,8 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_mic
 from quorate.kube.indexer import key_of
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.simulator.server.running import state_folder
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import Reflector
 from quorate.watch import monitor
 from quorate.watch.config_maps import ConfigMapReader

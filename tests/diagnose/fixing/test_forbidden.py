@@ -6,7 +6,7 @@ import pytest
 
 from quorate.diagnose.fixing.forbidden import forbidden_reason
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.writer import ClusterWriter
 
 POD, SET = ObjectRef("Pod", "prod", "db-0"), ObjectRef("StatefulSet", "prod", "db")
 CLAIM, VOLUME = (ObjectRef("PersistentVolumeClaim", "prod", "data-db-0"), ObjectRef("PersistentVolume", "", "pv"))

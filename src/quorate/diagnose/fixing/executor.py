@@ -20,8 +20,8 @@ from quorate.kube.times import human_duration
 from quorate.model.discovery import can_lose
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
 
 Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]

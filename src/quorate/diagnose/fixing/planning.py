@@ -13,8 +13,8 @@ from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence, ListRequest
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
 
 MIN_CONFIDENCE = 0.6
 """Below this confidence in the cause, the user has to name the remedy."""

@@ -12,8 +12,8 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
 from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
 
 Agree = Callable[[FixResult], bool]
 """Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""

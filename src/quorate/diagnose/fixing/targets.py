@@ -6,9 +6,9 @@ from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.simulator.world import World
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter, live_writer
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.sources.simulated import WorldTransport
 
 

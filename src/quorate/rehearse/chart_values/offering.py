@@ -91,7 +91,7 @@ class _RenderedChart:
     def offers(self, fixes: Sequence[EvaluatedFix]) -> dict[int, ChartValues]:
         """Return the values of each fix by its identity: {} if the chart has none, or if the drills do not show their effect."""
         from quorate.rehearse.chart_values.search import ValuesSearch
-        from quorate.sources.manifests.chart_values import values_of
+        from quorate.sources.manifests.rendering import values_of
 
         workloads = {f.fix.workload for f in fixes}
         releases = {w: r for w, r in self.releases.items() if w in workloads}

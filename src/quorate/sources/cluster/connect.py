@@ -5,10 +5,9 @@ from pathlib import Path
 from urllib.parse import quote
 
 from quorate.kube.suggestions import nearest
-from quorate.sources.cluster.api_connection import ApiConnection, ClusterError
 from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.kubeconfig_loader import Entry, Kubeconfig, load_kubeconfig
-from quorate.sources.cluster.user_credentials import user_credentials
+from quorate.sources.cluster.connection import ApiConnection, ClusterError
+from quorate.sources.cluster.kubeconfig import Entry, Kubeconfig, load_kubeconfig, user_credentials
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 

@@ -6,8 +6,8 @@ from dataclasses import replace
 from quorate.kube.claims import is_default, storage_class_name
 from quorate.model.evidence import ListRequest, as_stored
 from quorate.model.manifests import Manifest
-from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.cluster.reader import read
 
 NEEDS = (

@@ -24,8 +24,8 @@ from quorate.model.evidence import (
 from quorate.model.evidence_time import latest_time, time_of_cluster
 from quorate.model.logs.lines import parse_lines
 from quorate.model.measurements import stats_of_summary
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
 from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
 
 Request = ListRequest | LogKey
 

@@ -16,7 +16,7 @@ import orjson
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import TargetError
 from quorate.kube.clock import SECOND, Instant, monotonic_microseconds, wall_microseconds
-from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.connection import ClusterError
 from quorate.watch.notify.delivering import Sender
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.incident import load_incident

@@ -5,18 +5,16 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.change.backups import Backup, read_newest_backup
-from quorate.change.changing import copy_of, rehearse
-from quorate.change.decision import Done, RefusedError, Stop
-from quorate.change.isolation import LISTENER
+from quorate.change.live import place_of
+from quorate.change.machine import Done, RefusedError, Stop
 from quorate.change.report import ChangePrinter
 from quorate.change.restore import Drill, plan_drill, without_velero
-from quorate.change.restore_cleanup import read_leftovers
-from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
-from quorate.change.restored_pod import template_names
+from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform, read_leftovers
+from quorate.change.restored_pod import LISTENER, template_names
 from quorate.change.run import MANAGER, Show
+from quorate.change.trial import copy_of, rehearse
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view
-from quorate.cli.live_change import place_of
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
@@ -26,9 +24,9 @@ from quorate.model.command import describe, get, quorate
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.report.output import echo, print_data, progress
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter, live_writer
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.system.signals import interrupted_by_signals
 
 Obj = dict[str, Any]

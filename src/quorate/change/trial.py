@@ -4,9 +4,8 @@ from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from quorate.change.decision import Decision, Do, Done, Stop, Wait
 from quorate.change.leadership import Leads
-from quorate.change.machine import Begin, Machine
+from quorate.change.machine import Begin, Decision, Do, Done, Machine, Stop, Wait
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
 from quorate.diagnose.diagnosing import diagnose_world
@@ -26,10 +25,10 @@ from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
 from quorate.simulator.runtime.plan import Key
 from quorate.simulator.world import World
-from quorate.sources.cluster.api_connection import RequestError
-from quorate.sources.cluster.api_writer import ClusterWriter
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.reader import read
+from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.simulated import WorldTransport
 
 COPIED = (

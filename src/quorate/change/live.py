@@ -6,14 +6,13 @@ from functools import partial
 from typing import Any
 
 from quorate.change import resize, rollout
-from quorate.change.changing import Rehearsal, begin_and_run, copy_of, rehearse_change
-from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_nodes
 from quorate.change.leadership import Leads
-from quorate.change.machine import Begin, Machine
+from quorate.change.machine import Begin, Done, Machine, Stop
 from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
+from quorate.change.trial import Rehearsal, begin_and_run, copy_of, rehearse_change
 from quorate.change.view import SetView, read_view
 from quorate.kube import Obj
 from quorate.kube.stateful_sets import ordinals
@@ -21,12 +20,11 @@ from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.leaders import Leaders
 from quorate.report.output import progress
-from quorate.sources.cluster.api_connection import ClusterError, RequestError
-from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.writer import live_writer
+from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
-from quorate.watch.silences import tail_after_restarts
-from quorate.watch.silencing import Silencer, silenced
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
 GOOD = ("done", "planned", "unneeded", "paused", "under way")

@@ -11,8 +11,8 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.times import without_null_times
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
-from quorate.sources.cluster.api_connection import ClusterError, RequestError, status_message
 from quorate.sources.cluster.client import ClusterClient, path_of
+from quorate.sources.cluster.connection import ClusterError, RequestError, status_message
 
 Query = dict[str, str]
 Response = tuple[int, bytes]
