@@ -14,7 +14,7 @@ from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
-from quorate.drills.drill import default_drills
+from quorate.drills.drill_file import default_drills
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.document import rehearsal_document
 from quorate.report import terminal

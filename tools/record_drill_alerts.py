@@ -13,7 +13,7 @@ from pathlib import Path
 
 import yaml
 
-from quorate.drills.drill import drill_named
+from quorate.drills.drill_file import drill_named
 from quorate.drills.trial import Recording
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND

@@ -9,7 +9,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from quorate.drills.drill import default_drills
+from quorate.drills.drill_file import default_drills
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.formats import rehearsal_formats
 from quorate.sources.manifests.reader import read_manifests

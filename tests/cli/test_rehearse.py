@@ -17,7 +17,7 @@ import pytest
 import yaml
 
 from quorate.cli.main import main
-from quorate.drills.drill import drills
+from quorate.drills.drill_file import drills
 
 ROOT = Path(__file__).parents[2]
 ETCD = "examples/etcd.yaml"

@@ -102,7 +102,7 @@ def test_the_yaml_of_a_fix_can_be_pasted(example: str, monkeypatch: pytest.Monke
         given[change["source"]] = (
             shown if had["kind"] == "PodDisruptionBudget" else apply_patch(kind, had, shown, "strategic")
         )
-    from quorate.drills.drill import drills
+    from quorate.drills.drill_file import drills
     from quorate.model.manifests import Manifest
     from quorate.rehearse.rehearsing import rehearse_manifests
 

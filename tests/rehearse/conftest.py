@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.drills.drill import default_drills, drill_named
+from quorate.drills.drill_file import default_drills, drill_named
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.engine import Report

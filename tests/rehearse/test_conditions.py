@@ -1,6 +1,7 @@
 """Conditions that drills set as annotations."""
 
-from quorate.drills.conditions import DISK_FULL, DOWN, HUNG, NETWORK, has_power, is_disk_full, is_hung, network_of
+from quorate.drills.conditions import DISK_FULL, has_power, is_disk_full, is_hung, network_of
+from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
 
 
 def test_conditions_are_read_from_annotations() -> None:

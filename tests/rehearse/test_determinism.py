@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.drills.deploy import DeployedWorld, deploy
-from quorate.drills.drill import default_drills, drill_named
+from quorate.drills.drill_file import default_drills, drill_named
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.steps.workload import delete_blocking_pods

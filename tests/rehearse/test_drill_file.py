@@ -6,8 +6,7 @@ import fastjsonschema
 import pytest
 import yaml
 
-from quorate.drills.drill import drills
-from quorate.drills.drill_file import drill_schema, parse_drill
+from quorate.drills.drill_file import drill_schema, drills, parse_drill
 from quorate.drills.steps import definitions
 from quorate.drills.steps.arguments import MEMBERS
 from quorate.errors import ConfigError

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.drills.drill import drills
+from quorate.drills.drill_file import drills
 from quorate.rehearse.drill_sources import DrillsError, known_drills
 from quorate.sources.manifests.reader import read_manifests
 

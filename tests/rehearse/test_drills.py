@@ -4,8 +4,7 @@ import copy
 
 import pytest
 
-from quorate.drills.drill import default_drills
-from quorate.drills.drill_file import parse_drill
+from quorate.drills.drill_file import default_drills, parse_drill
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement

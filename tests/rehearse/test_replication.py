@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.drills.drill import drills
+from quorate.drills.drill_file import drills
 from quorate.model.manifests import Chart
 from quorate.rehearse.engine import Report
 from quorate.rehearse.rehearsing import rehearse_manifests

@@ -8,7 +8,7 @@ import re
 
 import pytest
 
-from quorate.drills.drill import drill_named
+from quorate.drills.drill_file import drill_named
 from quorate.model.workload import Judgement
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import manifests_in

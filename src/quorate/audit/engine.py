@@ -12,7 +12,7 @@ from quorate.checks.check import Check
 from quorate.checks.resources import SETS
 from quorate.checks.scope import Scope, scopes_of
 from quorate.checks.trial import Simulator
-from quorate.drills.ports import Mapper
+from quorate.drills.trial import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
 from quorate.kube.patch.json_patch import apply_merge_patch

@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from quorate.audit.equal_trials import fingerprinter
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
-from quorate.drills.ports import Mapper, RehearsalError
+from quorate.drills.ports import RehearsalError
+from quorate.drills.trial import Mapper
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.finding import Finding, Proof, Unknown

@@ -9,10 +9,11 @@ from typing import Protocol
 from quorate.checks.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.checks.scope import AuditedWorkload
 from quorate.drills.deploy import DeployedWorld
-from quorate.drills.drill import Drill, drill_named
+from quorate.drills.drill import Drill
+from quorate.drills.drill_file import drill_named
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.live_objects import without_server_fields
-from quorate.drills.ports import RehearsalError, World
+from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube.claims import storage_class_name
@@ -28,6 +29,7 @@ from quorate.rehearse.alerts.report import Alert
 from quorate.rehearse.fixes import Fix as RehearsedFix
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.world import World
 
 # Playing a finding: the objects of its application, with and without its fix, in simulated clusters.
 

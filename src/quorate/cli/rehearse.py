@@ -68,7 +68,7 @@ ALL = "all"
 
 
 def drill_names(_: Typed) -> list[str]:
-    from quorate.drills.drill import drills
+    from quorate.drills.drill_file import drills
 
     return [*(drill.name for drill in drills()), ALL]
 

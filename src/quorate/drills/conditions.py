@@ -5,9 +5,8 @@ On a Pod: HUNG "true" (its processes answer neither peers nor probes, and go on 
 """
 
 from quorate.kube import Obj
+from quorate.kube.names import ZONE
 from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
-
-__all__ = ["DISK_FULL", "DOWN", "HUNG", "NETWORK", "has_power", "is_disk_full", "is_hung", "network_of"]
 
 DISK_FULL = "rehearsal.quorate.dev/disk-full"
 """The member's volume is full: it cannot write."""
@@ -35,3 +34,7 @@ def is_disk_full(pod: Obj) -> bool:
 def _annotation(obj: Obj, name: str) -> str:
     annotations = obj["metadata"].get("annotations")
     return str(annotations[name]) if annotations and name in annotations else ""
+
+
+def zone_of(node: Obj | None) -> str:
+    return "" if node is None else str((node["metadata"].get("labels") or {}).get(ZONE, ""))

@@ -15,11 +15,12 @@ from quorate.drills.manifest_checks import (
     placeholder_hint,
 )
 from quorate.drills.not_ready_reason import not_ready_reason
-from quorate.drills.ports import RehearsalError, World
-from quorate.drills.simulated_application import ZONE, SimulatedApplication
+from quorate.drills.ports import RehearsalError
+from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
+from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.ports import Writer
 from quorate.model.application import Application, applications_of
@@ -29,6 +30,7 @@ from quorate.model.workload import NO_JUDGEMENT, AnnotationError, Judgement, Wor
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.checkpoint import Checkpoint
+from quorate.simulator.world import World
 from quorate.software.recognition import SettingError
 
 READY_TIMEOUT: Duration = 30 * MINUTE

@@ -2,8 +2,6 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
-from functools import lru_cache
-from pathlib import Path
 from typing import Any
 
 
@@ -50,28 +48,9 @@ class Drill:
         return self.workloads is None or workload in self.workloads
 
 
-@lru_cache(maxsize=1)
-def drills() -> tuple[Drill, ...]:
-    """Return all drills that come with Quorate, sorted by `rank`."""
-    from quorate.drills.drill_file import parse_drill
-
-    folder = Path(__file__).with_name("drills")
-    files = [f for f in folder.iterdir() if f.name.endswith(".yaml")]
-    return in_order(parse_drill(f.read_text("utf-8"), f.name, f.name.removesuffix(".yaml")) for f in files)
-
-
-def default_drills() -> tuple[Drill, ...]:
-    """Return the drills that run without being named."""
-    return tuple(d for d in drills() if d.default)
-
-
 def in_order(drills: Iterable[Drill]) -> tuple[Drill, ...]:
     return tuple(sorted(drills, key=_rank))
 
 
 def _rank(drill: Drill) -> tuple[int, str]:
     return drill.rank, drill.name
-
-
-def drill_named(name: str) -> Drill | None:
-    return next((d for d in drills() if d.name == name), None)

@@ -2,13 +2,14 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace
-from functools import partial
+from functools import lru_cache, partial
+from pathlib import Path
 from typing import Annotated, Any, TypeVar
 
 import msgspec
 from msgspec import Meta
 
-from quorate.drills.drill import Drill, Step
+from quorate.drills.drill import Drill, Step, in_order
 from quorate.drills.steps import Argument, Definition, definitions
 from quorate.drills.steps.arguments import STEP_LISTS
 from quorate.errors import ConfigError
@@ -129,3 +130,20 @@ def _step_schema(definition: Definition) -> dict[str, Any]:
         "description": definition.about,
     }
     return mapping if required else {"anyOf": [{"const": definition.name, "description": definition.about}, mapping]}
+
+
+@lru_cache(maxsize=1)
+def drills() -> tuple[Drill, ...]:
+    """Return all drills that come with Quorate, sorted by `rank`."""
+    folder = Path(__file__).with_name("drills")
+    files = [f for f in folder.iterdir() if f.name.endswith(".yaml")]
+    return in_order(parse_drill(f.read_text("utf-8"), f.name, f.name.removesuffix(".yaml")) for f in files)
+
+
+def default_drills() -> tuple[Drill, ...]:
+    """Return the drills that run without being named."""
+    return tuple(d for d in drills() if d.default)
+
+
+def drill_named(name: str) -> Drill | None:
+    return next((d for d in drills() if d.name == name), None)

@@ -4,19 +4,20 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.drills.conditions import HUNG
+from quorate.drills.conditions import zone_of
 from quorate.drills.drill import Drill, Step
-from quorate.drills.members import REVISION, revision_hash
+from quorate.drills.members import REVISION, container_starts, revision_hash
 from quorate.drills.not_ready_reason import not_ready_reason
-from quorate.drills.ports import World
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.steps.errors import NotApplicableError, StepError
-from quorate.drills.steps.nodes import zone_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import parse_duration
+from quorate.model.workload import Workload
+from quorate.simulator.nodes.simulated.annotations import HUNG
+from quorate.simulator.world import World
 
 
 @dataclass(slots=True)
@@ -143,8 +144,7 @@ class DrillRunner:
         return next((zone for zone, away in members.items() if not are_enough_without(away)), of_leader)
 
     def zone(self, node: str) -> str:
-        found = self.world.reader.get("nodes", "", node)
-        return zone_of(found) if found is not None else ""
+        return zone_of(self.world.reader.get("nodes", "", node))
 
     def annotate(self, resource: str, name: str, annotation: str, value: str | None, namespace: str = "") -> None:
         self.client.patch(resource, namespace, name, {"metadata": {"annotations": {annotation: value}}})
@@ -248,10 +248,7 @@ class DrillRunner:
         if self.workload.kind == "Deployment":
             return bool(stateful_set["status"].get("updatedReplicas", 0) == stateful_set["spec"]["replicas"])
         revision = stateful_set["status"].get("updateRevision")
-        partition = ((stateful_set["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}).get(
-            "partition"
-        ) or 0
-        updated = self.workload.ordinals[partition:]
+        updated = self.workload.ordinals[Workload(stateful_set).partition :]
         return all(
             revision_hash(p) == revision for o, p in self.application.pods(self.workload).items() if o in updated
         )
@@ -294,6 +291,4 @@ class DrillRunner:
 
 def _started(pod: Obj) -> list[str]:
     """When the containers of the pod have started; [] if some do not run."""
-    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    times = [((s.get("state") or {}).get("running") or {}).get("startedAt") or "" for s in statuses]
-    return times if all(times) else []
+    return times if all(times := container_starts(pod)) else []

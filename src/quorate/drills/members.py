@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from quorate.drills.conditions import has_power, is_hung
 from quorate.drills.pod_data import data_identity, hosts_of_volume
-from quorate.drills.ports import World
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
@@ -13,6 +12,7 @@ from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
 from quorate.model.workload import Workload, claims_of
+from quorate.simulator.world import World
 from quorate.software.entry import Loss
 
 REVISION = "rehearsal.quorate.dev/revision"
@@ -164,7 +164,7 @@ class Members:
 
     def _process(self, pod: Obj) -> str:
         """The identity of the member's process: another one after each restart of its containers or its machine."""
-        return f"{pod['metadata']['uid']} {_container_starts(pod)} {self._power_cuts.get(pod['metadata']['name'], 0)}"
+        return f"{pod['metadata']['uid']} {container_starts(pod)} {self._power_cuts.get(pod['metadata']['name'], 0)}"
 
     def _volume(self, pod: Obj) -> str:
         """The identity of the member's data."""
@@ -224,11 +224,11 @@ def _last_container_start(pod: Obj) -> Instant | None:
     """When the last container has started; None unless all run, in a working revision."""
     if phase(pod) != "Running" or revision_of(pod) == BAD:
         return None
-    started = _container_starts(pod)
+    started = container_starts(pod)
     return max(map(parse_time, started)) if started and all(started) else None
 
 
-def _container_starts(pod: Obj) -> list[str]:
+def container_starts(pod: Obj) -> list[str]:
     """When each container has started; "" for one that does not run."""
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
     return [((s.get("state") or {}).get("running") or {}).get("startedAt") or "" for s in statuses]

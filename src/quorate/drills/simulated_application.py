@@ -9,23 +9,22 @@ from collections.abc import Iterable
 from typing import Any
 
 from quorate.drills import unavailability
-from quorate.drills.conditions import has_power, is_disk_full, is_hung, network_of
+from quorate.drills.conditions import has_power, is_disk_full, is_hung, network_of, zone_of
 from quorate.drills.members import BAD, Members, revision_hash, revision_of
 from quorate.drills.models.copies import MemberState
 from quorate.drills.models.intervals import Intervals
 from quorate.drills.models.sharded import create_group
-from quorate.drills.ports import World
 from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
 from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.application import Application
 from quorate.model.replication import Member
 from quorate.model.workload import Workload
 from quorate.simulator.loop import TimerHandle
+from quorate.simulator.world import World
 
 READY = "sim.quorate.dev/ready"
 
@@ -310,7 +309,7 @@ class SimulatedApplication(Members):
             self._process(pod),
             address=pod["metadata"]["uid"],
             segment=network_of(node) if node is not None else "",
-            zone=_zone(node),
+            zone=zone_of(node),
         )
         self._states[name] = pod, node, power_cuts, state
         return state
@@ -338,7 +337,7 @@ class SimulatedApplication(Members):
             return UnavailableMember(name, self._deletion_causes.get(name, unavailability.STARTING))
         node = self._node(pod)
         if node is not None and not has_power(node):
-            return UnavailableMember(name, "power", node["metadata"]["name"], _zone(node))
+            return UnavailableMember(name, "power", node["metadata"]["name"], zone_of(node))
         return UnavailableMember(name, self._cause(name, pod, node))
 
     def _cause(self, name: str, pod: Obj, node: Obj | None) -> str:
@@ -371,7 +370,3 @@ class SimulatedApplication(Members):
             self._reported_ready[uid] = ready
         except StatusError:
             return  # the pod has been deleted
-
-
-def _zone(node: Obj | None) -> str:
-    return str(((node or {}).get("metadata", {}).get("labels") or {}).get(ZONE, ""))

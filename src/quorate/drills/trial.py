@@ -1,13 +1,13 @@
 """Runs drills, each in its own copy of the deployed world."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.ports import CreateWorld, RehearsalError
+from quorate.drills.ports import RehearsalError
 from quorate.drills.stores import effects_on_dependents
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome, judge
@@ -15,9 +15,33 @@ from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.trace import Trace
+from quorate.simulator.world import World
 
 if TYPE_CHECKING:
     from quorate.rehearse.alerts.sampling import Samples, Scrape
+
+
+T = TypeVar("T")
+
+
+R = TypeVar("R")
+
+
+class CreateWorld(Protocol):
+    @property
+    def has_room(self) -> bool:
+        """Whether there are as many and as big nodes as the manifests need, so that their workloads do not compete for them."""
+        ...
+
+    def __call__(self, manifests: tuple[Manifest, ...], /) -> World:
+        """Create a world with enough nodes for these manifests."""
+        ...
+
+
+class Mapper(Protocol):
+    def __call__(self, call: Callable[[T], R], tasks: Sequence[T], /) -> Iterable[R]:
+        """Like the built-in map, perhaps in several processes, so `call` and the tasks must be picklable."""
+        ...
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from quorate.drills.deployments import with_rehearsed_deployments
-from quorate.drills.drill import Drill, drills, in_order
-from quorate.drills.drill_file import parse_drill
+from quorate.drills.drill import Drill, in_order
+from quorate.drills.drill_file import drills, parse_drill
 from quorate.errors import ConfigError, QuorateError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.go_yaml import YamlError

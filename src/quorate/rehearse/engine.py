@@ -6,9 +6,17 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
-from quorate.drills.ports import CreateWorld, Mapper
 from quorate.drills.timeline import Timeline
-from quorate.drills.trial import NO_RECORDING, DrillResult, Recording, Trial, drill_tasks, run_drill
+from quorate.drills.trial import (
+    NO_RECORDING,
+    CreateWorld,
+    DrillResult,
+    Mapper,
+    Recording,
+    Trial,
+    drill_tasks,
+    run_drill,
+)
 from quorate.drills.verdict import Outcome
 from quorate.model.application import Application
 from quorate.model.manifests import Manifest

@@ -6,10 +6,10 @@ from dataclasses import dataclass, field, replace
 from itertools import zip_longest
 
 from quorate.drills.deploy import DeployedWorld
-from quorate.drills.drill import Drill, drill_named
-from quorate.drills.ports import Mapper
+from quorate.drills.drill import Drill
+from quorate.drills.drill_file import drill_named
 from quorate.drills.severity import Case, Outcomes, by_drill, improvement, severity, verdict_texts
-from quorate.drills.trial import Trial, drill_task, run_drill
+from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.model.manifests import Manifest

@@ -9,9 +9,9 @@ from quorate.drills.cluster_size import MAX_NODES, check_size, node_capacity, no
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill
 from quorate.drills.live_objects import to_manifests
-from quorate.drills.ports import Mapper, RehearsalError
+from quorate.drills.ports import RehearsalError
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
-from quorate.drills.trial import NO_RECORDING, Recording
+from quorate.drills.trial import NO_RECORDING, Mapper, Recording
 from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.model.manifests import Manifest, latest

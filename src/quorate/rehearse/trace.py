@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import Any
 
-from quorate.drills.ports import World
 from quorate.drills.timeline import Timeline, timeline_data
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import micro_time_text
+from quorate.simulator.world import World
 
 RESULTS = "drillresults.quorate.dev"
 """The resource in the last line of each drill."""

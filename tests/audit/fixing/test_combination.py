@@ -12,7 +12,7 @@ from quorate.audit.fixing.file_changes import why_without_file, with_fixes
 from quorate.audit.fixing.summary import summary
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
-from quorate.drills.drill import drill_named
+from quorate.drills.drill_file import drill_named
 from quorate.kube import Obj
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.evidence import Evidence

@@ -14,7 +14,7 @@ from quorate.audit.fixing.combination import Selection
 from quorate.audit.fixing.writing import fix_files
 from quorate.audit.result import AuditResult
 from quorate.cli.main import main
-from quorate.drills.drill import drill_named
+from quorate.drills.drill_file import drill_named
 from quorate.sources.manifests.files import ManifestFileError, read_for_writing, replace_texts
 
 ETCD = example_file("budget-missing", "found").read_text()

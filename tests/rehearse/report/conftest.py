@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.drills.drill import drills
+from quorate.drills.drill_file import drills
 from quorate.drills.trial import Recording
 from quorate.rehearse.engine import Report
 from quorate.rehearse.rehearsing import rehearse_manifests

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.drill import drills
+from quorate.drills.drill_file import drills
 from quorate.rehearse.engine import Report
 from quorate.rehearse.report.formats import rehearsal_formats
 

@@ -27,7 +27,7 @@ from world_convergence import repair
 from world_play import Play
 from world_scenarios import Scenario
 
-from quorate.drills.drill import default_drills
+from quorate.drills.drill_file import default_drills
 from quorate.drills.trial import Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.rehearse.rehearsing import rehearse_manifests

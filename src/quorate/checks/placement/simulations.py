@@ -18,11 +18,9 @@ from quorate.checks.trial import (
     supported_severity,
 )
 from quorate.drills.cluster_size import CPU, MEMORY
-from quorate.drills.conditions import DOWN
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill, Step
 from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.ports import World
 from quorate.drills.severity import LONG_OUTAGE, severity, verdict_texts
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
@@ -36,7 +34,9 @@ from quorate.model.finding import Simulated, refuted
 from quorate.model.fix import Edit, apply_actions, edit_pod_spec
 from quorate.model.manifests import Manifest
 from quorate.model.workload import is_rehearsed
+from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions, machine_status
+from quorate.simulator.world import World
 
 # The loss of a node or a zone: whether an application survives it, and the drills that show it.
 

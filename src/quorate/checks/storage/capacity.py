@@ -35,7 +35,7 @@ from quorate.checks.storage.simulations import (
 from quorate.checks.trial import Trial
 from quorate.diagnose.case import plural
 from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
-from quorate.drills.ports import RehearsalError, World
+from quorate.drills.ports import RehearsalError
 from quorate.kube import quantity
 from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
 from quorate.kube.clock import DAY, SECOND
@@ -53,6 +53,7 @@ from quorate.model.wording import join_words
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES
+from quorate.simulator.world import World
 
 # How many more volumes the nodes of a cluster can attach, and the loss of a node as a play.
 

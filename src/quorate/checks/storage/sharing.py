@@ -11,7 +11,7 @@ from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Trial, built_in_drill, consequence, trial_objects
-from quorate.drills.drill import drill_named
+from quorate.drills.drill_file import drill_named
 from quorate.drills.pod_data import hosts_of_volume
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome

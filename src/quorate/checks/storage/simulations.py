@@ -8,7 +8,7 @@ from quorate.checks.resources import CLAIMS, CLASSES, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload
 from quorate.checks.storage.claims import ClaimSource
 from quorate.checks.trial import Trial
-from quorate.drills.ports import RehearsalError, World
+from quorate.drills.ports import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS, has_class, is_default, requested_storage, storage_class_name
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
@@ -16,6 +16,7 @@ from quorate.kube.pod import condition, is_ready
 from quorate.kube.times import time_text
 from quorate.model.finding import Simulated, refuted
 from quorate.simulator.nodes.csi.driver import DRIVER
+from quorate.simulator.world import World
 
 # Plays with claims and classes. The members are reduced to what decides where they run, so that no other mistake interferes.
 

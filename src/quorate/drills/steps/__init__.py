@@ -78,7 +78,7 @@ def definitions() -> dict[str, Definition]:
 
 
 def _definition(function: Callable[..., None]) -> Definition:
-    hints = get_type_hints(function, include_extras=True, localns={"DrillRunner": object})
+    hints = get_type_hints(function, include_extras=True)
     parameters = list(inspect.signature(function).parameters.values())[1:]
     arguments = tuple(Argument(_dashed(p.name), p.name, hints[p.name].__metadata__[0], p.default) for p in parameters)
     about = inspect.cleandoc(function.__doc__ or "").partition("\n\n")[0]

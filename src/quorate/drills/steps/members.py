@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
+from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.steps.arguments import Members
 from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.kube import Obj
@@ -15,26 +15,23 @@ from quorate.kube.times import micro_time_text
 from quorate.model.workload import Workload
 from quorate.simulator.nodes.simulated.annotations import KILLED_AT
 
-if TYPE_CHECKING:
-    from quorate.drills.drill_runner import DrillRunner
-
 CLAIMS = "persistentvolumeclaims"
 
 
-def delete_pod(run: "DrillRunner", of: Members = "leader") -> None:
+def delete_pod(run: DrillRunner, of: Members = "leader") -> None:
     """Delete the pods of these members at the same time. Budgets do not prevent that."""
     for name in run.select(of):
         run.delete_pod(name)
 
 
-def kill(run: "DrillRunner", of: Members = "leader") -> None:
+def kill(run: DrillRunner, of: Members = "leader") -> None:
     """Kill the containers of these members, as the kernel does without memory. The kubelet restarts them in place."""
     for name in run.select(of):
         run.annotate_pod(name, KILLED_AT, micro_time_text(run.world.now))
     run.world.run_for(SECOND)
 
 
-def lose_volume(run: "DrillRunner", of: Members = "leader") -> None:
+def lose_volume(run: DrillRunner, of: Members = "leader") -> None:
     """The disks of these members are gone: an operator deletes their claims and pods, and new ones begin empty.
 
     If the others do not admit an empty member by themselves, the operator takes care of that, too.
@@ -45,7 +42,7 @@ def lose_volume(run: "DrillRunner", of: Members = "leader") -> None:
     begin_empty(run, run.select(of))
 
 
-def begin_empty(run: "DrillRunner", names: Sequence[str]) -> None:
+def begin_empty(run: DrillRunner, names: Sequence[str]) -> None:
     """Delete the claims and the pods of these members, and let the others admit them without data."""
     pods = run.member_pods()
     shared = {w.shared_claim for w in run.application.spec.workloads}
@@ -65,7 +62,7 @@ def begin_empty(run: "DrillRunner", names: Sequence[str]) -> None:
         run.log.notes.append(f"somebody must {run.application.spec.manual_step('lost disk')}")
 
 
-def _replace_claim(run: "DrillRunner", workload: Workload) -> None:
+def _replace_claim(run: DrillRunner, workload: Workload) -> None:
     """Delete the claim that all pods share with these pods, and apply its manifest again when it is gone."""
     namespace, name = workload.namespace, workload.shared_claim
     old = run.client.get(CLAIMS, namespace, name)
@@ -81,7 +78,7 @@ def _replace_claim(run: "DrillRunner", workload: Workload) -> None:
     run.client.create(CLAIMS, {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec})
 
 
-def _provide_disk(run: "DrillRunner", claim: Obj) -> None:
+def _provide_disk(run: DrillRunner, claim: Obj) -> None:
     """Add an empty volume like that of the claim if somebody made it by hand and there is no other one of its class."""
     volumes = {v["metadata"]["name"]: v for v in run.world.reader.list("persistentvolumes")}
     old = volumes.get(claim["spec"].get("volumeName", ""))

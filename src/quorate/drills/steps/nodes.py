@@ -1,8 +1,6 @@
 """Steps on nodes: drains, replacements and power failures."""
 
-from typing import TYPE_CHECKING
-
-from quorate.drills.conditions import DOWN
+from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.not_ready_reason import shorten
 from quorate.drills.steps.arguments import Members, Time
 from quorate.drills.steps.errors import StepError
@@ -11,16 +9,14 @@ from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting, has_failed_sync
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.names import HOSTNAME
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import parse_duration
 from quorate.model.wording import join_words, short_duration
+from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions, internal_ip
-
-if TYPE_CHECKING:
-    from quorate.drills.drill_runner import DrillRunner
 
 EVICTION_RETRY: Duration = 5 * SECOND
 """kubectl drain retries a refused eviction after five seconds."""
@@ -32,7 +28,7 @@ LOST_WITH_NODE = (
 )
 
 
-def drain(run: "DrillRunner", nodes: Members, within: Time = "10m", maintenance: Time = "") -> None:
+def drain(run: DrillRunner, nodes: Members, within: Time = "10m", maintenance: Time = "") -> None:
     """Drain the nodes of these members together, as kubectl drain does: budgets are respected, refused evictions retried.
 
     maintenance   each node is uncordoned this long after its last pod has left; "": the drill does it with `uncordon`
@@ -47,20 +43,20 @@ def drain(run: "DrillRunner", nodes: Members, within: Time = "10m", maintenance:
         raise StepError(f"the drain still waits for {reason}")
 
 
-def uncordon(run: "DrillRunner") -> None:
+def uncordon(run: DrillRunner) -> None:
     """Let the scheduler use the drained nodes again."""
     for name in list(run.drained_nodes):
         _uncordon(run, name)
 
 
-def _uncordon(run: "DrillRunner", name: str) -> None:
+def _uncordon(run: DrillRunner, name: str) -> None:
     if name in run.drained_nodes:
         run.drained_nodes.remove(name)
         if run.world.reader.get("nodes", "", name) is not None:
             run.client.patch("nodes", "", name, {"spec": {"unschedulable": None}})
 
 
-def _uncordon_after(run: "DrillRunner", name: str, maintenance: Duration) -> None:
+def _uncordon_after(run: DrillRunner, name: str, maintenance: Duration) -> None:
     """Uncordon the node this long after its last pod has left."""
     if _evictable(run, name):
         run.world.loop.call_later(EVICTION_RETRY, _uncordon_after, run, name, maintenance)
@@ -68,7 +64,7 @@ def _uncordon_after(run: "DrillRunner", name: str, maintenance: Duration) -> Non
         run.world.loop.call_later(maintenance, _uncordon, run, name)
 
 
-def replace_nodes(run: "DrillRunner", of: Members = "all", within: Time = "10m") -> None:
+def replace_nodes(run: DrillRunner, of: Members = "all", within: Time = "10m") -> None:
     """Replace the nodes of these members one by one: drain, delete, wait for a new one in the same zone and for all members."""
     for name in run.nodes_of(of):
         drain_node(run, name, within)
@@ -77,7 +73,7 @@ def replace_nodes(run: "DrillRunner", of: Members = "all", within: Time = "10m")
         run.wait_until_healthy(within)
 
 
-def reclaim(run: "DrillRunner", nodes: Members = "leader", notice: Time = "2m") -> None:
+def reclaim(run: DrillRunner, nodes: Members = "leader", notice: Time = "2m") -> None:
     """Take spot nodes away: they are drained for the time of the notice, then lose power; new ones come a minute later."""
     names = run.nodes_of(nodes)
     cordon(run, names)
@@ -94,7 +90,7 @@ def reclaim(run: "DrillRunner", nodes: Members = "leader", notice: Time = "2m") 
     replace_lost_volumes(run)
 
 
-def replace_lost_volumes(run: "DrillRunner") -> None:
+def replace_lost_volumes(run: DrillRunner) -> None:
     """Let members whose volumes were on deleted nodes begin with empty ones, as an operator does."""
     hosts = {"", *(n["metadata"]["labels"].get(HOSTNAME) for n in run.world.reader.list("nodes"))}
     run.world.run_for(EVICTION_RETRY)  # until the scheduler has tried to place them
@@ -105,14 +101,14 @@ def replace_lost_volumes(run: "DrillRunner") -> None:
             run.log.manual_steps.append(LOST_WITH_NODE)
 
 
-def crash(run: "DrillRunner", nodes: Members = "leader", zone_of: Members = None) -> None:
+def crash(run: DrillRunner, nodes: Members = "leader", zone_of: Members = None) -> None:
     """Turn off the power of the nodes of these members, or of all nodes in their zones."""
     for name in run.nodes_of(nodes) if zone_of is None else run.nodes_in_zones_of(zone_of):
         run.annotate("nodes", name, DOWN, "true")
         run.crashed_nodes.append(name)
 
 
-def out_of_service(run: "DrillRunner") -> None:
+def out_of_service(run: DrillRunner) -> None:
     """Add the out-of-service taint, as an operator does once a node is known to be off: its pods and volumes are released."""
     for name in run.crashed_nodes:
         node = run.world.reader.get("nodes", "", name)
@@ -123,7 +119,7 @@ def out_of_service(run: "DrillRunner") -> None:
         run.client.patch("nodes", "", name, {"spec": {"taints": taints}})
 
 
-def power_on(run: "DrillRunner") -> None:
+def power_on(run: DrillRunner) -> None:
     """Turn on the power of all nodes again, and remove the out-of-service taint."""
     for name in run.crashed_nodes:
         node = run.world.reader.get("nodes", "", name)
@@ -135,20 +131,20 @@ def power_on(run: "DrillRunner") -> None:
     run.crashed_nodes.clear()
 
 
-def cordon(run: "DrillRunner", names: list[str]) -> None:
+def cordon(run: DrillRunner, names: list[str]) -> None:
     for name in names:
         run.client.patch("nodes", "", name, {"spec": {"unschedulable": True}})
         run.drained_nodes.append(name)
 
 
-def drain_node(run: "DrillRunner", name: str, within: str) -> None:
+def drain_node(run: DrillRunner, name: str, within: str) -> None:
     cordon(run, [name])
     reason = evict_all(run, [name], run.world.now + parse_duration(within))
     if reason is not None:
         raise StepError(f"the drain of {name} still waits for {reason}")
 
 
-def evict_all(run: "DrillRunner", nodes: list[str], deadline: Instant) -> str | None:
+def evict_all(run: DrillRunner, nodes: list[str], deadline: Instant) -> str | None:
     """Evict the pods of the nodes until none is left. Return the remaining ones with the reason if some are at the deadline."""
     started = run.world.now
     refusals: dict[str, str] = {}
@@ -170,7 +166,7 @@ def evict_all(run: "DrillRunner", nodes: list[str], deadline: Instant) -> str | 
     return None
 
 
-def _prohibitive_budget(run: "DrillRunner", pods: list[Obj]) -> Budget | None:
+def _prohibitive_budget(run: DrillRunner, pods: list[Obj]) -> Budget | None:
     """The budget that lets none of these pods be evicted, even if all are healthy."""
     for meta in (pod["metadata"] for pod in pods):
         for obj in budgets_selecting(run.world.reader.list(BUDGETS, meta["namespace"]), meta.get("labels")):
@@ -180,13 +176,13 @@ def _prohibitive_budget(run: "DrillRunner", pods: list[Obj]) -> Budget | None:
     return None
 
 
-def _evictable(run: "DrillRunner", node: str) -> list[Obj]:
+def _evictable(run: DrillRunner, node: str) -> list[Obj]:
     """The pods that a drain evicts: all except those of DaemonSets."""
     pods = run.world.reader.indexed("pods", "node", node)
     return [p for p in pods if (controller_of(p) or {}).get("kind") != "DaemonSet"]
 
 
-def _evict(run: "DrillRunner", pod: Obj, refusals: dict[str, str]) -> None:
+def _evict(run: DrillRunner, pod: Obj, refusals: dict[str, str]) -> None:
     """Evict a pod. `refusals`: pod name -> message of its last refused eviction."""
     meta = pod["metadata"]
     try:
@@ -207,7 +203,7 @@ def refusal_text(error: StatusError) -> str:
     return shorten("; ".join(c["message"] for c in causes if c.get("message")) or error.message)
 
 
-def delete_node(run: "DrillRunner", name: str) -> Obj:
+def delete_node(run: DrillRunner, name: str) -> Obj:
     """Delete the Node object and return it."""
     node = run.world.reader.get("nodes", "", name)
     assert node is not None
@@ -215,7 +211,7 @@ def delete_node(run: "DrillRunner", name: str) -> Obj:
     return node
 
 
-def add_node(run: "DrillRunner", old: Obj) -> None:
+def add_node(run: DrillRunner, old: Obj) -> None:
     """Register a new node of the same size, with the same labels."""
     numbers = [int(n["metadata"]["name"].rpartition("-")[2]) for n in run.world.reader.list("nodes")]
     run.last_node = max([run.last_node, int(old["metadata"]["name"].rpartition("-")[2]), *numbers]) + 1
@@ -233,7 +229,3 @@ def add_node(run: "DrillRunner", old: Obj) -> None:
         "status": status,
     }
     run.client.create("nodes", node)
-
-
-def zone_of(node: Obj) -> str:
-    return str((node["metadata"].get("labels") or {}).get(ZONE, ""))

@@ -1,17 +1,13 @@
 """The step that plays others in a random order."""
 
-from typing import TYPE_CHECKING
-
+from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.steps.arguments import StepLists, Time
 from quorate.drills.steps.errors import NotApplicableError
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_duration
 
-if TYPE_CHECKING:
-    from quorate.drills.drill_runner import DrillRunner
 
-
-def random(run: "DrillRunner", of: StepLists, for_: Time = "24h", pause: Time = "1h") -> None:
+def random(run: DrillRunner, of: StepLists, for_: Time = "24h", pause: Time = "1h") -> None:
     """Play one of these lists of steps at a time for this long, chosen by the seed. Pauses last half to one and a half as long."""
     end, average = run.world.now + parse_duration(for_), parse_duration(pause)
     while run.world.now < end:

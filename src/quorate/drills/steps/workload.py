@@ -1,18 +1,14 @@
 """Steps on the StatefulSet or Deployment: updates and scaling."""
 
-from typing import TYPE_CHECKING
-
+from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.members import BAD, REVISION
 from quorate.drills.steps import arguments
 from quorate.drills.steps.arguments import Number, Time
 from quorate.drills.steps.errors import NotApplicableError
 from quorate.model.wording import join_words
 
-if TYPE_CHECKING:
-    from quorate.drills.drill_runner import DrillRunner
 
-
-def update(run: "DrillRunner", revision: arguments.Revision = "good") -> None:
+def update(run: DrillRunner, revision: arguments.Revision = "good") -> None:
     """Change the pod template. Members of a bad revision never serve."""
     workload = run.workload
     updated = workload.updated_ordinals
@@ -33,7 +29,7 @@ def update(run: "DrillRunner", revision: arguments.Revision = "good") -> None:
         run.delete_pod(workload.pod_name(max(updated)))
 
 
-def revert(run: "DrillRunner") -> None:
+def revert(run: DrillRunner) -> None:
     """Change the pod template back to what it was before the last update."""
     assert run.old_template is not None
     old = ((run.old_template.get("metadata") or {}).get("annotations") or {}).get(REVISION)
@@ -41,7 +37,7 @@ def revert(run: "DrillRunner") -> None:
     run.patch_revision(old)
 
 
-def delete_blocking_pods(run: "DrillRunner", after: Time = "5m") -> None:
+def delete_blocking_pods(run: DrillRunner, after: Time = "5m") -> None:
     """Delete the pods that block the revert, lowest ordinal first, unless the revert completes by itself within this time."""
     if not run.workload.on_delete and run.wait(run.is_rolled_out, after):
         return
@@ -57,7 +53,7 @@ def delete_blocking_pods(run: "DrillRunner", after: Time = "5m") -> None:
         run.log.manual_steps.append(f"the revert was blocked: {join_words(deleted)} had to be deleted manually")
 
 
-def finish_update(run: "DrillRunner") -> None:
+def finish_update(run: DrillRunner) -> None:
     """Set the partition to 0, as an operator must who finds members at an old revision."""
     if not run.workload.partition:
         return
@@ -67,7 +63,7 @@ def finish_update(run: "DrillRunner") -> None:
     run.patch_workload({"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}})
 
 
-def scale(run: "DrillRunner", by: Number) -> None:
+def scale(run: DrillRunner, by: Number) -> None:
     """Add or remove members."""
     replicas = run.workload_object()["spec"]["replicas"] + by
     if replicas < 1:
@@ -77,6 +73,6 @@ def scale(run: "DrillRunner", by: Number) -> None:
     run.patch_workload({"spec": {"replicas": replicas}})
 
 
-def _kept(run: "DrillRunner") -> str:
+def _kept(run: DrillRunner) -> str:
     workload = run.workload
     return join_words(workload.pod_name(o) for o in workload.ordinals if o not in workload.updated_ordinals)

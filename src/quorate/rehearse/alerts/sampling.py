@@ -5,13 +5,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 
-from quorate.drills.ports import World
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.monitoring.family import Family, ResourceMetrics
 from quorate.monitoring.metrics import all_metrics, format_labels
 from quorate.simulator.nodes.simulated.pages import page
+from quorate.simulator.world import World
 
 INTERVAL: Duration = 30 * SECOND
 """Between two scrapes, and between two evaluations of the rules."""

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from quorate.drills.deploy import Deployed
 from quorate.drills.drill_runner import DrillRunner
@@ -16,6 +15,7 @@ from quorate.model.workload import claims_of
 from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.world import World
 from quorate.watch.alert_tests import built_in, made_up, steps
 from quorate.watch.alert_tests.drills import AlertDrill
 from quorate.watch.alert_tests.series import SCRAPE, Piece, Pieces, Series, metric_of
@@ -119,7 +119,7 @@ def _play_steps(run: DrillRunner, drill: AlertDrill) -> None:
         run.world.run_for(30 * MINUTE)
 
 
-def _renew_leases(world: Any, renews: bool) -> None:
+def _renew_leases(world: World, renews: bool) -> None:
     for name, runner in world.manager.runners.items():
         if name.startswith("lease-of-"):
             (runner.resume if renews else runner.pause)("the Leases follow the clock")

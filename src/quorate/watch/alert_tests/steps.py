@@ -1,7 +1,8 @@
 """What the drills for alerts do beyond the steps of a rehearsal. A step that does not apply raises NotApplicableError."""
 
-from typing import TYPE_CHECKING, Any, Protocol, cast
+from typing import Any
 
+from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.steps import conditions, waits
 from quorate.drills.steps.errors import NotApplicableError, StepError
@@ -11,56 +12,49 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.names import SERVER_FIELDS
 from quorate.model.workload import REHEARSED, claims_of
 
-if TYPE_CHECKING:
-    from quorate.drills.drill_runner import DrillRunner
-
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
 FAULT = "sim.quorate.dev/fault"
 
 
-class _Faults(Protocol):
-    def inject(self, fault: str, **arguments: Any) -> object: ...
-
-
-def inject(run: "DrillRunner", fault: str, **arguments: Any) -> None:
+def inject(run: DrillRunner, fault: str, **arguments: Any) -> None:
     """Inject a fault of `quorate fault` for the rest of the drill."""
-    cast(_Faults, run.world).inject(fault, **arguments)
+    run.world.inject(fault, **arguments)
 
 
 # -- the set
 
 
-def patch_spec(run: "DrillRunner", **spec: Any) -> None:
+def patch_spec(run: DrillRunner, **spec: Any) -> None:
     if run.workload.kind != "StatefulSet":
         raise NotApplicableError("it is no StatefulSet")
     run.patch_workload({"spec": spec})
 
 
-def update_to(run: "DrillRunner", fault: str | None) -> None:
+def update_to(run: DrillRunner, fault: str | None) -> None:
     """Change the template, so that new pods have this fault; None: none."""
     run.patch_workload({"spec": {"template": {"metadata": {"annotations": {FAULT: fault}}}}})
     if fault and run.workload.on_delete:
         run.delete_pod(run.workload.pod_name(run.workload.ordinals[-1]))
 
 
-def hold_back_update(run: "DrillRunner") -> None:
+def hold_back_update(run: DrillRunner) -> None:
     """Update only the highest ordinal."""
     partition = max(1, run.workload.size - 1)
     patch_spec(run, updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": partition}})
     run.patch_revision("good")
 
 
-def resize(run: "DrillRunner", times: int, plus: int = 0) -> None:
+def resize(run: DrillRunner, times: int, plus: int = 0) -> None:
     """Scale to a multiple of the replicas that the manifests have."""
     patch_spec(run, replicas=run.workload.size * times + plus)
 
 
-def wait_until_ready(run: "DrillRunner", within: str) -> None:
+def wait_until_ready(run: DrillRunner, within: str) -> None:
     if not run.wait(run.is_rolled_out, within):
         raise StepError(f"{run.workload.name} is not ready after {within}: {not_ready_reason(run.application)}")
 
 
-def delete_set(run: "DrillRunner") -> None:
+def delete_set(run: DrillRunner) -> None:
     """Delete it with its claims, and wait until they are gone. `create_set` creates it again."""
     patch_spec(run)
     workload, claims = run.workload, {name for pod in run.member_pods().values() for name in claims_of(pod)}
@@ -73,7 +67,7 @@ def delete_set(run: "DrillRunner") -> None:
     run.world.run_for(MINUTE)
 
 
-def create_set(run: "DrillRunner") -> None:
+def create_set(run: DrillRunner) -> None:
     old = run.old_template
     assert old is not None
     meta = {k: v for k, v in old["metadata"].items() if k not in SERVER_FIELDS}
@@ -81,7 +75,7 @@ def create_set(run: "DrillRunner") -> None:
     run.client.create(SETS, {**{k: v for k, v in old.items() if k != "status"}, "metadata": meta})
 
 
-def create_other_set(run: "DrillRunner") -> None:
+def create_other_set(run: DrillRunner) -> None:
     """Create a set without members, so that the cluster still has one if the workload is deleted."""
     labels = {"quorate.dev/built-in": "other"}
     template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "other", "image": "other:1"}]}}
@@ -89,21 +83,21 @@ def create_other_set(run: "DrillRunner") -> None:
     run.client.create(SETS, _object("apps/v1", "StatefulSet", "other", "default", spec))
 
 
-def rewrite_spec(run: "DrillRunner", times: int) -> None:
+def rewrite_spec(run: DrillRunner, times: int) -> None:
     """Change a field back and forth, as two clients do that both manage it."""
     for number in range(times):
         run.patch_workload({"spec": {"revisionHistoryLimit": 3 + number % 2}})
         run.world.run_for(30 * SECOND)
 
 
-def delete_service(run: "DrillRunner") -> None:
+def delete_service(run: DrillRunner) -> None:
     name = run.workload_object()["spec"].get("serviceName")
     if not name or run.world.reader.get("services", run.workload.namespace, name) is None:
         raise NotApplicableError("it has no Service")
     run.client.delete("services", run.workload.namespace, name)
 
 
-def forbid_evictions(run: "DrillRunner") -> None:
+def forbid_evictions(run: DrillRunner) -> None:
     namespace = run.workload.namespace
     for old in budgets_selecting(run.world.reader.list(BUDGETS, namespace), _last_pod(run)["metadata"].get("labels")):
         run.client.delete(BUDGETS, namespace, old["metadata"]["name"])
@@ -111,7 +105,7 @@ def forbid_evictions(run: "DrillRunner") -> None:
     run.client.create(BUDGETS, _object("policy/v1", "PodDisruptionBudget", run.workload.name, namespace, spec))
 
 
-def exhaust_quota(run: "DrillRunner") -> None:
+def exhaust_quota(run: DrillRunner) -> None:
     """Allow the namespace as many pods as it has."""
     namespace = run.workload.namespace
     spec = {"hard": {"pods": str(len(list(run.world.reader.list("pods", namespace))))}}
@@ -122,7 +116,7 @@ def exhaust_quota(run: "DrillRunner") -> None:
 # -- its members
 
 
-def crash_loop(run: "DrillRunner", of: Any) -> None:
+def crash_loop(run: DrillRunner, of: Any) -> None:
     """The containers of these members run out of memory soon after each start."""
     pods = run.member_pods()
     for name in run.select(of):
@@ -130,7 +124,7 @@ def crash_loop(run: "DrillRunner", of: Any) -> None:
         inject(run, "pod-crashing", pod=meta["name"], namespace=meta["namespace"], exit_code=137)
 
 
-def brief_outages(run: "DrillRunner", times: int, pause: str) -> None:
+def brief_outages(run: DrillRunner, times: int, pause: str) -> None:
     """All members stall again and again, each time until they have been unready for one scrape."""
     for _ in range(times):
         start = run.world.now
@@ -142,11 +136,11 @@ def brief_outages(run: "DrillRunner", times: int, pause: str) -> None:
         waits.sleep(run, pause)
 
 
-def lose_claims_volume(run: "DrillRunner") -> None:
+def lose_claims_volume(run: DrillRunner) -> None:
     inject(run, "volume-lost", claim=_last_claim(run), namespace=run.workload.namespace)
 
 
-def fail_attachment(run: "DrillRunner") -> None:
+def fail_attachment(run: DrillRunner) -> None:
     """The last member moves to another node, to which its volume cannot be attached."""
     pod = _last_pod(run)
     run.annotate(CLAIMS, _last_claim(run), FAULT, "AttachFailed", run.workload.namespace)
@@ -154,7 +148,7 @@ def fail_attachment(run: "DrillRunner") -> None:
     run.client.delete("pods", run.workload.namespace, pod["metadata"]["name"])
 
 
-def fail_reclaim(run: "DrillRunner") -> None:
+def fail_reclaim(run: DrillRunner) -> None:
     """Release a volume that was made by hand, which no provisioner can delete."""
     both = {"accessModes": ["ReadWriteOnce"], "storageClassName": "by-hand"}
     volume = {
@@ -169,12 +163,12 @@ def fail_reclaim(run: "DrillRunner") -> None:
     run.client.delete(CLAIMS, run.workload.namespace, "by-hand")
 
 
-def _last_pod(run: "DrillRunner") -> Obj:
+def _last_pod(run: DrillRunner) -> Obj:
     pods = run.application.pods(run.workload)
     return pods[max(pods)]
 
 
-def _last_claim(run: "DrillRunner") -> str:
+def _last_claim(run: DrillRunner) -> str:
     if (name := next(iter(claims_of(_last_pod(run))), None)) is None:
         raise NotApplicableError("it has no claims")
     return name
@@ -183,24 +177,24 @@ def _last_claim(run: "DrillRunner") -> str:
 # -- the Deployment beside it
 
 
-def deployment_of(run: "DrillRunner") -> Obj | None:
+def deployment_of(run: DrillRunner) -> Obj | None:
     """Return a Deployment of the workload's namespace that has pods and keeps no data."""
     found = run.world.reader.list(DEPLOYMENTS, run.workload.namespace)
     plain = (d for d in found if REHEARSED not in (d["metadata"].get("annotations") or {}))
     return next((d for d in plain if (d.get("status") or {}).get("availableReplicas")), None)
 
 
-def patch_deployment(run: "DrillRunner", spec: Obj) -> None:
+def patch_deployment(run: DrillRunner, spec: Obj) -> None:
     if (deployment := deployment_of(run)) is None:
         raise NotApplicableError("no Deployment is ready in its namespace")
     run.client.patch(DEPLOYMENTS, run.workload.namespace, deployment["metadata"]["name"], {"spec": spec})
 
 
-def update_deployment(run: "DrillRunner", fault: str | None = None) -> None:
+def update_deployment(run: DrillRunner, fault: str | None = None) -> None:
     patch_deployment(run, {"template": {"metadata": {"annotations": {"example.com/version": "2", FAULT: fault}}}})
 
 
-def grow_deployment(run: "DrillRunner") -> None:
+def grow_deployment(run: DrillRunner) -> None:
     deployment = deployment_of(run)
     patch_deployment(run, {"replicas": deployment["spec"]["replicas"] + 1 if deployment else 0})
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.drills.deploy import DeployedWorld
-from quorate.drills.ports import Mapper
+from quorate.drills.trial import Mapper
 from quorate.monitoring.rule_engine import Engine
 from quorate.watch.alert_tests import reasons
 from quorate.watch.alert_tests.built_in import names_for

@@ -4,7 +4,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from quorate.drills.not_ready_reason import shorten
-from quorate.drills.ports import World
 from quorate.drills.steps.nodes import EVICTION_RETRY, refusal_text
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
@@ -12,6 +11,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
+from quorate.simulator.world import World
 from quorate.watch.questions.copies import label_of, start_of
 from quorate.watch.questions.owners import LiveCluster, Owner, key_of, name_of, node_of, object_labels
 from quorate.watch.questions.pods import NEVER_READY, OWNER, template_of, uid_of
