@@ -8,7 +8,7 @@ from statistics import median
 
 from quorate.drills.cluster_options import ZONES
 from quorate.drills.deploy import deploy
-from quorate.drills.drill import drill_named
+from quorate.drills.drill_file import drill_named
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.model.manifests import Manifest
