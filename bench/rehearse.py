@@ -6,7 +6,7 @@ import time
 from pathlib import Path
 from statistics import median
 
-from quorate.drills.cluster_options import ZONES
+from quorate.drills.cluster import ZONES
 from quorate.drills.deploy import deploy
 from quorate.drills.drill_file import drill_named
 from quorate.drills.requirements import cluster_requirements

@@ -13,7 +13,7 @@ from quorate.audit.simulator import WorldSimulator
 from quorate.checks import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted
 from quorate.model.fix import Create, Fix, apply_actions, merge_three

@@ -4,8 +4,8 @@ import copy
 
 import pytest
 
-from quorate.drills.cluster_options import ClusterOptions
-from quorate.drills.ports import RehearsalError
+from quorate.drills.cluster import ClusterOptions
+from quorate.drills.errors import RehearsalError
 
 
 def test_replicas_replace_those_of_the_manifest(etcd, rehearse) -> None:

@@ -1,6 +1,6 @@
 """Conditions that drills set as annotations."""
 
-from quorate.drills.conditions import DISK_FULL, has_power, is_disk_full, is_hung, network_of
+from quorate.drills.members import DISK_FULL, has_power, is_disk_full, is_hung, network_of
 from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.drills.cluster_options import ClusterOptions
+from quorate.drills.cluster import ClusterOptions
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.trial import Recording
 from quorate.kube.api_resources import by_kind

@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill_file import default_drills, drill_named
-from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.requirements import cluster_requirements
-from quorate.drills.steps.workload import delete_blocking_pods
+from quorate.drills.runner import DrillRunner
+from quorate.drills.steps import delete_blocking_pods
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError

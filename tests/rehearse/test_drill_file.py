@@ -7,8 +7,7 @@ import pytest
 import yaml
 
 from quorate.drills.drill_file import drill_schema, drills, parse_drill
-from quorate.drills.steps import definitions
-from quorate.drills.steps.arguments import MEMBERS
+from quorate.drills.steps import MEMBERS, definitions
 from quorate.errors import ConfigError
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from quorate.drills.cluster_options import ClusterOptions
-from quorate.drills.ports import RehearsalError
+from quorate.drills.cluster import ClusterOptions
+from quorate.drills.errors import RehearsalError
 
 
 def refused(rehearse, what, **more) -> str:

@@ -4,7 +4,7 @@ import copy
 
 import pytest
 
-from quorate.drills.drill_runner import DrillRunner
+from quorate.drills.runner import DrillRunner
 from quorate.drills.steps import definitions
 from quorate.drills.trial import Trial
 from quorate.rehearse.fixes import proposers

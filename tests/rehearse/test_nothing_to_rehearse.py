@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.cluster_options import ClusterOptions
-from quorate.drills.ports import RehearsalError
+from quorate.drills.cluster import ClusterOptions
+from quorate.drills.errors import RehearsalError
 from quorate.model.manifests import Manifest
 from quorate.rehearse.nothing_to_rehearse import nothing_to_rehearse
 

@@ -3,8 +3,8 @@
 import pytest
 
 from quorate.drills.drill import Drill
-from quorate.drills.drill_runner import DrillLog
 from quorate.drills.models.history import GroupReport
+from quorate.drills.runner import DrillLog
 from quorate.drills.unavailability import Unavailability, UnavailableMember, deletion_cause, describe, worst
 from quorate.drills.verdict import judge
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND

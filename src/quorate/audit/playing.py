@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from quorate.audit.equal_trials import fingerprinter
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.drills.trial import Mapper
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError

@@ -7,7 +7,7 @@ import orjson
 
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill import Drill
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.drills.trial import NO_RECORDING, Recording, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj

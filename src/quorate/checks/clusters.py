@@ -6,9 +6,8 @@ from typing import Any
 import orjson
 
 from quorate.checks.trial import Trial
-from quorate.drills.deploy import create_manifest
-from quorate.drills.manifest_checks import in_creation_order
-from quorate.drills.ports import RehearsalError
+from quorate.drills.deploy import create_manifest, in_creation_order
+from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.claims import CSI_DRIVERS

@@ -10,7 +10,7 @@ from typing import Any
 from quorate.checks.check import check
 from quorate.checks.clusters import DEFINITION, BareServer
 from quorate.checks.scope import Scope
-from quorate.drills.manifest_checks import PLACEHOLDER
+from quorate.drills.deploy import PLACEHOLDER
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.errors import StatusError
 from quorate.kube.lazy_regex import lazy_regex

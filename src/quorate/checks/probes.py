@@ -13,9 +13,9 @@ from quorate.checks.rollouts import container_field, restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Comparison, Simulation, Trial, drill_runner, last_member, proposed_changes, restarts
 from quorate.diagnose.case import plural
+from quorate.drills import steps
 from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
-from quorate.drills.steps import conditions
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, grace_period, is_ready
@@ -359,7 +359,7 @@ def _restart_slowly(trial: Trial, objects: Sequence[Obj], takes: Duration, withi
     """Return (the member that was restarted, how often it was killed, whether it serves in the end)."""
     run = drill_runner(trial, objects)
     member = last_member(run)
-    conditions.slow_start(run, duration_text(takes))
+    steps.slow_start(run, duration_text(takes))
     run.delete_pod(member)
     run.world.run_for(within)
     return member, restarts(run, member), run.application.serves(member)

@@ -11,11 +11,10 @@ from quorate.checks.scope import AuditedWorkload
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
-from quorate.drills.drill_runner import DrillRunner
+from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import without_server_fields
-from quorate.drills.ports import RehearsalError
-from quorate.drills.severity import severity, verdict_texts
-from quorate.drills.verdict import Outcome
+from quorate.drills.runner import DrillRunner
+from quorate.drills.verdict import Outcome, severity, verdict_texts
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.patch.json_patch import apply_merge_patch

@@ -196,7 +196,7 @@ def rehearse(
     with loading_modules():
         from quorate.rehearse.drill_sources import known_drills
         from quorate.rehearse.rehearsing import rehearse_manifests
-    from quorate.drills.cluster_options import ClusterOptions
+    from quorate.drills.cluster import ClusterOptions
     from quorate.drills.trial import Recording
     from quorate.model.workload import Judgement
     from quorate.rehearse.report.formats import drill_formats, rehearsal_formats

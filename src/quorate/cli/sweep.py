@@ -77,7 +77,7 @@ class Options:
 
     def variant(self, combination: Combination) -> Variant:
         """Raises UsageError."""
-        from quorate.drills.cluster_options import ZONES, ClusterOptions
+        from quorate.drills.cluster import ZONES, ClusterOptions
         from quorate.model.workload import Judgement
         from quorate.rehearse.sweep.sweeping import Variant
 

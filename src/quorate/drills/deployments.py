@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from quorate.drills.cluster_size import replicas_of
+from quorate.drills.cluster import replicas_of
 from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload, as_rehearsed, shared_claim, title_of

@@ -10,8 +10,7 @@ import msgspec
 from msgspec import Meta
 
 from quorate.drills.drill import Drill, Step, in_order
-from quorate.drills.steps import Argument, Definition, definitions
-from quorate.drills.steps.arguments import STEP_LISTS
+from quorate.drills.steps import STEP_LISTS, Argument, Definition, definitions
 from quorate.errors import ConfigError
 from quorate.kube.config import Field, Section, document, suggestion
 

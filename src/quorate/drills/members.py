@@ -1,19 +1,87 @@
-"""The members of an application: their pods, processes and volumes."""
+"""The members of a simulated application: their pods, processes and volumes."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
-from quorate.drills.conditions import has_power, is_hung
-from quorate.drills.pod_data import data_identity, hosts_of_volume
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
-from quorate.model.workload import Workload, claims_of
+from quorate.model.workload import Workload, claims_of, keeps_data
+from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
 from quorate.simulator.world import World
 from quorate.software.entry import Loss
+
+# The conditions that drills set as annotations and that the application's model reads.
+#
+# On a Node: DOWN "true" (no power), NETWORK (the part of a cut network that it is in).
+# On a Pod: HUNG "true" (its processes answer neither peers nor probes, and go on when the annotation goes), DISK_FULL "true".
+
+DISK_FULL = "rehearsal.quorate.dev/disk-full"
+"""The member's volume is full: it cannot write."""
+
+
+def has_power(node: Obj) -> bool:
+    annotations = node["metadata"].get("annotations")
+    return not annotations or annotations.get(DOWN) != "true"
+
+
+def network_of(node: Obj) -> str:
+    """Return the network of the node. Nodes of different networks cannot reach each other; the control plane is in ""."""
+    return _annotation(node, NETWORK)
+
+
+def is_hung(pod: Obj) -> bool:
+    annotations = pod["metadata"].get("annotations")
+    return annotations is not None and annotations.get(HUNG) == "true"
+
+
+def is_disk_full(pod: Obj) -> bool:
+    return _annotation(pod, DISK_FULL) == "true"
+
+
+def _annotation(obj: Obj, name: str) -> str:
+    annotations = obj["metadata"].get("annotations")
+    return str(annotations[name]) if annotations and name in annotations else ""
+
+
+def zone_of(node: Obj | None) -> str:
+    return "" if node is None else str((node["metadata"].get("labels") or {}).get(ZONE, ""))
+
+
+# Where the data of a pod is, and whether the next pod of the same name finds it again.
+
+
+
+
+
+def hosts_of_volume(volume: Obj) -> list[str]:
+    """Return the host names of the nodes to which a PersistentVolume is limited; [] if it is not limited to nodes."""
+    terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    expressions = (e for term in terms for e in term.get("matchExpressions") or ())
+    return [host for e in expressions if (e["key"], e["operator"]) == (HOSTNAME, "In") for host in e["values"]]
+
+
+def data_identity(pod: Obj, volume_of_claim: Callable[[str], str]) -> str:
+    """Return the identity of the pod's data: two pods with the same one have the same data.
+
+    `volume_of_claim` returns the name of a claim's volume, or "". Without volumes that outlive it, the data is the pod's own.
+    """
+    uid = str(pod["metadata"]["uid"])
+    found = []
+    for volume in pod["spec"].get("volumes") or ():
+        if "persistentVolumeClaim" in volume:
+            found.append(volume_of_claim(volume["persistentVolumeClaim"]["claimName"]) or uid)
+        elif keeps_data(volume):
+            found.append(pod["spec"].get("nodeName", "") if "hostPath" in volume else volume["name"])
+    return "+".join(found) or uid
+
+
+# The members of an application: their pods, processes and volumes.
 
 REVISION = "rehearsal.quorate.dev/revision"
 """Pod template annotation that a drill changes to create a revision. The application of revision "bad" never serves."""

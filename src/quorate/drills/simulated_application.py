@@ -5,23 +5,33 @@ probe can tell. The application updates when one of its pods, nodes or volumes c
 model has an event due.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from quorate.drills import unavailability
-from quorate.drills.conditions import has_power, is_disk_full, is_hung, network_of, zone_of
-from quorate.drills.members import BAD, Members, revision_hash, revision_of
+from quorate.drills.members import (
+    BAD,
+    Members,
+    has_power,
+    is_disk_full,
+    is_hung,
+    network_of,
+    revision_hash,
+    revision_of,
+    zone_of,
+)
 from quorate.drills.models.copies import MemberState
-from quorate.drills.models.intervals import Intervals
+from quorate.drills.models.history import Intervals
 from quorate.drills.models.sharded import create_group
 from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
 from quorate.kube import Obj
-from quorate.kube.clock import Duration, Instant
+from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.application import Application
 from quorate.model.replication import Member
+from quorate.model.wording import short_duration
 from quorate.model.workload import Workload
 from quorate.simulator.loop import TimerHandle
 from quorate.simulator.world import World
@@ -370,3 +380,25 @@ class SimulatedApplication(Members):
             self._reported_ready[uid] = ready
         except StatusError:
             return  # the pod has been deleted
+
+
+# On which other applications of the manifests an application depends, e.g. Kafka on its ZooKeeper.
+
+NOTICED = 5 * SECOND
+"""Shorter outages of a store hardly matter to the applications that depend on it."""
+
+
+def effects_on_dependents(store: SimulatedApplication, end: Instant) -> Iterator[str]:
+    """Say for each application that depends on this one what became of it while this one accepted no writes."""
+    if store.model.report(end).longest_outage < NOTICED:
+        return
+    for dependent in store.dependents:
+        spec, outage = dependent.spec, dependent.model.report(end).longest_outage
+        stopped = [
+            u for u in dependent.unavailabilities if u.stores and spec.are_enough_without([m.name for m in u.members])
+        ]
+        if stopped and outage >= NOTICED:
+            lacked = "accepted none" if spec.holds_data else "did not serve"
+            yield f"{spec.title}, which depends on it, {lacked} for {short_duration(outage)}"
+        elif outage < NOTICED and spec.can_take_over and spec.software.failover.votes == "elsewhere":
+            yield f"{spec.title}, which depends on it, went on, but meanwhile nobody could have taken over there"

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, replace
 from typing import Any, Literal
 
-from quorate.drills.models.intervals import Interval
+from quorate.drills.models.history import Interval
 from quorate.kube.clock import SECOND, Duration, Instant
 
 MemberStatus = Literal["serving", "running", "down"]

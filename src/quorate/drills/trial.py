@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
-from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.ports import RehearsalError
-from quorate.drills.stores import effects_on_dependents
+from quorate.drills.errors import RehearsalError
+from quorate.drills.runner import DrillRunner
+from quorate.drills.simulated_application import effects_on_dependents
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration

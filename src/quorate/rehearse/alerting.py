@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.rehearse.alerts.judge_alerts import judge_alerts

@@ -8,9 +8,8 @@ from itertools import zip_longest
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
-from quorate.drills.severity import Case, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
-from quorate.drills.verdict import Outcome
+from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from shlex import quote
 from typing import Any
 
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.manifests import Manifest, is_custom, name_of

@@ -4,12 +4,21 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.drills.cluster_options import DEFAULT_CLUSTER, ZONES, ClusterOptions, with_replicas
-from quorate.drills.cluster_size import MAX_NODES, check_size, node_capacity, nodes_needed, zones_needed
+from quorate.drills.cluster import (
+    DEFAULT_CLUSTER,
+    MAX_NODES,
+    ZONES,
+    ClusterOptions,
+    check_size,
+    node_capacity,
+    nodes_needed,
+    with_replicas,
+    zones_needed,
+)
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill
+from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import to_manifests
-from quorate.drills.ports import RehearsalError
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
 from quorate.drills.trial import NO_RECORDING, Mapper, Recording
 from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS

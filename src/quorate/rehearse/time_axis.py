@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from itertools import pairwise
 
-from quorate.drills.models.intervals import Interval
+from quorate.drills.models.history import Interval
 from quorate.drills.timeline import Timeline
 from quorate.kube.clock import SECOND, Duration
 

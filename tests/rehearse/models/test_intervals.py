@@ -5,7 +5,7 @@ from itertools import pairwise
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.drills.models.intervals import Intervals
+from quorate.drills.models.history import Intervals
 
 
 def made(*changes: tuple[int, bool]) -> Intervals:

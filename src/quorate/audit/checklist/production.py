@@ -13,7 +13,7 @@ from quorate.checks.resources import BUDGETS, CLAIMS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, rehearse_command
 from quorate.checks.storage.claims import member_volumes, retain_volume
 from quorate.checks.trial import Simulator, Trial, trial_objects
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube.names import HOSTNAME
 from quorate.model.command import Command
 from quorate.model.kubectl import commands_for

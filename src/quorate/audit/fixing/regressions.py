@@ -7,9 +7,9 @@ from quorate.audit.result import AuditResult
 from quorate.checks.scope import scopes_of
 from quorate.checks.trial import Simulator, built_in_drill, trial_objects
 from quorate.drills.drill_file import default_drills
-from quorate.drills.ports import RehearsalError
-from quorate.drills.severity import severity, verdict_texts
+from quorate.drills.errors import RehearsalError
 from quorate.drills.trial import Mapper
+from quorate.drills.verdict import severity, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence

@@ -7,7 +7,7 @@ from quorate.checks.alerts.rules import RULES, AlertRule, covering_alerts, loade
 from quorate.checks.check import check
 from quorate.checks.scope import AuditedWorkload, Scope, rehearse_command
 from quorate.checks.trial import Trial, built_in_drill
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.model.command import TO_FILE, Command, Syntax, get, kubectl, quorate
 from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted, undecided
 from quorate.model.fix import Fix, Manual, ObjectRef

@@ -19,7 +19,7 @@ from quorate.checks.placement.rules import rules_of
 from quorate.checks.resources import BUDGETS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Simulation, Trial, separate_servers, third_voter
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches, of_labels, selector
 from quorate.model.application import Application, who_must_serve

@@ -7,9 +7,8 @@ from quorate.checks.budgets.selection import PodGroup
 from quorate.checks.resources import BUDGETS, PODS, SETS
 from quorate.checks.trial import Comparison, Trial, built_in_drill
 from quorate.drills.drill import Drill
-from quorate.drills.ports import RehearsalError
-from quorate.drills.severity import verdict_texts
-from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
+from quorate.drills.errors import RehearsalError
+from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError

@@ -10,11 +10,10 @@ from quorate.checks.check import check
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Comparison, Trial
+from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
-from quorate.drills.ports import RehearsalError
-from quorate.drills.severity import verdict_texts
-from quorate.drills.verdict import Outcome
+from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.schema import minor_version

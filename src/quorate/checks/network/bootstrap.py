@@ -19,7 +19,7 @@ from quorate.checks.network.names import (
 from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Simulation, Trial, built_in_drill
-from quorate.drills.severity import verdict_texts
+from quorate.drills.verdict import verdict_texts
 from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.kube.times import parse_time

@@ -21,9 +21,8 @@ from quorate.checks.resources import NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Trial, built_in_drill
 from quorate.drills.drill import Step
-from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.severity import verdict_texts
-from quorate.drills.verdict import Outcome
+from quorate.drills.runner import DrillRunner
+from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.names import HOSTNAME, ZONE

@@ -17,13 +17,12 @@ from quorate.checks.trial import (
     consequence,
     supported_severity,
 )
-from quorate.drills.cluster_size import CPU, MEMORY
+from quorate.drills.cluster import CPU, MEMORY
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill, Step
-from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.severity import LONG_OUTAGE, severity, verdict_texts
+from quorate.drills.runner import DrillRunner
 from quorate.drills.trial import NO_RECORDING, run_drill
-from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
+from quorate.drills.verdict import LONG_OUTAGE, MAX_UNPLANNED_OUTAGE, Outcome, severity, verdict_texts
 from quorate.kube import Obj, quantity
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.names import HOSTNAME, ZONE

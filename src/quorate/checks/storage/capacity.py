@@ -35,7 +35,7 @@ from quorate.checks.storage.simulations import (
 from quorate.checks.trial import Trial
 from quorate.diagnose.case import plural
 from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube import quantity
 from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
 from quorate.kube.clock import DAY, SECOND

@@ -35,7 +35,7 @@ from quorate.checks.storage.simulations import (
     with_nodes,
 )
 from quorate.checks.trial import Trial
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube.claims import (
     BETA_DEFAULT_CLASS,
     CSI_DRIVERS,

@@ -12,9 +12,8 @@ from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Trial, built_in_drill, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
-from quorate.drills.pod_data import hosts_of_volume
-from quorate.drills.severity import verdict_texts
-from quorate.drills.verdict import Outcome
+from quorate.drills.members import hosts_of_volume
+from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import HOSTNAME

@@ -8,7 +8,7 @@ from quorate.checks.resources import CLAIMS, CLASSES, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload
 from quorate.checks.storage.claims import ClaimSource
 from quorate.checks.trial import Trial
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS, has_class, is_default, requested_storage, storage_class_name
 from quorate.kube.clock import EPOCH, MINUTE, SECOND

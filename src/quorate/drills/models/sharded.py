@@ -10,8 +10,7 @@ from dataclasses import replace
 
 from quorate.drills.models.copies import MemberState, RandomSource
 from quorate.drills.models.group import Group
-from quorate.drills.models.history import GroupReport, length
-from quorate.drills.models.intervals import Intervals
+from quorate.drills.models.history import GroupReport, Intervals, length
 from quorate.kube.clock import Duration, Instant
 from quorate.model.replication import GroupRules, shards_of
 

@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from quorate.drills.manifest_checks import check_fields
-from quorate.drills.ports import RehearsalError
-from quorate.drills.severity import Outcomes, by_drill, improvement, severity
+from quorate.drills.deploy import check_fields
+from quorate.drills.errors import RehearsalError
+from quorate.drills.verdict import Outcomes, by_drill, improvement, severity
 from quorate.kube import Obj
 from quorate.model.manifests import Chart, Manifest
 from quorate.model.workload import title_of

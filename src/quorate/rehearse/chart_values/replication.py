@@ -6,9 +6,8 @@ The chart is rendered with them, and the drills are played on what helm made of 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from quorate.drills.ports import RehearsalError
-from quorate.drills.severity import severity, verdict_texts
-from quorate.drills.verdict import Outcome
+from quorate.drills.errors import RehearsalError
+from quorate.drills.verdict import Outcome, severity, verdict_texts
 from quorate.model.application import Application
 from quorate.model.manifests import Manifest
 from quorate.model.workload import title_of

@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol, TypeVar
 
-from quorate.drills.cluster_options import ClusterOptions
+from quorate.drills.cluster import ClusterOptions
 from quorate.drills.drill import Drill
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.rehearsing import PreparedManifests, prepare

@@ -5,9 +5,13 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
+from quorate.drills import steps as conditions
+from quorate.drills import steps as members
+from quorate.drills import steps as nodes
+from quorate.drills import steps as waits
+from quorate.drills import steps as workload
 from quorate.drills.drill import Step
 from quorate.drills.drill_file import drill_named
-from quorate.drills.steps import conditions, members, nodes, waits, workload
 from quorate.watch.alert_tests import made_up, steps
 from quorate.watch.alert_tests.series import Series
 

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from quorate.drills.deploy import Deployed
-from quorate.drills.drill_runner import DrillRunner
+from quorate.drills.errors import NotApplicableError, StepError
+from quorate.drills.runner import DrillRunner
 from quorate.drills.simulated_application import SimulatedApplication
-from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError

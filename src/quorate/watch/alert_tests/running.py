@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from quorate.drills.deploy import DeployedWorld, deploy
-from quorate.drills.ports import RehearsalError
+from quorate.drills.errors import RehearsalError
 from quorate.errors import ConfigError
 from quorate.kube import Obj
 from quorate.model.manifests import Manifest

@@ -2,10 +2,9 @@
 
 from typing import Any
 
-from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.not_ready_reason import not_ready_reason
-from quorate.drills.steps import conditions, waits
-from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.drills import steps
+from quorate.drills.errors import NotApplicableError, StepError
+from quorate.drills.runner import DrillRunner, not_ready_reason
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import MINUTE, SECOND
@@ -128,12 +127,12 @@ def brief_outages(run: DrillRunner, times: int, pause: str) -> None:
     """All members stall again and again, each time until they have been unready for one scrape."""
     for _ in range(times):
         start = run.world.now
-        conditions.hang(run, "all")
+        steps.hang(run, "all")
         run.wait(lambda: not run.workload_object()["status"].get("readyReplicas"), "2m")
         run.world.run_for(30 * SECOND - (run.world.now - start) % (30 * SECOND) + SECOND)
-        conditions.go_on(run)
+        steps.go_on(run)
         run.world.run_for(29 * SECOND)
-        waits.sleep(run, pause)
+        steps.sleep(run, pause)
 
 
 def lose_claims_volume(run: DrillRunner) -> None:

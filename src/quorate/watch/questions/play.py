@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.drills.not_ready_reason import shorten
-from quorate.drills.steps.nodes import EVICTION_RETRY, refusal_text
+from quorate.drills.runner import shorten
+from quorate.drills.steps import EVICTION_RETRY, refusal_text
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
