@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from quorate.drills.errors import RehearsalError
+from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.runner import not_ready_reason
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
@@ -24,7 +25,6 @@ from quorate.model.manifests import Manifest, is_helm_test, name_of
 from quorate.model.wording import short_duration
 from quorate.model.workload import NO_JUDGEMENT, AnnotationError, Judgement, Workload, is_rehearsed, namespace_of
 from quorate.rehearse.cautions import cautions
-from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.world import World
 from quorate.software.recognition import SettingError

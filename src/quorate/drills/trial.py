@@ -10,11 +10,11 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.runner import DrillRunner
 from quorate.drills.simulated_application import effects_on_dependents
 from quorate.drills.timeline import Timeline
+from quorate.drills.trace import Trace
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
-from quorate.rehearse.trace import Trace
 from quorate.simulator.world import World
 
 if TYPE_CHECKING:

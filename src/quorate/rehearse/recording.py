@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.drills.timeline import MemberSituation, Timeline, timeline_from
+from quorate.drills.trace import RESULTS
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import SECOND, Duration
 from quorate.rehearse.story import TimelineEntry, story
-from quorate.rehearse.trace import RESULTS
 from quorate.simulator.apiserver.table import printer_of
 
 

@@ -19,6 +19,7 @@ from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import to_manifests
+from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
 from quorate.drills.trial import NO_RECORDING, Mapper, Recording
 from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
@@ -31,7 +32,6 @@ from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, shared
 from quorate.rehearse.chart_values.offering import offer_values
 from quorate.rehearse.chart_values.replication import offer_replication
 from quorate.rehearse.engine import Report, rehearse
-from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.sources.manifests.reader import in_common_namespace
 from quorate.system.parallel import ParallelMap, WorkerError

@@ -1,9 +1,25 @@
-"""Each drill that does not run by default: a manifest that it fails for its reason, and the fix with which it does not."""
+"""The steps of drills: conditions, and one after another."""
 
 from collections.abc import Callable
 from typing import Any
 
 import pytest
+
+from quorate.drills.members import DISK_FULL, has_power, is_disk_full, is_hung, network_of
+from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
+
+# Conditions that drills set as annotations.
+
+
+def test_conditions_are_read_from_annotations() -> None:
+    healthy = {"metadata": {}}
+    assert has_power(healthy) and network_of(healthy) == "" and not is_hung(healthy) and not is_disk_full(healthy)
+    annotations = {DOWN: "true", NETWORK: "a", HUNG: "true", DISK_FULL: "true"}
+    hit = {"metadata": {"annotations": annotations}}
+    assert not has_power(hit) and network_of(hit) == "a" and is_hung(hit) and is_disk_full(hit)
+
+
+# Each drill that does not run by default: a manifest that it fails for its reason, and the fix with which it does not.
 
 Etcd = Any
 

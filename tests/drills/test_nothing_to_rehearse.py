@@ -7,8 +7,8 @@ import pytest
 
 from quorate.drills.cluster import ClusterOptions
 from quorate.drills.errors import RehearsalError
+from quorate.drills.nothing_to_rehearse import nothing_to_rehearse
 from quorate.model.manifests import Manifest
-from quorate.rehearse.nothing_to_rehearse import nothing_to_rehearse
 
 CLAIM = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]}
 

@@ -1,0 +1,5 @@
+"""The fixtures of rehearsals."""
+
+from tests.rehearse.conftest import etcd, rehearse
+
+__all__ = ["etcd", "rehearse"]
