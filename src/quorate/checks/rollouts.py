@@ -1,54 +1,32 @@
 """Checks of the update strategy, and of the revisions of the pods."""
 
-from collections.abc import Iterator
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from functools import partial
+
 from quorate.checks.check import check
-from quorate.checks.resources import PODS
-from quorate.checks.resources import SETS
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.checks.scope import diagnose_command
-from quorate.checks.trial import Trial
-from quorate.checks.trial import drill_runner
-from quorate.checks.trial import last_member
+from quorate.checks.resources import PODS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
+from quorate.checks.trial import Trial, drill_runner, last_member
 from quorate.diagnose.unfinished_change import change_of_set
-from quorate.drills import steps as steps
+from quorate.drills import steps
 from quorate.drills.errors import RehearsalError
-from quorate.drills.members import BAD
-from quorate.drills.members import revision_hash
-from quorate.drills.members import revision_of
+from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.kube import stateful_sets
-from quorate.kube.clock import Duration
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import MINUTE
-from quorate.kube.pod import condition
-from quorate.kube.pod import is_ready
-from quorate.kube.pod import is_terminating
+from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
-from quorate.model.command import Command
-from quorate.model.command import Option
-from quorate.model.command import quorate
+from quorate.model.command import Command, Option, quorate
 from quorate.model.events import instant
-from quorate.model.finding import Finding
-from quorate.model.finding import Observed
-from quorate.model.finding import Simulated
-from quorate.model.finding import refuted
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Wait
-from quorate.model.fix import edit
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.leaders import has_leading_label
-from quorate.model.managed_fields import last_applied
-from quorate.model.managed_fields import spec_writes
+from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
 from quorate.simulator.runtime.plan import Obj
-import re
 
 # What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.
 

@@ -7,9 +7,8 @@ from math import ceil
 from typing import Any
 
 from quorate.drills.errors import RehearsalError
-from quorate.drills.members import NO_PROVISIONER
 from quorate.kube import Obj, quantity
-from quorate.kube.claims import has_class, requested_storage, storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, has_class, requested_storage, storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of

@@ -5,7 +5,6 @@ from collections.abc import Callable, Sequence
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_terminating, phase
@@ -54,9 +53,6 @@ def zone_of(node: Obj | None) -> str:
 
 
 # Where the data of a pod is, and whether the next pod of the same name finds it again.
-
-
-
 
 
 def hosts_of_volume(volume: Obj) -> list[str]:

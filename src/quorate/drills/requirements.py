@@ -3,32 +3,23 @@
 Examples are zones, node labels, storage classes, and referenced ConfigMaps, Secrets, ServiceAccounts and PriorityClasses.
 """
 
-from collections.abc import Collection
-from collections.abc import Iterator
-from dataclasses import dataclass
-from dataclasses import field
-from quorate.drills.cluster import Disk
-from quorate.drills.cluster import PODS_ON_A_NODE
-from quorate.drills.cluster import is_volume_without_class
-from quorate.drills.cluster import missing_disks
-from quorate.drills.cluster import served_by_volumes
-from quorate.drills.cluster import with_class_for_all_claims
-from quorate.drills.members import NO_PROVISIONER
-from quorate.drills.members import is_on_nodes
-from quorate.kube import Obj
-from quorate.kube.claims import NO_PROVISIONER
-from quorate.kube.claims import is_on_nodes
-from quorate.kube.names import HOSTNAME
-from quorate.kube.names import REGION
-from quorate.kube.names import ZONE
-from quorate.model.manifests import Manifest
-from quorate.model.manifests import identity_namespace
-from quorate.model.references import DRIVER
-from quorate.model.references import EXISTS
-from quorate.model.references import merge_keys
-from quorate.model.references import referenced_objects
-from quorate.model.references import until_malformed
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
 from typing import Any
+
+from quorate.drills.cluster import (
+    PODS_ON_A_NODE,
+    Disk,
+    is_volume_without_class,
+    missing_disks,
+    served_by_volumes,
+    with_class_for_all_claims,
+)
+from quorate.kube import Obj
+from quorate.kube.claims import NO_PROVISIONER, is_on_nodes
+from quorate.kube.names import HOSTNAME, REGION, ZONE
+from quorate.model.manifests import Manifest, identity_namespace
+from quorate.model.references import DRIVER, EXISTS, merge_keys, referenced_objects, until_malformed
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
 WITHOUT_WARNING = frozenset({REGION, "kubernetes.io/os", "kubernetes.io/arch"})

@@ -2,16 +2,12 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
-from quorate.drills.members import NO_PROVISIONER
-from quorate.drills.members import is_on_nodes
-from quorate.kube import Obj
-from quorate.kube.claims import NO_PROVISIONER
-from quorate.kube.claims import is_on_nodes
-from quorate.kube.claims import storage_class_name
-from quorate.kube.pod import config_references
-from quorate.model.workload import is_rehearsed
-from quorate.model.workload import namespace_of
 from typing import TypeVar
+
+from quorate.kube import Obj
+from quorate.kube.claims import NO_PROVISIONER, is_on_nodes, storage_class_name
+from quorate.kube.pod import config_references
+from quorate.model.workload import is_rehearsed, namespace_of
 
 T = TypeVar("T")
 

@@ -1,35 +1,22 @@
 """The PVCs of a workload, with their templates, volumes, classes and provisioners."""
 
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+
 from quorate.checks.backups.sources import member_claims
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import CLASSES
-from quorate.checks.resources import DEPLOYMENTS
-from quorate.checks.resources import SETS
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.drills.members import NO_PROVISIONER
+from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import volume_snapshots as snapshots
-from quorate.kube.claims import NO_PROVISIONER
-from quorate.kube.claims import default_class
-from quorate.kube.claims import has_class
-from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
-from quorate.kube.stateful_sets import claim_name
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import quorate
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.workload import named_claims
-from quorate.model.workload import title_of
+from quorate.model.fix import Manual, ObjectRef, Patch
+from quorate.model.workload import named_claims, title_of
 from quorate.simulator.runtime.plan import Obj
-import re
 
 # Where the volumes of a workload come from: its claim templates, the claims that it names, and their classes.
 

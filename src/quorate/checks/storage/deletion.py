@@ -4,72 +4,41 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
+
 from quorate.checks.backups.status import newest_backup
 from quorate.checks.check import check
-from quorate.checks.resources import AUTOSCALERS
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import PODS
-from quorate.checks.resources import SETS
-from quorate.checks.resources import VOLUMES
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.checks.storage.claims import RETENTION
-from quorate.checks.storage.claims import claim_sources
-from quorate.checks.storage.claims import claims_of_members
-from quorate.checks.storage.claims import class_of
-from quorate.checks.storage.claims import deleting_rules
-from quorate.checks.storage.claims import names_in
-from quorate.checks.storage.claims import retain_volume
-from quorate.checks.storage.claims import retains_volumes
-from quorate.checks.storage.claims import size_text
-from quorate.checks.storage.claims import volumes_of_claims
-from quorate.checks.storage.simulations import NAMESPACE
-from quorate.checks.storage.simulations import bound_claim
-from quorate.checks.storage.simulations import new_class
-from quorate.checks.storage.simulations import plain_claim
-from quorate.checks.storage.simulations import plain_set
-from quorate.checks.storage.simulations import started
-from quorate.checks.trial import Trial
-from quorate.checks.trial import built_in_drill
-from quorate.checks.trial import consequence
-from quorate.diagnose.case import plural
-from quorate.diagnose.case import verb
-from quorate.diagnose.finalizers import BUILT_IN
-from quorate.diagnose.finalizers import advice_for
-from quorate.diagnose.finalizers import keeper_of
+from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import (
+    RETENTION,
+    claim_sources,
+    claims_of_members,
+    class_of,
+    deleting_rules,
+    names_in,
+    retain_volume,
+    retains_volumes,
+    size_text,
+    volumes_of_claims,
+)
+from quorate.checks.storage.simulations import NAMESPACE, bound_claim, new_class, plain_claim, plain_set, started
+from quorate.checks.trial import Trial, built_in_drill, consequence
+from quorate.diagnose.case import plural, verb
+from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.drills.errors import RehearsalError
-from quorate.drills.members import NO_PROVISIONER
 from quorate.kube import quantity
-from quorate.kube.claims import CLAIM_PROTECTION
-from quorate.kube.claims import NO_PROVISIONER
-from quorate.kube.claims import capacity
-from quorate.kube.claims import storage_class_name
-from quorate.kube.clock import DAY
-from quorate.kube.clock import Duration
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
+from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.claim_usage import Claim
-from quorate.model.claim_usage import DELETED
-from quorate.model.claim_usage import DELETE_AFTER
-from quorate.model.claim_usage import claims_of
-from quorate.model.claim_usage import marked_until
-from quorate.model.claim_usage import released_volumes
+from quorate.model.claim_usage import DELETE_AFTER, DELETED, Claim, claims_of, marked_until, released_volumes
 from quorate.model.command import quorate
 from quorate.model.events import instant
-from quorate.model.finding import Finding
-from quorate.model.finding import Observed
-from quorate.model.finding import Simulated
-from quorate.model.finding import refuted
-from quorate.model.fix import Fix
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import edit
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Fix, Manual, ObjectRef, edit
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
