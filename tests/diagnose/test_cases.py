@@ -6,17 +6,38 @@ object is at fault (`object`); `alerts` fire at that time; `consequences` are ca
 """
 
 import json
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
 from quorate.cli.main import app
+from quorate.diagnose.case import Case
+from quorate.diagnose.detection import findings_of
+from quorate.diagnose.finding import Finding
+from quorate.model.disruption import gate
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*.json"))
 
 
+@pytest.fixture
+def _no_printed_fix_fails_the_gate(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    refused: list[tuple[str, str]] = []
+
+    def checked(case: Case) -> tuple[list[Finding], list[str]]:
+        findings, unexamined = findings_of(case)
+        decisions = ((finding.cause, gate(case.evidence, finding.advice.actions)) for finding in findings)
+        refused.extend((cause, decision.reason) for cause, decision in decisions if not decision)
+        return findings, unexamined
+
+    monkeypatch.setattr("quorate.diagnose.engine.findings_of", checked)
+    yield
+    assert not refused
+
+
 @pytest.mark.parametrize("path", CASES, ids=lambda p: p.stem)
+@pytest.mark.usefixtures("_no_printed_fix_fails_the_gate")
 def test_case(path: Path, tmp_path: Path) -> None:
     case = json.loads(path.read_text())
     words = [*case["target"].split(), "--now", case["now"], "--dump", str(path.with_suffix(".tar.xz")), "-o", "json"]

@@ -1,17 +1,22 @@
 """Detect the causes of a case, and follow those that lie in another object."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
+from collections.abc import Iterator
 from dataclasses import replace
-
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import explanations, load
+from quorate.diagnose.causes import explanations
+from quorate.diagnose.causes import load
 from quorate.diagnose.commands import followable
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.kind_names import built_in_resource, find_custom
-from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
+from quorate.diagnose.kind_names import built_in_resource
+from quorate.diagnose.kind_names import find_custom
+from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
+from quorate.diagnose.ranking import calibrated
+from quorate.diagnose.ranking import in_order
+from quorate.diagnose.ranking import rank_findings
 from quorate.diagnose.source_advice import advise_at_source
 from quorate.diagnose.steps import corrects_template
-from quorate.diagnose.update_order import with_broken_first
+from quorate.diagnose.update_order import gated
 from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
@@ -113,5 +118,5 @@ def _advised(case: Case, finding: Hypothesis) -> Hypothesis:
     """Return the finding with advice that can be followed as it stands."""
     advice = followable(case, finding.advice)
     finding = advise_at_source(case, replace(finding, advice=advice))
-    is_update = any(corrects_template(case, command) for command in advice.steps)
-    return replace(finding, advice=with_broken_first(case, finding.advice)) if is_update else finding
+    is_update = any(corrects_template(case, step) for step in advice.steps)
+    return replace(finding, advice=gated(case, finding.advice, is_update, finding.severity == "problem"))

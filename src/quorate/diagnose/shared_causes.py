@@ -1,12 +1,12 @@
 """Causes that several workloads share, such as a lost node: told once, with all that depends on them, the worst first."""
 
-import re
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
-
+from dataclasses import dataclass
+from dataclasses import replace
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.update_order import safe
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
@@ -15,6 +15,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import changes_template
 from quorate.model.kubectl import shell_lines
 from quorate.model.unseen import is_unnamed
+import re
 
 SHARED_KINDS = ("Node", "Lease")
 """Kinds on which workloads of any namespace depend."""
@@ -188,7 +189,7 @@ def _told_once(evidence: Evidence, diagnoses: Sequence[Diagnosis]) -> SharedCaus
         first,
         objects=(by.label,) if by is not None else tuple(o for o in first.objects if o in common),
         since=min((f.since for f in findings if f.since is not None), default=None),
-        advice=replace(first.advice, steps=tuple(commands), remedies=()),
+        advice=safe(evidence, replace(first.advice, steps=tuple(commands), remedies=())),
         blast_radius=None,
     )
     return SharedCause(shared.objects, shared, tuple(_dependent(evidence, d) for d in diagnoses))

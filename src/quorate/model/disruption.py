@@ -1,24 +1,118 @@
-"""Which pods a fix restarts or removes."""
+"""Which pods a fix restarts or removes, and the gate that every such fix passes: printed advice, `--fix` and the audit."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-
+from dataclasses import replace
 from quorate.kube import Obj
 from quorate.kube.patch import PatchError
+from quorate.kube.pod import is_ready
 from quorate.kube.selectors import selector
-from quorate.model.fix import Action, Delete, Evict, Manual, ObjectRef, Patch, changes_template, patched, value_at
+from quorate.model.application import Decision
+from quorate.model.discovery import application_of
+from quorate.model.discovery import can_lose
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Action
+from quorate.model.fix import Delete
+from quorate.model.fix import Evict
+from quorate.model.fix import Manual
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Wait
+from quorate.model.fix import changes_template
+from quorate.model.fix import patched
+from quorate.model.fix import value_at
 
 ROLLED_OUT = ("DaemonSet", "Deployment", "StatefulSet")
+WITH_PODS = (*ROLLED_OUT, "Job", "ReplicaSet")
 
 
 @dataclass(frozen=True, slots=True)
 class Disruption:
-    """The pods that an action takes down. In a rolling update they go one at a time, in this order; else all at once."""
+    """The pods that an action on `obj` takes down: in a rolling update one at a time, in this order; else all at once."""
 
     action: Action
+    obj: Obj
     pods: tuple[Obj, ...]
     is_rolling: bool = False
+    after_wait: bool = False
+    """The fix has waited for the pods of its earlier actions to be back."""
+
+
+def gate(evidence: Evidence, actions: Iterable[Action]) -> Decision:
+    """Decide by `Application.can_lose` whether the actions may be done now, in this order.
+
+    Pods that one action takes down stay down for the next ones, until one waits for them.
+    With a yes, the reason names an outage that no order avoids, or what could not be checked.
+    """
+    notes: list[str] = []
+    down: dict[ObjectRef, Obj] = {}
+    actions = tuple(actions)
+    for disruption in disruptions(actions, _concerned(evidence, actions)):
+        if disruption.after_wait:
+            down.clear()
+        for decision in _decisions(evidence, disruption, down):
+            if not decision:
+                return decision
+            notes.append(decision.reason)
+        # A rolling update has one pod down at a time, which may be any.
+        down |= {ObjectRef.of(pod): pod for pod in disruption.pods[: 1 if disruption.is_rolling else None]}
+    return Decision(True, next(filter(None, notes), ""))
+
+
+def _concerned(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Obj]:
+    """Yield the objects that the actions name, and the pods that may go with them."""
+    for ref in {a.ref: None for a in actions if isinstance(a, Patch | Delete | Evict | Manual) and a.ref is not None}:
+        if (obj := evidence.get(ref.resource, ref.namespace, ref.name)) is not None:
+            yield obj
+            if ref.kind == "Node":
+                yield from evidence.objects.indexed("pods", "node", ref.name)
+            elif ref.kind in WITH_PODS:
+                yield from evidence.list("pods", ref.namespace)
+
+
+def _decisions(evidence: Evidence, disruption: Disruption, down: Mapping[ObjectRef, Obj]) -> Iterator[Decision]:
+    action, obj = disruption.action, disruption.obj
+    ref = ObjectRef.of(obj)
+    if ref.kind == "StatefulSet":
+        is_scaled = isinstance(action, Patch) and not disruption.is_rolling and not action.recreate
+        policy = value_at(obj, ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"))
+        if is_scaled and policy == "Delete" and obj["spec"].get("volumeClaimTemplates"):
+            yield Decision(
+                False,
+                f"{ref.label} deletes the PVCs of pods that are scaled away "
+                "(persistentVolumeClaimRetentionPolicy.whenScaled is Delete): their data would be lost",
+            )
+        if _replicas(obj) > 1 and not evidence.was_read("pods", ref.namespace):
+            yield Decision(disruption.is_rolling, f"the pods of {ref.label} were not read: its quorum is not known")
+            return
+    # Controllers do not ask PodDisruptionBudgets.
+    rules = {"evict": isinstance(action, Evict), "budgets": ref.kind == "Pod"}
+    for pods in _restarted_now(evidence, disruption) if disruption.is_rolling else [disruption.pods]:
+        together = {**down, **{ObjectRef.of(pod): pod for pod in pods}}
+        yield can_lose(evidence, list(together.values()), **rules)
+
+
+def _restarted_now(evidence: Evidence, update: Disruption) -> Iterator[tuple[Obj]]:
+    """Yield each pod that a rolling update restarts without waiting for the members that are down.
+
+    The controller of a StatefulSet waits for all of its pods under OrderedReady, and under Parallel only for the higher
+    ordinals. It never looks at other workloads of the application.
+    """
+    application = application_of(evidence, update.obj)
+    if application is None:
+        return
+    name = update.obj["metadata"]["name"]
+    away = {member.name for member in application.members} - application.up
+    own = {member.name for member in application.members if member.workload.name == name} & away
+    is_parallel = value_at(update.obj, ("spec", "podManagementPolicy")) == "Parallel"
+    for pod in filter(is_ready, update.pods):
+        lower = is_parallel and any(_ordinal_of(member) < _ordinal(pod) for member in own)
+        if not own or away - own or lower:
+            yield (pod,)
 
 
 def restarts_pods(action: Action, workload: Obj) -> bool:
@@ -34,7 +128,9 @@ def disruptions(actions: Iterable[Action], objects: Iterable[Obj]) -> Iterator[D
     """
     by_ref = {ObjectRef.of(obj): obj for obj in objects}
     pods = [obj for ref, obj in by_ref.items() if ref.kind == "Pod"]
+    after_wait = False
     for action in actions:
+        after_wait |= isinstance(action, Wait) and action.until not in ("observed", "gone")
         if not isinstance(action, Patch | Delete | Evict | Manual) or action.ref is None or action.ref not in by_ref:
             continue
         old = new = by_ref[action.ref]
@@ -42,28 +138,29 @@ def disruptions(actions: Iterable[Action], objects: Iterable[Obj]) -> Iterator[D
             with suppress(PatchError):  # An object that was read from a description lacks fields.
                 new = by_ref[action.ref] = patched(old, action)
         found = _disruption(action, old, new, _pods_of(old, pods))
-        if found is not None and found.pods:
-            yield found
+        if found is not None:
+            yield replace(found, after_wait=after_wait)
+            after_wait = False
 
 
 def _disruption(action: Action, old: Obj, new: Obj, pods: Sequence[Obj]) -> Disruption | None:
     match action:
         case Evict() | Delete(orphan=False) | Patch(recreate="cascade"):
-            return Disruption(action, tuple(pods))
+            return Disruption(action, old, tuple(pods))
         case Patch() | Manual() if old["kind"] == "Pod" and changes_template(action):
-            return Disruption(action, tuple(pods))
+            return Disruption(action, old, tuple(pods))
     if old["kind"] not in ROLLED_OUT:
         return None
     start = value_at(new, ("spec", "ordinals", "start")) or 0
     if _replicas(new) < _replicas(old):
         beyond = [p for p in pods if _ordinal(p) >= start + _replicas(new)]
-        return Disruption(action, tuple(beyond if old["kind"] == "StatefulSet" else pods[_replicas(new) :]))
+        return Disruption(action, old, tuple(beyond if old["kind"] == "StatefulSet" else pods[_replicas(new) :]))
     if restarts_pods(action, new) or _partition(new) < _partition(old):
         reached = [p for p in pods if old["kind"] != "StatefulSet" or _ordinal(p) >= start + _partition(new)]
         if not changes_template(action):
             reached = [p for p in reached if _ordinal(p) < start + _partition(old)]
         is_rolling = value_at(new, ("spec", "strategy", "type")) != "Recreate"
-        return Disruption(action, tuple(sorted(reached, key=_ordinal, reverse=True)), is_rolling)
+        return Disruption(action, old, tuple(sorted(reached, key=_ordinal, reverse=True)), is_rolling)
     return None
 
 
@@ -77,13 +174,17 @@ def _pods_of(obj: Obj, pods: Sequence[Obj]) -> list[Obj]:
     near = [pod for pod in pods if ObjectRef.of(pod).namespace == ref.namespace]
     if ref.kind == "StatefulSet":
         return [pod for pod in near if pod["metadata"]["name"] == f"{ref.name}-{_ordinal(pod)}"]
-    if ref.kind not in (*ROLLED_OUT, "ReplicaSet", "Job"):
+    if ref.kind not in WITH_PODS:
         return []
     return [pod for pod in near if selector(obj["spec"].get("selector")).matches(pod["metadata"].get("labels"))]
 
 
 def _ordinal(pod: Obj) -> int:
-    suffix = pod["metadata"]["name"].rpartition("-")[2]
+    return _ordinal_of(pod["metadata"]["name"])
+
+
+def _ordinal_of(name: str) -> int:
+    suffix = name.rpartition("-")[2]
     return int(suffix) if suffix.isdecimal() else -1
 
 

@@ -1,15 +1,21 @@
 """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
 
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.fixing.disruption import deletion_blocker
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.owner_settings import change_above, field_above
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.owner_settings import change_above
+from quorate.diagnose.owner_settings import field_above
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
+from quorate.model.disruption import gate
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, Fix, Remedy
+from quorate.model.fix import Delete
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Remedy
 
 ID = "on-delete-drift"
 TITLE = "OnDelete: pods are updated only when they are deleted"
@@ -47,7 +53,8 @@ def detect(case: Case) -> Hypothesis | None:
     )
     # A pod that is not ready serves nobody, so it goes first. Another one goes only if the rest keeps the majority.
     first = next((p for p in reversed(case.outdated) if not p.is_healthy), case.outdated[-1])
-    blocker = deletion_blocker(case, first)
+    decision = gate(case.evidence, [Delete(ObjectRef.of(first.pod))])
+    blocker = None if decision else decision.reason
     watch = get("pods", n=case.namespace)
     advice = Fix(
         "Delete the pods one at a time, and wait each time until the new pod is ready. Or set the strategy to RollingUpdate"

@@ -6,22 +6,33 @@ execute   the steps in order, up to the first that fails
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Literal
-
 from quorate.diagnose.fixing.diff import diff
 from quorate.diagnose.fixing.drift import find_drift
 from quorate.diagnose.fixing.forbidden import forbidden_reason
-from quorate.diagnose.fixing.steps import Plan, PlanStep
-from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
+from quorate.diagnose.fixing.steps import Plan
+from quorate.diagnose.fixing.steps import PlanStep
+from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS
+from quorate.diagnose.fixing.wait_conditions import is_met
 from quorate.kube.budgets import BUDGETS
-from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.clock import Duration
+from quorate.kube.clock import Instant
+from quorate.kube.clock import SECOND
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
-from quorate.model.discovery import can_lose
-from quorate.model.evidence import Evidence, collect
-from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
+from quorate.model.disruption import WITH_PODS
+from quorate.model.disruption import gate
+from quorate.model.evidence import Evidence
+from quorate.model.evidence import collect
+from quorate.model.fix import Create
+from quorate.model.fix import Delete
+from quorate.model.fix import Evict
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
+from typing import Any
+from typing import Literal
 
 Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]
@@ -82,8 +93,8 @@ def _dry_run(fix: Plan, step: PlanStep, writer: ClusterWriter, deleted: set[Obje
                 raise
         return diff(step.expected or writer.read(action.ref), action.obj)
     old = _current_object(fix, step, writer, step.expected)
-    if step.check_disruption and not step.wait_for_budget:
-        _check_disruption(step, writer, old)
+    if not step.wait_for_budget:
+        _check_disruption(step, writer)
     uid, version = _preconditions(step, old)
     new = _send(step, writer, uid, version, True)
     return diff(old, None if isinstance(action, Delete | Evict) else new)
@@ -128,7 +139,7 @@ def _execute_step(
     expected = latest.get(action.ref, step.expected)
     for attempt in range(MAX_PATCH_TRIES):
         old = _current_object(fix, step, writer, expected)
-        if step.check_disruption and not _wait_until_allowed(step, writer, old, until):
+        if not _wait_until_allowed(step, writer, old, until):
             old = _current_object(fix, step, writer, expected)
         uid, version = _preconditions(step, old)
         try:
@@ -168,13 +179,16 @@ def _preconditions(step: PlanStep, obj: Obj) -> tuple[str, str]:
     return str(meta.get("uid") or ""), version
 
 
-def _check_disruption(step: PlanStep, writer: ClusterWriter, pod: Obj) -> None:
-    """Raise StepError if a disruption budget or the quorum does not allow the disruption now."""
-    namespace = step.action.ref.namespace
-    objects = [obj for resource in ("pods", BUDGETS, "statefulsets.apps") for obj in writer.list(resource, namespace)]
+def _check_disruption(step: PlanStep, writer: ClusterWriter) -> None:
+    """Raise StepError if the step does not pass the gate with the objects as they are now."""
+    ref = step.action.ref
+    if ref.kind not in ("Pod", *WITH_PODS):
+        return
+    needed = ("pods", "statefulsets.apps", *([BUDGETS] if ref.kind == "Pod" else []))
+    objects = [obj for resource in needed for obj in writer.list(resource, ref.namespace)]
     for resource in ("deployments.apps", "configmaps", "services", "persistentvolumeclaims"):
-        objects += writer.list_if_allowed(resource, namespace)
-    decision = can_lose(Evidence(collect(objects), writer.server_time), [pod], evict=isinstance(step.action, Evict))
+        objects += writer.list_if_allowed(resource, ref.namespace)
+    decision = gate(Evidence(collect(objects), writer.server_time), [step.action])
     if not decision:
         raise StepError(decision.reason)
 
@@ -184,7 +198,7 @@ def _wait_until_allowed(step: PlanStep, writer: ClusterWriter, pod: Obj, until: 
     at_once = True
     while True:
         try:
-            _check_disruption(step, writer, pod)
+            _check_disruption(step, writer)
             return at_once
         except StepError as error:
             if not step.wait_for_budget:

@@ -7,8 +7,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.steps import PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.workload import Revision
+from quorate.model.application import Decision
+from quorate.model.disruption import gate
 from quorate.model.events import instant
-from quorate.model.fix import Delete, ObjectRef, Patch, Remedy, Wait
+from quorate.model.fix import Delete, ObjectRef, Patch, Remedy, Wait, restart
 from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
@@ -185,21 +187,34 @@ def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
                 Delete(ObjectRef.of(p.pod)),
                 p.pod,
                 unready=True,
-                check_disruption=True,
             )
             for p in blocking
         ),
     )
 
 
-def reached_too_late(case: Case) -> list[PodState]:
-    """Return the broken pods, if a rolling update would reach them only after a pod that the majority needs, or maybe never."""
-    if case.needed is None or case.ordered or case.strategy != "RollingUpdate" or case.ready > case.needed:
-        return []
+def update_decision(case: Case) -> Decision:
+    """Decide whether the pod template may be changed now."""
+    return gate(case.evidence, [restart(case.ref)])
+
+
+def broken_members(case: Case) -> list[PodState]:
+    """Return the pods of a StatefulSet that have to be replaced first."""
     unready = [p for p in case.unhealthy_pods if _blocks(case, p) and p.stage != "unseen"]
-    # One that runs beside broken ones may only lack the majority.
-    broken = [p for p in unready if p.stage != "unready"] or unready
-    others = [p for p in (*case.in_stage("ready"), *unready) if p not in broken]
+    # One that runs beside broken ones may only lack the quorum.
+    return [p for p in unready if p.stage != "unready"] or unready
+
+
+def reached_too_late(case: Case) -> list[PodState]:
+    """Return the broken pods, if a rolling update would reach them only after a pod that the quorum needs, or maybe never."""
+    if case.kind != "StatefulSet" or case.ordered or case.strategy != "RollingUpdate":
+        return []
+    broken = broken_members(case)
+    if not broken or not update_decision(case):
+        return broken
+    if case.needed is None or case.ready > case.needed:
+        return []
+    others = [p for p in case.in_stage("ready", "unready") if p not in broken and _blocks(case, p)]
     is_behind = any(p.ordinal < other.ordinal for p in broken for other in others)
     has_probe = any(c.get("readinessProbe") for c in (case.template.get("spec") or {}).get("containers") or ())
     return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.needed) else []

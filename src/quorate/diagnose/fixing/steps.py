@@ -29,15 +29,14 @@ class PlanStep:
 
     expected           the object as it was diagnosed; the step fails if it has changed. None: no check
     unready            the step fails if the pod has become ready
-    check_disruption   the step fails if a disruption budget or the quorum does not allow it
-    wait_for_budget    wait for the budget or quorum instead of failing
+    wait_for_budget    the step waits until it passes the gate (quorum and PodDisruptionBudgets), instead of failing
     """
 
     summary: str
     action: Request | Wait
     expected: Obj | None = field(default=None, hash=False)
     unready: bool = False
-    check_disruption: bool = False
+
     wait_for_budget: bool = False
 
 

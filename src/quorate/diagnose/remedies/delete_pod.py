@@ -32,7 +32,7 @@ def plan(context: RemedyContext) -> Plan:
     if case.strategy == "OnDelete" and case.outdated:
         return _drift(case)
     summary = f"delete {pod.name}, of {case.label}"
-    step = PlanStep(summary, Delete(ObjectRef.of(pod.pod)), pod.pod, unready=not pod.is_healthy, check_disruption=True)
+    step = PlanStep(summary, Delete(ObjectRef.of(pod.pod)), pod.pod, unready=not pod.is_healthy)
     return Plan(ID, summary, (step,), _risks(case, pod))
 
 
@@ -54,7 +54,6 @@ def _drift(case: Case) -> Plan:
                     f"evict {pod.name}, of the older revision {case.hash_of(pod)}",
                     Evict(ref),
                     pod.pod,
-                    check_disruption=True,
                     wait_for_budget=True,
                 )
             )
@@ -65,7 +64,6 @@ def _drift(case: Case) -> Plan:
                     Delete(ref),
                     pod.pod,
                     unready=True,
-                    check_disruption=True,
                 )
             )
         if case.kind == "StatefulSet":

@@ -43,15 +43,7 @@ def plan(context: RemedyContext) -> Plan:
         steps.append(PlanStep(f"cordon {name}", Patch(ObjectRef.of(node), {"spec": {"unschedulable": True}}), node))
     for pod in sorted(evicted, key=key_of):
         meta, ref = pod["metadata"], ObjectRef.of(pod)
-        steps.append(
-            PlanStep(
-                f"evict {meta['namespace']}/{meta['name']}",
-                Evict(ref),
-                pod,
-                check_disruption=True,
-                wait_for_budget=True,
-            )
-        )
+        steps.append(PlanStep(f"evict {meta['namespace']}/{meta['name']}", Evict(ref), pod, wait_for_budget=True))
         steps.append(PlanStep(f"wait until {meta['name']} has left {name}", Wait(ref, "gone", meta["uid"])))
     if not steps:
         raise RemedyError(f"{name} is cordoned, and no pod is left on it that a drain would evict")

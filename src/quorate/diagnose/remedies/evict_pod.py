@@ -19,8 +19,5 @@ def plan(context: RemedyContext) -> Plan:
         raise RemedyError(f"{pod.name} is being deleted already")
     summary = f"evict {pod.name}, of {context.case.label}"
     return Plan(
-        ID,
-        summary,
-        (PlanStep(summary, Evict(ObjectRef.of(pod.pod)), pod.pod, check_disruption=True),),
-        ("the new pod has the same template",),
+        ID, summary, (PlanStep(summary, Evict(ObjectRef.of(pod.pod)), pod.pod),), ("the new pod has the same template",)
     )

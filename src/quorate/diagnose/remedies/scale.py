@@ -1,7 +1,6 @@
 """Changes the number of replicas, unless that would lose the majority or data."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.model.evidence import ListRequest
@@ -22,8 +21,7 @@ def plan(context: RemedyContext) -> Plan:
         raise MissingValueError(f"say how many: --set to=N (it wants {case.desired} now)")
     if to == case.desired:
         raise RemedyError(f"{case.label} wants {to} replicas already")
-    reason = _autoscaled(case) or (scale_down_blocker(case, to) if to < case.desired else None)
-    if reason:
+    if reason := _autoscaled(case):
         raise RemedyError(reason)
     risks = []
     if case.kind == "StatefulSet" and to < case.desired:
