@@ -15,7 +15,7 @@ from click.testing import CliRunner
 from quorate.cli.main import app
 from quorate.diagnose.case import Case
 from quorate.diagnose.detection import findings_of
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.disruption import gate
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*.json"))
@@ -25,7 +25,7 @@ CASES = sorted((Path(__file__).parent / "cases").glob("*.json"))
 def _no_printed_fix_fails_the_gate(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     refused: list[tuple[str, str]] = []
 
-    def checked(case: Case) -> tuple[list[Finding], list[str]]:
+    def checked(case: Case) -> tuple[list[Hypothesis], list[str]]:
         findings, unexamined = findings_of(case)
         decisions = ((finding.cause, gate(case.evidence, finding.advice.actions)) for finding in findings)
         refused.extend((cause, decision.reason) for cause, decision in decisions if not decision)

@@ -1,19 +1,14 @@
 """Detect the causes of a case, and follow those that lie in another object."""
 
-from collections.abc import Iterable
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
+
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import explanations
-from quorate.diagnose.causes import load
+from quorate.diagnose.causes import explanations, load
 from quorate.diagnose.commands import followable
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.kind_names import built_in_resource
-from quorate.diagnose.kind_names import find_custom
-from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
-from quorate.diagnose.ranking import calibrated
-from quorate.diagnose.ranking import in_order
-from quorate.diagnose.ranking import rank_findings
+from quorate.diagnose.kind_names import built_in_resource, find_custom
+from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
 from quorate.diagnose.source_advice import advise_at_source
 from quorate.diagnose.steps import corrects_template
 from quorate.diagnose.update_order import gated

@@ -1,9 +1,10 @@
 """Causes that several workloads share, such as a lost node: told once, with all that depends on them, the worst first."""
 
+import re
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import replace
+from dataclasses import dataclass, replace
+
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.update_order import safe
@@ -15,7 +16,6 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import changes_template
 from quorate.model.kubectl import shell_lines
 from quorate.model.unseen import is_unnamed
-import re
 
 SHARED_KINDS = ("Node", "Lease")
 """Kinds on which workloads of any namespace depend."""

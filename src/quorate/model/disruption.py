@@ -1,30 +1,17 @@
 """Which pods a fix restarts or removes, and the gate that every such fix passes: printed advice, `--fix` and the audit."""
 
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from dataclasses import replace
+from dataclasses import dataclass, replace
+
 from quorate.kube import Obj
 from quorate.kube.patch import PatchError
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import selector
 from quorate.model.application import Decision
-from quorate.model.discovery import application_of
-from quorate.model.discovery import can_lose
+from quorate.model.discovery import application_of, can_lose
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Action
-from quorate.model.fix import Delete
-from quorate.model.fix import Evict
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Wait
-from quorate.model.fix import changes_template
-from quorate.model.fix import patched
-from quorate.model.fix import value_at
+from quorate.model.fix import Action, Delete, Evict, Manual, ObjectRef, Patch, Wait, changes_template, patched, value_at
 
 ROLLED_OUT = ("DaemonSet", "Deployment", "StatefulSet")
 WITH_PODS = (*ROLLED_OUT, "Job", "ReplicaSet")
@@ -54,12 +41,12 @@ def gate(evidence: Evidence, actions: Iterable[Action]) -> Decision:
     for disruption in disruptions(actions, _concerned(evidence, actions)):
         if disruption.after_wait:
             down.clear()
-        for decision in _decisions(evidence, disruption, down):
+        groups = list(_restarted_now(evidence, disruption)) if disruption.is_rolling else [disruption.pods]
+        for decision in _decisions(evidence, disruption, [(*down.values(), *pods) for pods in groups]):
             if not decision:
                 return decision
             notes.append(decision.reason)
-        # A rolling update has one pod down at a time, which may be any.
-        down |= {ObjectRef.of(pod): pod for pod in disruption.pods[: 1 if disruption.is_rolling else None]}
+        down |= {ObjectRef.of(pod): pod for pods in groups[:1] for pod in pods}
     return Decision(True, next(filter(None, notes), ""))
 
 
@@ -74,7 +61,8 @@ def _concerned(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Obj]:
                 yield from evidence.list("pods", ref.namespace)
 
 
-def _decisions(evidence: Evidence, disruption: Disruption, down: Mapping[ObjectRef, Obj]) -> Iterator[Decision]:
+def _decisions(evidence: Evidence, disruption: Disruption, groups: Iterable[Sequence[Obj]]) -> Iterator[Decision]:
+    """Yield the decisions about an action, in which each of these groups of pods is down at some time."""
     action, obj = disruption.action, disruption.obj
     ref = ObjectRef.of(obj)
     if ref.kind == "StatefulSet":
@@ -91,12 +79,11 @@ def _decisions(evidence: Evidence, disruption: Disruption, down: Mapping[ObjectR
             return
     # Controllers do not ask PodDisruptionBudgets.
     rules = {"evict": isinstance(action, Evict), "budgets": ref.kind == "Pod"}
-    for pods in _restarted_now(evidence, disruption) if disruption.is_rolling else [disruption.pods]:
-        together = {**down, **{ObjectRef.of(pod): pod for pod in pods}}
-        yield can_lose(evidence, list(together.values()), **rules)
+    for pods in groups:
+        yield can_lose(evidence, list({ObjectRef.of(pod): pod for pod in pods}.values()), **rules)
 
 
-def _restarted_now(evidence: Evidence, update: Disruption) -> Iterator[tuple[Obj]]:
+def _restarted_now(evidence: Evidence, update: Disruption) -> Iterator[tuple[Obj, ...]]:
     """Yield each pod that a rolling update restarts without waiting for the members that are down.
 
     The controller of a StatefulSet waits for all of its pods under OrderedReady, and under Parallel only for the higher

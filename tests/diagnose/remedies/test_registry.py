@@ -26,7 +26,7 @@ def test_each_has_a_description_and_parameters(name: str) -> None:
 
 def _named(tree: ast.AST) -> Iterator[ast.expr]:
     for node in ast.walk(tree):
-        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id == "RemedyRef":
+        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id == "Remedy":
             yield node.args[0]
 
 

@@ -1,31 +1,18 @@
 """Required pod anti-affinity needs more nodes or zones than the cluster has."""
 
 from dataclasses import dataclass
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
-from quorate.diagnose.case import verb
+
+from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.placement import anti_terms
-from quorate.diagnose.placement import domains
-from quorate.diagnose.placement import term_for_own_pods
-from quorate.diagnose.placement import volume_nodes
-from quorate.diagnose.placement import volumes_of
+from quorate.diagnose.placement import anti_terms, domains, term_for_own_pods, volume_nodes, volumes_of
 from quorate.diagnose.scheduler_messages import SchedulingFailure
-from quorate.diagnose.scheduling import assess
-from quorate.diagnose.scheduling import find_unschedulable
+from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.clock import SECOND
-from quorate.model.command import describe
-from quorate.model.command import get
+from quorate.kube.clock import SECOND, Instant
+from quorate.model.command import describe, get
 from quorate.model.disruption import gate
 from quorate.model.events import instant
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
-from quorate.model.fix import Step
-from quorate.model.fix import scale
+from quorate.model.fix import Delete, Fix, Patch, Remedy, Step, scale
 from quorate.model.pod_state import PodState
 
 ID = "anti-affinity"

@@ -1,21 +1,15 @@
 """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.owner_settings import change_above
-from quorate.diagnose.owner_settings import field_above
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.owner_settings import change_above, field_above
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.disruption import gate
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Remedy
+from quorate.model.fix import Delete, Fix, ObjectRef, Remedy
 
 ID = "on-delete-drift"
 TITLE = "OnDelete: pods are updated only when they are deleted"
