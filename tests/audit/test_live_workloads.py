@@ -55,7 +55,7 @@ def test_no_command_stops_a_second_member(policy: str, ill: int, is_safe: bool) 
     objects = running(obj, nodes("aaa"), "012")
     pods_of(objects)[ill]["status"]["conditions"] = []
     text = printed_fix(objects)
-    assert ("kubectl patch" in text) == is_safe and ("wait for etcd-0 to be ready" in text) != is_safe
+    assert ("kubectl patch" in text) == is_safe and ("its majority is 2" in text) != is_safe
 
 
 def test_no_command_restarts_members_without_a_probe_or_volumes_or_a_member_to_spare() -> None:

@@ -11,8 +11,9 @@ from tests.e2e.prometheus import PROMETHEUS, prometheus, until
 from tests.programs import program
 
 from quorate.cli.main import main
-from quorate.diagnose.alerts import Alert, targets_of_alerts
+from quorate.diagnose.alerts import targets_of_alerts
 from quorate.diagnose.target import Target
+from quorate.diagnose.telemetry import Alert
 from quorate.monitoring.alerting import rules
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool

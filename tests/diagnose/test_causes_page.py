@@ -7,7 +7,7 @@ from types import ModuleType
 import pytest
 
 from quorate.diagnose.causes import load
-from quorate.diagnose.checks import names as check_names
+from quorate.diagnose.checks import CHECKS
 from quorate.diagnose.playbook import built_in, built_in_names
 
 ROOT = Path(__file__).parents[2]
@@ -27,7 +27,7 @@ def test_the_page_is_up_to_date(maker: ModuleType) -> None:
 
 
 def test_statements_name_causes_and_checks_that_exist(maker: ModuleType) -> None:
-    causes, checks = {c.id for c in load()}, set(check_names())
+    causes, checks = {c.id for c in load()}, set(CHECKS)
     for document, row in maker.statements():
         assert row.get("causes") or row.get("checks"), f"{document}: {row['statement']} has no cause or check"
         assert set(row.get("causes", ())) <= causes, row["statement"]

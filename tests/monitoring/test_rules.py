@@ -13,7 +13,8 @@ from tests.monitoring.rule_cases import CASES, JOB, Case
 from tests.programs import program
 
 from quorate.cli.main import app
-from quorate.diagnose.alerts import Alert, playbook_for, target_of, targets_of_alerts
+from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
+from quorate.diagnose.telemetry import Alert
 from quorate.kube.clock import SECOND
 from quorate.monitoring.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml
 from quorate.monitoring.metrics import JOINED, all_metrics, render

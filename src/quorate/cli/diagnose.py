@@ -95,9 +95,9 @@ def _time(text: str) -> int:
 
 
 def _remedies(_: Typed) -> Iterable[str]:
-    from quorate.diagnose.remedies import load
+    from quorate.diagnose.fixing.remedies import REMEDIES
 
-    return load()
+    return sorted(REMEDIES)
 
 
 @command(EPILOG)

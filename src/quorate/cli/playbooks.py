@@ -33,13 +33,17 @@ def playbook_names(_: Typed) -> Iterable[str]:
 @text_output
 def playbooks(name: str | None, checks: bool, verify: Path | None, output: str) -> int:
     """List the playbooks of quorate diagnose, or the checks that they can use."""
-    from quorate.diagnose.checks import describe, names
+    from quorate.diagnose.checks import CHECKS
     from quorate.diagnose.playbook import built_in, built_in_names
 
     if verify is not None:
         return _verify(verify)
     if checks:
-        _print([{"name": check, "about": describe(check)} for check in names()], output, ("name", "about"))
+        _print(
+            [{"name": name, "about": check.__doc__} for name, check in sorted(CHECKS.items())],
+            output,
+            ("name", "about"),
+        )
     elif name is not None:
         _print_playbook(name)
     else:

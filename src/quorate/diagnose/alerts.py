@@ -13,31 +13,9 @@ from typing import Any
 
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names
 from quorate.diagnose.target import Target, TargetError
-from quorate.diagnose.telemetry import kind_of
-from quorate.kube.clock import Instant
+from quorate.diagnose.telemetry import Alert, kind_of
 from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
-
-
-@dataclass(frozen=True, slots=True)
-class Alert:
-    """An alert. `started_at` (startsAt, activeAt) is later than the problem by the `for` duration of its rule."""
-
-    name: str
-    labels: Mapping[str, str]
-    started_at: Instant | None
-
-    @property
-    def namespace(self) -> str | None:
-        return self.label("namespace") or None
-
-    def label(self, name: str) -> str:
-        """Return the label of the object, not of the scrape target.
-
-        Unless a scrape honors labels, Prometheus renames the object's labels to exported_*; the plain ones are those of
-        kube-state-metrics itself.
-        """
-        return self.labels.get(f"exported_{name}") or self.labels.get(name) or ""
 
 
 def alerts_in(document: Any) -> list[Alert]:

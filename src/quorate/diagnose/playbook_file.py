@@ -113,7 +113,7 @@ def parse(text: str | bytes, where: str) -> Playbook:
 
 
 def _checks(entry: Field) -> tuple[str, ...]:
-    return entry["checks"].names("check", checks.names())
+    return entry["checks"].names("check", checks.CHECKS)
 
 
 def _causes(entry: Field) -> tuple[str, ...]:

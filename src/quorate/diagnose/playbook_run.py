@@ -6,9 +6,8 @@ from functools import partial
 from typing import Literal
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.checks import check_named
+from quorate.diagnose.checks import CHECKS, Observation, Signal
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.observation import Observation, Signal
 from quorate.diagnose.playbook import Playbook, Rule
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.rollback import reason_against_update
@@ -66,7 +65,7 @@ def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Se
 
     def observe(name: str) -> Observation:
         if name not in observations:
-            observations[name] = check_named(name)(case)
+            observations[name] = CHECKS[name](case)
         return observations[name]
 
     steps = tuple(_step(s.instruction, [observe(n) for n in s.checks]) for s in book.steps)

@@ -1,12 +1,11 @@
 """Advice to go back to an earlier revision."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_remedy, template_of, unhealthy_pods
+from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_remedy, undo_patch, unhealthy_pods
 from quorate.diagnose.steps import corrects_template, is_complete
 from quorate.diagnose.unfinished_change import unfinished_change
-from quorate.diagnose.workload import Revision
 from quorate.kube.times import human_duration
-from quorate.model.fix import Fix, Manual, Patch, Step
+from quorate.model.fix import Fix, Manual, Step
 from quorate.model.pod_state import SETTLED
 
 
@@ -33,13 +32,7 @@ def advice_with_rollback(case: Case, summary: str, *commands: Step, risk: str = 
         summary += f", and then delete the blocking pod: {replaces}"
         risk = risk or "delete the blocking pod only after the template is correct again"
     corrected = any(corrects_template(case, c) and is_complete(c) for c in commands)
-    return Fix(summary, commands if corrected else (*commands, undo_command(case, to)), risk, (remedy,))
-
-
-def undo_command(case: Case, to: Revision) -> Patch:
-    """Return the patch that goes back to a revision."""
-    body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
-    return Patch(case.ref, body, "json", revision=to.number)
+    return Fix(summary, commands if corrected else (*commands, undo_patch(case, to)), risk, (remedy,))
 
 
 def caused_by_update(case: Case, pods: list[str]) -> bool:

@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Iterable
-from typing import Any
 
 from quorate.diagnose.case import Case
+from quorate.kube import Obj
 from quorate.kube.claims import requested_storage
 from quorate.model.command import VALUE, Command, kubectl, placeholder, with_brackets
 from quorate.model.fix import (
@@ -20,8 +20,6 @@ from quorate.model.fix import (
     value_at,
 )
 from quorate.model.kubectl import commands_for
-
-Obj = dict[str, Any]
 
 
 def corrects_template(case: Case, step: Step) -> bool:

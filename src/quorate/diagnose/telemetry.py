@@ -8,13 +8,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate.kube.clock import Instant
 from quorate.model.measurements import Sign
-
-if TYPE_CHECKING:
-    from quorate.diagnose.alerts import Alert
 
 Points = Sequence[tuple[Instant, float]]
 """The values of a metric, oldest first."""
@@ -69,7 +66,28 @@ def kind_of(alert: str) -> str:
     return next((t.kind for t in kinds() if t.alerts.search(alert)), "")
 
 
-def signs_of_alerts(alerts: Iterable["Alert"]) -> Iterator[Sign]:
+@dataclass(frozen=True, slots=True)
+class Alert:
+    """An alert. `started_at` (startsAt, activeAt) is later than the problem by the `for` duration of its rule."""
+
+    name: str
+    labels: Mapping[str, str]
+    started_at: Instant | None
+
+    @property
+    def namespace(self) -> str | None:
+        return self.label("namespace") or None
+
+    def label(self, name: str) -> str:
+        """Return the label of the object, not of the scrape target.
+
+        Unless a scrape honors labels, Prometheus renames the object's labels to exported_*; the plain ones are those of
+        kube-state-metrics itself.
+        """
+        return self.labels.get(f"exported_{name}") or self.labels.get(name) or ""
+
+
+def signs_of_alerts(alerts: Iterable[Alert]) -> Iterator[Sign]:
     for alert in alerts:
         if kind := ALERT_ONLY.get(alert.name) or kind_of(alert.name):
             yield Sign(kind, f"the alert {alert.name} fires", alert.labels, alert.started_at)

@@ -12,15 +12,13 @@ from dataclasses import dataclass, field, replace
 from functools import cache, reduce
 from typing import Any, ClassVar, Literal, assert_never
 
-from quorate.kube import api_resources, go_yaml
+from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.patch import apply_patch, apply_plain_patch
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.patch.strategic import strategic_difference
 from quorate.model.command import Command, placeholder
-
-Obj = dict[str, Any]
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 ALL_CONTAINERS = placeholder("container")

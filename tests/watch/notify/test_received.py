@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from tests.watch.notify.made_up import posted, webhook, workload
 
-from quorate.diagnose.alerts import Alert
+from quorate.diagnose.telemetry import Alert
 from quorate.kube.clock import EPOCH, HOUR
 from quorate.watch.notify import received
 from quorate.watch.notify.received import ReceivedAlert, difference, parse_webhook

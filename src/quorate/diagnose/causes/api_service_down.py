@@ -13,7 +13,6 @@ from quorate.model.fix import Fix, ObjectRef
 ID = "api-service-down"
 TITLE = "The server of an API group does not answer"
 NEEDS = ("apiservices.apiregistration.k8s.io", "services", "pods", "endpointslices.discovery.k8s.io")
-EXPLAINS = ()
 
 
 def detect(case: Case) -> Hypothesis | None:

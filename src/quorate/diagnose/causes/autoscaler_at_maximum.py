@@ -17,7 +17,6 @@ Obj = dict[str, Any]
 ID = "autoscaler-at-maximum"
 TITLE = "An autoscaler stands at its maximum"
 NEEDS = ("horizontalpodautoscalers.autoscaling",)
-EXPLAINS = ()
 
 EXHAUSTED = ("too-many-connections", "pool-empty", "too-many-requests", "full", "locked", "deadlock")
 """What pods log whose load comes from a server that has nothing left for them."""

@@ -14,7 +14,6 @@ from quorate.model.fix import ALL_CONTAINERS, Fix, ObjectRef, patch_pod_spec, pa
 ID = "autoscaler-without-metrics"
 TITLE = "An autoscaler cannot measure the load"
 NEEDS = ("horizontalpodautoscalers.autoscaling", "apiservices.apiregistration.k8s.io")
-EXPLAINS = ()
 
 _REQUEST = lazy_regex(r"missing request for ([\w./-]+)(?: (?:in|on) container (\S+) (?:of Pod|in pod) (\S+))?")
 _GROUP = lazy_regex(r"\b((?:custom\.|external\.)?metrics\.k8s\.io)|from (resource|custom|external) metrics API")

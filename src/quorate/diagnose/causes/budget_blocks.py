@@ -16,7 +16,6 @@ from quorate.model.pod_state import state_of
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"
 NEEDS = ("poddisruptionbudgets.policy", "pods", "nodes")
-EXPLAINS = ()
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
 ONE_UNAVAILABLE = {"spec": {"minAvailable": None, "maxUnavailable": 1}}

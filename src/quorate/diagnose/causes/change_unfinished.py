@@ -10,7 +10,6 @@ from quorate.model.fix import Fix
 ID = "change-unfinished"
 TITLE = "A change by quorate has not ended"
 NEEDS = ("configmaps",)
-EXPLAINS = ()
 
 
 def detect(case: Case) -> Hypothesis | None:

@@ -7,10 +7,9 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.fixing.revisions import newest
+from quorate.diagnose.fixing.revisions import newest, undo_patch
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged
-from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.template_changes import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
@@ -110,7 +109,7 @@ def _rise(client: Case) -> Rise | None:
     for change in latest_changes(client):
         old, new = _number(change.old), _number(change.new)
         if revision is not None and since is not None and LOAD.search(change.what) and old and new >= MORE * old:
-            undo = undo_command(client, client.revisions[-2])
+            undo = undo_patch(client, client.revisions[-2])
             return Rise(since, f"revision {revision.number} {change.text}", f"revisions of {client.label}", undo)
     scaled = scaled_up(client)
     if scaled is None or scaled[1] < MORE * scaled[0]:

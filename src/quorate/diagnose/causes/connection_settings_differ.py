@@ -7,7 +7,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.changes import configured_at
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.fixing.revisions import template_of
+from quorate.diagnose.fixing.revisions import template_of, undo_patch
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
@@ -20,7 +20,6 @@ from quorate.diagnose.logged_problems import (
     title_of,
 )
 from quorate.diagnose.probing import find_flaw, probe_of
-from quorate.diagnose.rollback import undo_command
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.command import get
@@ -177,7 +176,7 @@ def _advice(blamed: Case, setting: Setting | None, at_server: bool, client: Case
         return Fix(f"Let {client.label} connect in the way that the server wants", (command,))
     earlier = [r for r in blamed.revisions if r.hash != blamed.update_hash]
     if earlier and not (setting is not None and setting.holder.startswith("ConfigMap")):
-        command = undo_command(blamed, earlier[-1])
+        command = undo_patch(blamed, earlier[-1])
     return Fix(
         f"If {blamed.label} is to stay as it is, let its clients, first {client.label}, connect in the new way. Until they do, take its change back; "
         "whether it may do without is for its owner to decide",

@@ -5,12 +5,13 @@ from quorate.diagnose.churn import find_churn
 from quorate.diagnose.connections.settings import setting_in, settings_of
 from quorate.diagnose.crashes import ERROR_LINE, Crash, assess, crashes, describe_exit, largest_crash, log_command
 from quorate.diagnose.deciding_line import CONTRAST
+from quorate.diagnose.fixing.revisions import undo_patch
 from quorate.diagnose.hidden_files import given_file
 from quorate.diagnose.huge_pages import denied_huge_pages
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.programs import words
-from quorate.diagnose.rollback import advice_with_rollback, caused_by_update, undo_command
+from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.diagnose.template_changes import latest_changes, update_that_began_it
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import logs
@@ -95,7 +96,7 @@ def detect(case: Case) -> Hypothesis | None:
         if len(case.revisions) > 1 and any(c.what.startswith(("command", "args")) for c in latest_changes(case)):
             to = case.revisions[-2]
             summary = f"Go back to revision {to.number}, or give it a command that keeps running"
-            advice = Fix(summary, (undo_command(case, to),), "its pods are replaced")
+            advice = Fix(summary, (undo_patch(case, to),), "its pods are replaced")
     return assessment.finding(ID, title, sentence, objects=[p.label for p in crash.pods], advice=advice)
 
 

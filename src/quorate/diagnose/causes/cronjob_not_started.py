@@ -15,7 +15,6 @@ from quorate.model.fix import Fix, Patch
 ID = "cronjob-not-started"
 TITLE = "Due runs of a CronJob do not start"
 NEEDS = ("cronjobs.batch", "events", "leases.coordination.k8s.io")
-EXPLAINS = ()
 
 MIN_DEADLINE = 10
 """Seconds. The controller may look at a CronJob only every ten seconds, and a shorter deadline has then passed (Kubernetes' documentation)."""

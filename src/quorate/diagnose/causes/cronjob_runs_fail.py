@@ -13,7 +13,6 @@ from quorate.model.fix import Fix, ObjectRef, Patch
 ID = "cronjob-runs-fail"
 TITLE = "The runs of a CronJob fail"
 NEEDS = ("cronjobs.batch", "jobs.batch", "pods", "events")
-EXPLAINS = ()
 
 
 def detect(case: Case) -> Hypothesis | None:

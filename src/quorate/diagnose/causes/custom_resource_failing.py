@@ -30,7 +30,6 @@ from quorate.model.unseen import UNSEEN_GROUP, is_from_text
 ID = "custom-resource-failing"
 TITLE = "An operator reports that a custom resource fails"
 NEEDS = ("the custom resource", "events")
-EXPLAINS = ()
 
 ENDS = ("completionTime", "completionTimestamp", "finishedAt", "completedAt")
 """Fields with the end of work that is done once."""

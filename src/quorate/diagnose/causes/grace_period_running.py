@@ -11,7 +11,6 @@ from quorate.model.fix import Fix
 ID = "grace-period-running"
 TITLE = "A pod is shutting down within its grace period"
 NEEDS = ("pods",)
-EXPLAINS = ()
 
 
 def detect(case: Case) -> Hypothesis | None:

@@ -13,7 +13,6 @@ ID = "job-failed"
 TITLE = "The Job has failed"
 TELLS_WHY = False
 NEEDS = ("jobs.batch", "pods", "events")
-EXPLAINS = ()
 
 ADVICE = {
     "DeadlineExceeded": "Give it more time (activeDeadlineSeconds), or find what it waited for: the deadline also runs while its "

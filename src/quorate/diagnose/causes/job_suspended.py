@@ -12,7 +12,6 @@ from quorate.model.fix import Fix, Patch
 ID = "job-suspended"
 TITLE = "A Job is suspended"
 NEEDS = ("jobs.batch",)
-EXPLAINS = ()
 
 QUEUE = "kueue.x-k8s.io/queue-name"
 

@@ -16,7 +16,6 @@ from quorate.model.unseen import is_from_text
 ID = "load-balancer-failed"
 TITLE = "No load balancer can be set up"
 NEEDS = ("services", "events")
-EXPLAINS = ()
 
 PATIENCE = 5 * MINUTE
 """Clouds take some minutes for a load balancer."""

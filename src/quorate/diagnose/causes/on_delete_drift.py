@@ -14,7 +14,6 @@ from quorate.model.fix import Delete, Fix, ObjectRef, Remedy
 ID = "on-delete-drift"
 TITLE = "OnDelete: pods are updated only when they are deleted"
 NEEDS = ("pods", "controllerrevisions.apps")
-EXPLAINS = ()
 
 
 def detect(case: Case) -> Hypothesis | None:

@@ -12,7 +12,6 @@ from quorate.model.managed_fields import SYSTEM_MANAGERS
 ID = "owner-fights"
 TITLE = "Its owner reverts direct changes"
 NEEDS = ("controllerrevisions.apps", "replicasets.apps")
-EXPLAINS = ()
 
 SOON = 10 * MINUTE
 

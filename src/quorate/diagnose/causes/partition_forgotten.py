@@ -13,7 +13,6 @@ from quorate.model.fix import Fix, Patch, Remedy
 ID = "partition-forgotten"
 TITLE = "A partition holds the update back"
 NEEDS = ("pods", "controllerrevisions.apps", "configmaps")
-EXPLAINS = ()
 
 CANARY = 30 * MINUTE
 """How long a canary usually runs. A partition that stays longer is probably forgotten."""

@@ -12,6 +12,7 @@ from quorate.diagnose.connections.listening import declared_ports, is_headless
 from quorate.diagnose.connections.ports import ServicePort, ports_of
 from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.crashes import restarted_by_probe
+from quorate.diagnose.fixing.revisions import undo_patch
 from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis
 from quorate.diagnose.probing import NOT_LISTENING, probe_of, setting_of_port
 from quorate.diagnose.programs import (
@@ -24,7 +25,6 @@ from quorate.diagnose.programs import (
     program_of_another,
     repository_of,
 )
-from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.steps import list_variables
 from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube import Obj
@@ -239,7 +239,7 @@ def _advice(case: Case, container: Obj, mismatch: ProgramMismatch, changed: tupl
         to = next(r for r in case.revisions if r.number == changed[0])
         return Fix(
             f"Go back to revision {to.number}, which ran the server, or correct {fields} of container {container['name']}",
-            (undo_command(case, to),),
+            (undo_patch(case, to),),
             "its pods are replaced",
         )
     if "127.0.0.1" in mismatch.text or "localhost" in mismatch.text:

@@ -11,7 +11,6 @@ ID = "progress-deadline"
 TITLE = "The rollout has exceeded its progress deadline"
 TELLS_WHY = False
 NEEDS = ("deployments.apps", "replicasets.apps", "pods")
-EXPLAINS = ()
 
 
 def detect(case: Case) -> Hypothesis | None:

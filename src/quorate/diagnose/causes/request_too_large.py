@@ -13,7 +13,6 @@ from quorate.model.logs.messages import log_of, may_say
 ID = "request-too-large"
 TITLE = "Requests are larger than the Ingress allows"
 NEEDS = ("ingresses.networking.k8s.io", "pods")
-EXPLAINS = ()
 
 LIMITS = {
     "client intended to send too large body": ("proxy-body-size", "requests", "100m"),

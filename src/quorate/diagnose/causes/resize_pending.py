@@ -18,7 +18,6 @@ Obj = dict[str, Any]
 ID = "resize-pending"
 TITLE = "A pod cannot be resized in place"
 NEEDS = ("pods", "nodes", "events")
-EXPLAINS = ()
 
 _ROOM = lazy_regex(r"enough (?:resource|capacity): (\w+), requested: (\d+)(?:, used: (\d+))?, capacity: (\d+)")
 

@@ -12,7 +12,6 @@ from quorate.model.fix import Fix
 ID = "rollout-in-progress"
 TITLE = "Nothing is wrong: a change is in progress"
 NEEDS = ("pods", "events", "controllerrevisions.apps", "replicasets.apps")
-EXPLAINS = ()
 
 CREATION = 10 * SECOND
 """So long at most it takes until the first pod of a new ReplicaSet exists."""

@@ -10,10 +10,9 @@ from dataclasses import dataclass
 from quorate.diagnose.called_server import possible_servers, runs
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.fixing.revisions import newest
+from quorate.diagnose.fixing.revisions import newest, undo_patch
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import MANY, STILL, LoggedProblem, assess_complaint, logged
-from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import TemplateChange, latest_changes
@@ -161,7 +160,7 @@ def _change(server: Case, kind: str) -> Change | None:
         return None
     if found := [c for c in latest_changes(server) if _touches(c, kind)]:
         what = f"revision {revision.number} {', '.join(c.text for c in found)}"
-        undo = undo_command(server, server.revisions[-2])
+        undo = undo_patch(server, server.revisions[-2])
         return Change(since, what, f"revisions of {server.label}", undo, any(c.what.startswith("image") for c in found))
     for pod in server.in_stage("ready") if kind == "other-release" else ():
         made, image = instant(pod.pod["metadata"].get("creationTimestamp")), pod.pod["spec"]["containers"][0]["image"]

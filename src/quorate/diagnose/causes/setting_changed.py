@@ -5,11 +5,10 @@ import re
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.fixing.revisions import newest
+from quorate.diagnose.fixing.revisions import newest, undo_patch
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.log_advice import ADVICE
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
-from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import MAX_CHANGES, TemplateChange, latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
@@ -122,4 +121,4 @@ def _advice(case: Case, problem: LoggedProblem, change: TemplateChange, old: str
         command = set_env(case.obj, problem.container, {name: old})
         return Fix(f"Set {name} back to {old}", (command,), risk)
     summary = f"Take {name} from {old} again" if old else f"Give {name} the value that it had"
-    return Fix(summary, (undo_command(case, case.revisions[-2]),), risk)
+    return Fix(summary, (undo_patch(case, case.revisions[-2]),), risk)

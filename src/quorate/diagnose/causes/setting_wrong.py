@@ -5,6 +5,7 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import patch_config_map
 from quorate.diagnose.connections.settings import Setting, setting_in, settings_of
+from quorate.diagnose.fixing.revisions import undo_patch
 from quorate.diagnose.hidden_files import given_file
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import (
@@ -19,7 +20,7 @@ from quorate.diagnose.logged_problems import (
 )
 from quorate.diagnose.logged_tokens import without_token
 from quorate.diagnose.read_variables import read_without_value
-from quorate.diagnose.rollback import advice_with_rollback, caused_by_update, undo_command
+from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import TemplateChange, latest_changes
 from quorate.kube import Obj
@@ -113,7 +114,7 @@ def _removed(case: Case, problem: LoggedProblem) -> TemplateChange | None:
 def _put_back(case: Case, problem: LoggedProblem, name: str, removed: TemplateChange) -> Fix:
     summary = f"Give container {problem.container} the variable {name} again"
     if removed.is_secret or "@" in removed.old or case.kind not in WORKLOADS or len(case.revisions) < 2:
-        undo = (undo_command(case, case.revisions[-2]),) if len(case.revisions) > 1 else ()
+        undo = (undo_patch(case, case.revisions[-2]),) if len(case.revisions) > 1 else ()
         return Fix(f"{summary}, or go back to the revision before", undo, "its pods are replaced")
     command = set_env(case.obj, problem.container, {name: removed.old})
     return Fix(summary, (command,), "its pods are replaced")

@@ -16,7 +16,6 @@ from quorate.model.fix import Fix, ObjectRef, Patch
 ID = "volume-resize-pending"
 TITLE = "A claim has not grown to its requested size"
 NEEDS = ("persistentvolumeclaims", "storageclasses.storage.k8s.io", "events")
-EXPLAINS = ()
 
 _TOO_SOON = lazy_regex(r"ModificationRateExceeded|modification rate per volume|wait at least \d+ hours", re.I)
 

@@ -1,14 +1,14 @@
 """Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.forbidden import CLAIMS, forbidden_reason
-from quorate.diagnose.fixing.remedy_context import RemedyContext
+from quorate.diagnose.fixing.remedies import REMEDIES, RemedyContext, RemedyKind
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.remedies import RemedyModule, load
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
@@ -21,8 +21,8 @@ Values = dict[str, str]
 def remedies_for(case: Case, finding: Hypothesis) -> list[Remedy]:
     """Return the remedies for a finding, in the order in which they are tried."""
     out = list(finding.advice.remedies)
-    for remedy in load().values():
-        suggested = remedy.suggest(case, finding)
+    for _, remedy in sorted(REMEDIES.items()):
+        suggested = remedy.suggest(case, finding) if remedy.suggest is not None else None
         if suggested is not None and all(a.name != suggested.name for a in out):
             out.append(suggested)
     return out
@@ -33,7 +33,7 @@ def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
     reasons: list[str] = []
     missing_value: MissingValueError | None = None
     for ref in remedies_for(case, finding):
-        remedy = load()[ref.name]
+        remedy = REMEDIES[ref.name]
         try:
             return _plan(case, remedy, ref.target, {**dict(ref.parameters), **_checked(remedy, values)})
         except MissingValueError as error:
@@ -49,11 +49,11 @@ def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
     raise RemedyError(f"no remedy for {finding.cause} can be run automatically{by_hand}")
 
 
-def remedy_named(name: str) -> RemedyModule:
+def remedy_named(name: str) -> RemedyKind:
     """Return the remedy. Raises RemedyError if there is none of that name."""
-    remedy = load().get(name)
+    remedy = REMEDIES.get(name)
     if remedy is None:
-        suggestions = nearest(name, load()) or list(load())
+        suggestions = nearest(name, REMEDIES) or sorted(REMEDIES)
         raise RemedyError(f"no such remedy: {name} ({', '.join(suggestions)})")
     return remedy
 
@@ -69,7 +69,7 @@ def choose_named(case: Case, findings: Sequence[Hypothesis], name: str, values: 
     return _plan(case, remedy, target, parameters)
 
 
-def _checked(remedy: RemedyModule, values: Values) -> dict[str, Any]:
+def _checked(remedy: RemedyKind, values: Values) -> dict[str, Any]:
     """Return the values. Raises RemedyError if the remedy does not accept one."""
     for key, value in values.items():
         if not value.strip():
@@ -80,8 +80,8 @@ def _checked(remedy: RemedyModule, values: Values) -> dict[str, Any]:
     return dict(values)
 
 
-def _plan(case: Case, remedy: RemedyModule, target: str, parameters: dict[str, Any]) -> Plan:
-    fix = remedy.plan(RemedyContext(case, target, parameters))
+def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any]) -> Plan:
+    fix = replace(remedy.plan(RemedyContext(case, target, parameters)), remedy=remedy.id)
     for step in fix.steps:
         reason = forbidden_reason(fix.remedy, step.action)
         if reason is not None:

@@ -6,33 +6,22 @@ execute   the steps in order, up to the first that fails
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import Any, Literal
+
 from quorate.diagnose.fixing.diff import diff
 from quorate.diagnose.fixing.drift import find_drift
 from quorate.diagnose.fixing.forbidden import forbidden_reason
-from quorate.diagnose.fixing.steps import Plan
-from quorate.diagnose.fixing.steps import PlanStep
-from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS
-from quorate.diagnose.fixing.wait_conditions import is_met
+from quorate.diagnose.fixing.steps import Plan, PlanStep
+from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
 from quorate.kube.budgets import BUDGETS
-from quorate.kube.clock import Duration
-from quorate.kube.clock import Instant
-from quorate.kube.clock import SECOND
+from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
-from quorate.model.disruption import WITH_PODS
-from quorate.model.disruption import gate
-from quorate.model.evidence import Evidence
-from quorate.model.evidence import collect
-from quorate.model.fix import Create
-from quorate.model.fix import Delete
-from quorate.model.fix import Evict
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Wait
+from quorate.model.disruption import WITH_PODS, gate
+from quorate.model.evidence import Evidence, collect
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
-from typing import Any
-from typing import Literal
 
 Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]

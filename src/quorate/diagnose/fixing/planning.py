@@ -6,8 +6,8 @@ from dataclasses import replace
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.choose import Values, choose, choose_named, remedies_for, remedy_named
+from quorate.diagnose.fixing.remedies import REMEDIES
 from quorate.diagnose.fixing.steps import Plan, RemedyError
-from quorate.diagnose.remedies import load
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS
@@ -68,7 +68,7 @@ def plan_fix(
         raise RemedyError(
             f"{finding.cause} is only {finding.likelihood} ({finding.confidence:.0%}): check it, then choose a remedy with --remedy"
         )
-    needs = [w for act in remedies_for(case, finding) for w in load()[act.name].needs]
+    needs = [w for act in remedies_for(case, finding) for w in REMEDIES[act.name].needs]
     return choose(Case(_read_more(evidence, writer, needs, diagnosis.namespace), obj), finding, values)
 
 

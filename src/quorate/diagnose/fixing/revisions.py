@@ -155,11 +155,14 @@ def suggest_rollback(remedy: str, case: Case, finding: Hypothesis) -> Remedy | N
 
 
 def revert(case: Case, to: Revision) -> PlanStep:
-    ref = ObjectRef.of(case.obj)
+    summary = f"put the template of {case.label} back to revision {to.number} ({to.name})"
+    return PlanStep(summary, undo_patch(case, to), case.obj)
+
+
+def undo_patch(case: Case, to: Revision) -> Patch:
+    """Return the patch that goes back to a revision."""
     body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
-    return PlanStep(
-        f"put the template of {case.label} back to revision {to.number} ({to.name})", Patch(ref, body, "json"), case.obj
-    )
+    return Patch(case.ref, body, "json", revision=to.number)
 
 
 def blocking_pods(case: Case, keep: str = "") -> list[PodState]:

@@ -44,9 +44,14 @@ class PlanStep:
 class Plan:
     """A planned fix. `facts` are shown before the user agrees. `needs_yes`: the prompt is not enough, the user must give --yes."""
 
-    remedy: str
     summary: str
     steps: tuple[PlanStep, ...]
     risks: tuple[str, ...] = ()
     facts: tuple[str, ...] = ()
     needs_yes: bool = False
+    remedy: str = ""
+
+    @classmethod
+    def of(cls, summary: str, action: Request, expected: Obj, *risks: str) -> "Plan":
+        """Return the plan with one step."""
+        return cls(summary, (PlanStep(summary, action, expected),), risks)

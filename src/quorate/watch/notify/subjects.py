@@ -5,11 +5,11 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from quorate.diagnose.alerts import Alert, playbook_for, target_of, targets_of_alerts
+from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
 from quorate.diagnose.playbook import Playbook
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import Target, TargetError
-from quorate.diagnose.telemetry import signs_of_alerts
+from quorate.diagnose.telemetry import Alert, signs_of_alerts
 from quorate.kube.clock import Instant
 from quorate.watch.problem import problem_of
 from quorate.watch.workload import Problem, Workload, workload_id

@@ -1,4 +1,4 @@
-"""The folder of remedies: each is complete, and every one that a cause names exists."""
+"""The remedies: each is complete, and every one that a cause names exists."""
 
 import ast
 from collections.abc import Iterator
@@ -7,20 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from quorate.diagnose.remedies import load
+from quorate.diagnose.fixing.remedies import REMEDIES
 
 DIAGNOSIS = Path(str(resources.files("quorate.diagnose")))
 
 
-def test_the_id_is_the_files_name() -> None:
-    files = {p.stem.replace("_", "-") for p in (DIAGNOSIS / "remedies").glob("*.py") if p.stem[0] != "_"}
-    assert set(load()) == files
-
-
-@pytest.mark.parametrize("name", sorted(load()))
+@pytest.mark.parametrize("name", sorted(REMEDIES))
 def test_each_has_a_description_and_parameters(name: str) -> None:
-    known = load()[name]
-    assert known.title and known.description.endswith(".")
+    known = REMEDIES[name]
+    assert known.title and (known.plan.__doc__ or "").strip().endswith(".")
     assert all(key and text for key, text in known.parameters.items())
 
 
@@ -43,10 +38,10 @@ def _texts(expr: ast.expr) -> set[str]:
 def test_every_named_remedy_exists() -> None:
     named: set[str] = set()
     for path in DIAGNOSIS.rglob("*.py"):
-        if path.parent.name == "remedies":
+        if path.name == "remedies.py":
             continue
         for expr in _named(ast.parse(path.read_text())):
             names = _texts(expr)
-            assert names <= set(load()), f"{path.name} names {names}"
+            assert names <= set(REMEDIES), f"{path.name} names {names}"
             named |= names
     assert {"delete-pod", "partition", "resume", "quota"} <= named, "the search finds nothing"
