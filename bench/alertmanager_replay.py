@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with
-from tests.monitoring.routing.test_routes import routes
+from tests.monitoring.test_routing import routes
 
 from bench.prometheus_replay import Firing
 from bench.three_days import receiver
