@@ -28,7 +28,7 @@ from quorate.rehearse.alerts.sampling import Samples
 from quorate.rehearse.rehearsing import rehearse_manifests
 
 ROOT = Path(__file__).parents[1]
-FILE = ROOT / "tests" / "monitoring" / "routing" / "drill_alerts.json"
+FILE = ROOT / "tests" / "monitoring" / "drill_alerts.json"
 DRILLS = ("node-crash", "crash-during-drain", "disk-full")
 WITH_LABELS = f'min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{STEP}s])'
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.simulator.server import kubeconfig as kubeconfig_merge
+from quorate.simulator.server import kubeconfig as kubeconfig_module
 from quorate.simulator.server.kubeconfig import (
     KubeconfigError,
     MergedKubeconfig,
@@ -149,7 +149,7 @@ def test_a_read_only_file_stays_as_it_is(file: Path) -> None:
 
 
 def test_the_lock_of_another_program_is_respected(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kubeconfig_merge, "LOCK_TIMEOUT", 0.1)
+    monkeypatch.setattr(kubeconfig_module, "LOCK_TIMEOUT", 0.1)
     lock = file.with_name("config.lock")
     lock.touch()
     with pytest.raises(KubeconfigError, match=r"delete .*config\.lock"):
