@@ -1,0 +1,39 @@
+"""Test the oldest and the newest Python with the oldest and the newest dependencies that pyproject.toml allows.
+
+    nox -s smoke                                 every main command, in all four combinations
+    nox -s "smoke-3.14(newest)"                  what CI runs
+    nox -s "tests-3.11(oldest)" -- tests/audit   these tests; by default all
+
+micromamba or uv provides the interpreters, if one of them is installed.
+"""
+
+import nox
+
+PYTHONS = ["3.11", "3.14"]
+DEPENDENCIES = nox.parametrize("dependencies", ["oldest", "newest"], ids=["oldest", "newest"])
+
+nox.options.default_venv_backend = "micromamba|uv|virtualenv"
+nox.options.error_on_missing_interpreters = True
+
+
+def install(session: nox.Session, dependencies: str, *packages: str) -> None:
+    """Install the wheel of this project. With "oldest" each of its dependencies has the version of its lower bound."""
+    allowed = nox.project.load_toml("pyproject.toml")["project"]["dependencies"]
+    chosen = [requirement.replace(">=", "==") for requirement in allowed] if dependencies == "oldest" else []
+    session.install(*packages, *chosen)
+
+
+@nox.session(python=PYTHONS)
+@DEPENDENCIES
+def smoke(session: nox.Session, dependencies: str) -> None:
+    """Run every main command once, in less than a minute."""
+    install(session, dependencies, ".", "pytest", "pytest-xdist", "hypothesis")
+    session.run("pytest", "tests/cli/test_smoke.py", *session.posargs)
+
+
+@nox.session(python=PYTHONS, default=False)
+@DEPENDENCIES
+def tests(session: nox.Session, dependencies: str) -> None:
+    """Run the tests."""
+    install(session, dependencies, ".[dev]")
+    session.run("pytest", *session.posargs)
