@@ -62,7 +62,11 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
         (f"audit {SPOILED} -o junit", 1, "<failure"),
         (f"audit {SPOILED} -o html --check budget-missing", 1, "</html>"),
         (f"audit {SPOILED} --fix --dry-run --check budget-missing", 1, "+kind: PodDisruptionBudget"),
-        ("audit examples/audit/alert-missing --check alert-missing --fail-on note", 1, "alert-missing"),
+        (
+            "audit --dump examples/audit/alert-missing/found.dump.yaml --check alert-missing --fail-on note",
+            1,
+            "alert-missing",
+        ),
         (f"checklist incident {DUMP}", 1, "db"),
         (f"inventory {DUMP} -o markdown", 0, "db"),
         (f"rehearse {SPOILED} --drill node-drain -o sarif", 1, "node-drain"),
