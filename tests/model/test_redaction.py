@@ -99,6 +99,7 @@ Access denied for user 'shop'@'10.0.0.1' (using password: YES)
 NOAUTH Authentication required. ERR AUTH <password> called without any password configured
 invalid token: signature is invalid
 failed to fetch oauth token: unexpected status: 401 Unauthorized
+cannot get its credentials: aws-iam-authenticator failed
 secret "db-login" not found
 couldn't find key password in Secret shop/db
 secretName: db-tls

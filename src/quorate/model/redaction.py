@@ -72,7 +72,7 @@ _PROSE = lazy_regex(
     re.X | re.I,
 )
 """How a message goes on after "...password: "."""
-_SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])")
+_SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
 
 # -- secrets in a fixed place, and of a known shape
 
@@ -237,6 +237,8 @@ def _has_value(name: re.Match[str]) -> bool:
     if separator.strip() == ":" and text[name.start() - 1 : name.start()] == "/":
         return False  # StatefulSet/vault-token: ...
     if separator.endswith(" ") and not text.startswith(("'", '"'), end):
+        if name["name"] == "credentials":
+            return False  # many errors begin so; the credentials themselves are not one word
         return not (
             _PROSE.match(text, end) or (not _PASSWORD.search(name["name"][-40:]) and _SENTENCE.match(text, end))
         )

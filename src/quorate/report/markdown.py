@@ -59,8 +59,11 @@ def _item(item: Item, level: int) -> str:
     """A mark that says something, such as "[x]" or "+", stays."""
     mark = plain(item.mark).strip()
     bullet = f"{mark} " if mark[:-1].isdigit() else "- "
-    kept = "" if mark in ("", bullet.strip()) else f"{mark} " if mark.startswith("[") else f"({mark}) "
-    below = [line for part in _blocks(item.blocks, level) for line in part.split("\n")]
+    kept = "" if not mark or item.mark == bullet else f"{mark} " if mark.startswith("[") else f"({mark}) "
+    blocks = [
+        Item(b.text) if isinstance(b, doc.Paragraph) else b for b in item.blocks if b != doc.Paragraph("")
+    ]  # else they would run together
+    below = [line for part in _blocks(blocks, level) for line in part.split("\n")]
     return "\n".join((bullet + kept + _inline(spans(item.text)), *(" " * len(bullet) + line for line in below)))
 
 

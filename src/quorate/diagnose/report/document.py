@@ -1,6 +1,5 @@
 """Diagnoses as a document. The first screen shows the problem, its start, cause and confidence, and the commands to type."""
 
-import shlex
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -12,6 +11,7 @@ from quorate.diagnose.shared_causes import SharedCause, by_importance
 from quorate.diagnose.workload import KINDS, OTHERS
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
+from quorate.model.command import Command, quorate
 from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
 from quorate.model.wording import plural, some
@@ -107,8 +107,8 @@ def overview(
         yield _line("-v shows all evidence, every step of the playbook, and the timeline", "dim")
     yield from _healthy([d for d in diagnoses if d not in shown], "other " if shown else "")
     if not verbose and (others := [d for d in causes if d not in detailed] or dependents):
-        target = _target(others[0])
-        live, offline = f"quorate diagnose {target}   # the next one", f"The next one: {target}"
+        again = _command(others[0])
+        live, offline = f"{again}   # the next one", f"The next one: {Command(again.words[2:])}"
         yield from code([f"{live if view.live else offline}; -v shows all"], indent=0)
 
 
@@ -145,10 +145,8 @@ def _since(now: Instant, then: Instant | None) -> Span:
     return Span("" if then is None else f"  since {time_text(then)} ({_ago(now, then)})", "dim")
 
 
-def _target(diagnosis: Diagnosis) -> str:
-    """Return what names the object on the command line."""
-    namespace = ("-n", diagnosis.namespace) if diagnosis.namespace else ()
-    return shlex.join((f"{diagnosis.kind.lower()}/{diagnosis.name}", *namespace))
+def _command(diagnosis: Diagnosis) -> Command:
+    return quorate("diagnose", f"{diagnosis.kind.lower()}/{diagnosis.name}", n=diagnosis.namespace)
 
 
 # -- many objects
@@ -268,7 +266,7 @@ def _finding(number: int, finding: Hypothesis, diagnosis: Diagnosis, view: View)
     offer = []
     to_set = next((r.to_set for r in finding.advice.remedies if r.to_set is not None), None)
     if view.live and is_first and to_set is not None and diagnosis.kind != "PersistentVolumeClaim":
-        offer.append(f"quorate diagnose {_target(diagnosis)} --fix{''.join(f' --set {s}' for s in to_set)}")
+        offer.append(_command(diagnosis).followed_by("--fix", *(word for value in to_set for word in ("--set", value))))
     blocks += (*_evidence(finding, diagnosis.at, view.verbose), *_advice(finding, offer))
     return [Section(title, blocks, mark=f"{number}. ")]
 
@@ -284,7 +282,7 @@ def _evidence(finding: Hypothesis, now: Instant, verbose: bool) -> Iterator[Item
     yield from (Item(missing, mark=Span("? ", "warning")) for missing in finding.missing[:few])
 
 
-def _advice(finding: Hypothesis, offer: Sequence[str] = ()) -> list[Block]:
+def _advice(finding: Finding, offer: Sequence[Command] = ()) -> list[Block]:
     advice = finding.advice
     if not advice.title:
         return []
