@@ -60,9 +60,7 @@ def _item(item: Item, level: int) -> str:
     mark = plain(item.mark).strip()
     bullet = f"{mark} " if mark[:-1].isdigit() else "- "
     kept = "" if not mark or item.mark == bullet else f"{mark} " if mark.startswith("[") else f"({mark}) "
-    blocks = [
-        Item(b.text) if isinstance(b, doc.Paragraph) else b for b in item.blocks if b != doc.Paragraph("")
-    ]  # else they would run together
+    blocks = [Item(b.text) if isinstance(b, doc.Paragraph) else b for b in item.blocks if b != doc.Paragraph("")]
     below = [line for part in _blocks(blocks, level) for line in part.split("\n")]
     return "\n".join((bullet + kept + _inline(spans(item.text)), *(" " * len(bullet) + line for line in below)))
 

@@ -282,7 +282,7 @@ def _evidence(finding: Hypothesis, now: Instant, verbose: bool) -> Iterator[Item
     yield from (Item(missing, mark=Span("? ", "warning")) for missing in finding.missing[:few])
 
 
-def _advice(finding: Finding, offer: Sequence[Command] = ()) -> list[Block]:
+def _advice(finding: Hypothesis, offer: Sequence[Command] = ()) -> list[Block]:
     advice = finding.advice
     if not advice.title:
         return []

@@ -1,0 +1,198 @@
+"""Marked text in every string and every log line of every recorded case reaches no format as a secret, an escape sequence, shell
+syntax or markup.
+
+A case is diagnosed once, with the mark after all free text and before the name of each namespace and container. Other names,
+label values, reasons and the like decide which cause is found, so a mark in them leaves little to report: every eighth case is
+diagnosed a second time with the mark in them too.
+"""
+
+import json
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+from xml.etree import ElementTree
+
+import pytest
+
+from quorate.audit.auditing import run_audit
+from quorate.audit.checklist.report import ChecklistReport, checklist_formats
+from quorate.audit.checklists import fill_in
+from quorate.audit.configuration import Configuration
+from quorate.audit.inventory.entries import inventory_of
+from quorate.audit.inventory.report import InventoryReport, inventory_formats
+from quorate.audit.report.formats import audit_formats
+from quorate.audit.report.report import Report
+from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
+from quorate.drills.drill import default_drills
+from quorate.kube.times import parse_time
+from quorate.model.command import KubeconfigOptions
+from quorate.model.evidence import Evidence, LogKey
+from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.report.formats import rehearsal_formats
+from quorate.report.data import json_bytes
+from quorate.report.formats import Formats
+from quorate.sources.dump.reader import Dump
+from quorate.sources.manifests.reader import read_manifests
+from quorate.watch.notify.formats import mail_headers, slack_message, text_of
+from quorate.watch.notify.incident import Message, Thread
+from quorate.watch.notify.incident import Report as Notified
+from quorate.watch.notify.notification import notification_of
+from quorate.watch.notify.situation import FiringAlert, Situation
+from quorate.watch.problem import problem_of
+from quorate.watch.report import state_formats
+from quorate.watch.workload import Workload
+
+ROOT = Path(__file__).parents[2]
+FOLDER = ROOT / "tests" / "diagnose"
+CASES = sorted([*FOLDER.glob("cases/*.tar.xz"), *FOLDER.glob("dumps/*.tar.xz"), *FOLDER.glob("pasted/*.md")])
+SECRET = "zq9"
+MARK = f"$(marker);\x1b]0;t\x07\u202e<img>[a](//b) x://u:{SECRET * 9}@h password={SECRET * 3} "
+"""The URL is long, so that some places that shorten a text would cut it before the @."""
+IDENTIFIER = re.compile(r"[\w./:@%+=-]*")
+NOT_TEXT = re.compile(r"\d{4}-\d\d-\d\dT.*|[\d.]+(?:[a-zA-Z%]i?)?")
+"""Times and quantities, for which an API server takes no other text."""
+QUOTED = re.compile(r"""\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|"[^"$`]*"|^ *#.*""", re.M)
+LEAK = re.compile(rf"{SECRET}|[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]|(?<!\\)\\u(?:001b|202[eE])")
+
+
+def planted(value: Any, everywhere: bool, key: str = "", parent: str = "") -> Any:
+    if isinstance(value, dict):
+        found = {k: planted(item, everywhere, k, key) for k, item in value.items()}
+        if value.get("kind") == "Namespace" and "metadata" in value:
+            found["metadata"]["name"] = planted(value["metadata"]["name"], everywhere, "namespace")
+        return found
+    if isinstance(value, list):
+        return [planted(item, everywhere, key, parent) for item in value]
+    if not isinstance(value, str) or not value or key in ("kind", "apiVersion") or NOT_TEXT.fullmatch(value):
+        return value
+    if key == "namespace" or (key == "name" and "ontainer" in parent):
+        return value if value == "kube-system" else MARK + value
+    if IDENTIFIER.fullmatch(value) and key not in ("message", "note") and parent != "annotations":
+        return MARK + value if everywhere else value
+    return f"{value} {MARK}"
+
+
+class PlantedLogs:
+    def __init__(self, logs: Any) -> None:
+        self._logs = logs
+
+    def get(self, key: LogKey, default: Sequence[str] = ()) -> Sequence[str]:
+        namespace, pod, container = (part.removeprefix(MARK) for part in key[:3])
+        lines = self._logs.get((namespace, pod, container, key[3]), default)
+        in_json = json.dumps(MARK)[1:-1]
+        return [f'{line[:-2]} {in_json}"}}' if line.endswith('"}') else f"{line} {MARK}" for line in lines]
+
+
+def evidence_of(path: Path, everywhere: bool = False) -> Evidence:
+    question = path.with_name(path.name.removesuffix(".tar.xz") + ".json")
+    dump = Dump([path], parse_time(json.loads(question.read_text())["now"]) if question.exists() else None)
+    dump.objects = planted(dump.objects, everywhere)
+    dump.text = dump.text.replace(".\n", f" {MARK}.\n")
+    return replace(dump.evidence(), logs=PlantedLogs(dump.logs), source=MARK)
+
+
+def strings_of(value: Any, key: str = "") -> Iterator[tuple[str, str]]:
+    if isinstance(value, str):
+        yield key, value
+    elif isinstance(value, dict | list):
+        for inner, item in value.items() if isinstance(value, dict) else ((key, item) for item in value):
+            yield from strings_of(item, inner)
+
+
+def check_text(text: str) -> None:
+    if found := LEAK.search(text):
+        raise AssertionError(repr(text[max(0, found.start() - 200) : found.end() + 20]))
+
+
+def check_shell(command: str) -> None:
+    if "marker" in QUOTED.sub("", command):
+        raise AssertionError(command)
+
+
+def check(formats: Formats, *names: str) -> str:
+    """Return the text of the first format."""
+    texts = {name: formats.render(name) for name in names}
+    for text in texts.values():
+        check_text(text)
+    assert "<img" not in texts.get("html", "")
+    for command in re.findall(r"```sh\n(.*?)```", texts.get("markdown", ""), re.S):
+        check_shell(command)
+    outside_code = re.sub(r"(?s)```.*?```", "", texts.get("markdown", ""))
+    assert "<img" not in outside_code and "[a](" not in re.sub("<summary>.*</summary>", "", outside_code)
+    ElementTree.fromstring(texts.get("junit", "<none/>"))
+    for key, command in strings_of(json.loads(texts.get("json", "{}"))):
+        if key in ("commands", "next"):
+            check_shell(command)
+    return texts[names[0]]
+
+
+def check_notifications(result: DiagnosisResult) -> None:
+    """What `watch` makes of a diagnosis: the data of its page, its table, and the messages."""
+    for diagnosis in result.diagnoses[:1]:
+        now, problem = diagnosis.at, problem_of(diagnosis, MARK)
+        workload = Workload(
+            MARK, diagnosis.kind, diagnosis.namespace, diagnosis.name, "problem", 0, 0, 0, problem=problem
+        )
+        check_text(json_bytes(workload).decode())
+        check(state_formats(MARK, [workload], now), "text", "json")
+        alerts = (FiringAlert(MARK, "critical", now, MARK),)
+        thread = Thread("1", "page", now, now, alerts, Notified(now, 1, False, None, MARK, (), ()))
+        sent = [notification_of(Message("firing", thread), Situation(MARK, alerts, workload), now, MARK, "")]
+        slack = json.dumps(slack_message(sent))
+        check_text("".join((json.dumps(sent), slack, text_of(sent), *mail_headers(sent, "example.com").values())))
+        assert "<img" not in slack
+
+
+@pytest.mark.parametrize("part", range(8))
+def test_diagnoses(part: int) -> None:
+    shown, leaks = 0, []
+    for number, path in enumerate(CASES[part::8]):
+        for everywhere in (False, True) if number % 8 == 0 else (False,):
+            result = diagnose_evidence(evidence_of(path, everywhere), DiagnosisRequest(everywhere=True))
+            formats = diagnosis_formats(result, verbose=True)
+            try:
+                shown += "marker" in check(formats, "text", "json", "markdown", "html", *["yaml"] * everywhere)
+                check(diagnosis_formats(replace(result, requests=1)), "text")
+                check_notifications(result)
+            except AssertionError as error:
+                leaks.append(f"{path.name}: {error}")
+    assert not leaks, "\n".join(leaks)
+    assert shown > len(CASES) / 16, "the mark reaches the reports"
+
+
+@pytest.mark.parametrize("path", sorted(FOLDER.glob("dumps/*.tar.xz"))[::25], ids=lambda path: path.name)
+def test_audits_inventories_and_checklists(path: Path) -> None:
+    evidence = evidence_of(path)
+    report = Report(run_audit(evidence, jobs=1), verbose=True)
+    assert "marker" in check(audit_formats(report), "text", "json", "yaml", "markdown", "html", "junit", "sarif")
+    check(inventory_formats(InventoryReport(inventory_of(evidence), (), MARK)), "text", "json", "markdown", "html")
+    checklist = ChecklistReport(fill_in("incident", evidence, Configuration()), MARK, KubeconfigOptions(MARK))
+    check(checklist_formats(checklist), "text", "json", "markdown")
+
+
+def test_a_rehearsal() -> None:
+    """The simulated API server refuses a mark in a name, so it is planted in the result."""
+    drills = [drill for drill in default_drills() if drill.name == "node-drain"]
+    manifests = read_manifests([str(ROOT / "examples/spoiled/etcd-no-budget.yaml")])
+    report = rehearse_manifests(manifests, drills, seed=0, jobs=1)
+    outcomes = tuple(replace(outcome, why=MARK, facts=(MARK,)) for outcome in report.outcomes)
+    report = replace(
+        report, outcomes=outcomes, warnings=(MARK,), sources=(MARK,) * len(report.sources), places={"etcd": MARK}
+    )
+    assert "marker" in check(
+        rehearsal_formats(report, drills), "text", "json", "yaml", "markdown", "html", "junit", "sarif"
+    )
+
+
+def test_the_checks_find_what_they_look_for() -> None:
+    for leak in (MARK, json.dumps(MARK.partition("<")[0]), "u:zq9zq"):
+        with pytest.raises(AssertionError):
+            check_text(leak)
+    for command in (f"kubectl get {MARK}", f'kubectl get "{MARK}"'):
+        with pytest.raises(AssertionError):
+            check_shell(command)
+    check_shell(shlex.join(["kubectl", "get", f"it's {MARK}"]))
