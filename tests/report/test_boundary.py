@@ -27,6 +27,7 @@ from quorate.audit.report.formats import audit_formats
 from quorate.audit.report.report import Report
 from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
+from quorate.diagnose.target import TargetError
 from quorate.drills.drill import default_drills
 from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
@@ -56,7 +57,7 @@ IDENTIFIER = re.compile(r"[\w./:@%+=-]*")
 NOT_TEXT = re.compile(r"\d{4}-\d\d-\d\dT.*|[\d.]+(?:[a-zA-Z%]i?)?")
 """Times and quantities, for which an API server takes no other text."""
 QUOTED = re.compile(r"""\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|"[^"$`]*"|^ *#.*""", re.M)
-LEAK = re.compile(rf"{SECRET}|[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]|(?<!\\)\\u(?:001b|202[eE])")
+LEAK = re.compile(rf"{SECRET}|[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]")
 
 
 def planted(value: Any, everywhere: bool, key: str = "", parent: str = "") -> Any:
@@ -71,7 +72,11 @@ def planted(value: Any, everywhere: bool, key: str = "", parent: str = "") -> An
         return value
     if key == "namespace" or (key == "name" and "ontainer" in parent):
         return value if value == "kube-system" else MARK + value
-    if IDENTIFIER.fullmatch(value) and key not in ("message", "note") and parent != "annotations":
+    if (
+        (key == "schedule" or IDENTIFIER.fullmatch(value))
+        and key not in ("message", "note")
+        and parent != "annotations"
+    ):
         return MARK + value if everywhere else value
     return f"{value} {MARK}"
 
@@ -113,6 +118,14 @@ def check_shell(command: str) -> None:
         raise AssertionError(command)
 
 
+def check_data(data: Any) -> None:
+    strings = set(strings_of(data))
+    check_text("\n".join(text for _, text in strings))
+    for key, text in strings:
+        if key in ("commands", "next"):
+            check_shell(text)
+
+
 def check(formats: Formats, *names: str) -> str:
     """Return the text of the first format."""
     texts = {name: formats.render(name) for name in names}
@@ -124,9 +137,8 @@ def check(formats: Formats, *names: str) -> str:
     outside_code = re.sub(r"(?s)```.*?```", "", texts.get("markdown", ""))
     assert "<img" not in outside_code and "[a](" not in re.sub("<summary>.*</summary>", "", outside_code)
     ElementTree.fromstring(texts.get("junit", "<none/>"))
-    for key, command in strings_of(json.loads(texts.get("json", "{}"))):
-        if key in ("commands", "next"):
-            check_shell(command)
+    for name in texts.keys() & {"json", "sarif"}:
+        check_data(json.loads(texts[name]))
     return texts[names[0]]
 
 
@@ -137,14 +149,13 @@ def check_notifications(result: DiagnosisResult) -> None:
         workload = Workload(
             MARK, diagnosis.kind, diagnosis.namespace, diagnosis.name, "problem", 0, 0, 0, problem=problem
         )
-        check_text(json_bytes(workload).decode())
+        check_data(json.loads(json_bytes(workload)))
         check(state_formats(MARK, [workload], now), "text", "json")
         alerts = (FiringAlert(MARK, "critical", now, MARK),)
         thread = Thread("1", "page", now, now, alerts, Notified(now, 1, False, None, MARK, (), ()))
         sent = [notification_of(Message("firing", thread), Situation(MARK, alerts, workload), now, MARK, "")]
-        slack = json.dumps(slack_message(sent))
-        check_text("".join((json.dumps(sent), slack, text_of(sent), *mail_headers(sent, "example.com").values())))
-        assert "<img" not in slack
+        check_data([sent, slack := slack_message(sent), text_of(sent), mail_headers(sent, "example.com")])
+        assert "<img" not in json.dumps(slack)
 
 
 @pytest.mark.parametrize("part", range(8))
@@ -152,7 +163,13 @@ def test_diagnoses(part: int) -> None:
     shown, leaks = 0, []
     for number, path in enumerate(CASES[part::8]):
         for everywhere in (False, True) if number % 8 == 0 else (False,):
-            result = diagnose_evidence(evidence_of(path, everywhere), DiagnosisRequest(everywhere=True))
+            try:
+                result = diagnose_evidence(evidence_of(path, everywhere), DiagnosisRequest(everywhere=True))
+            except TargetError:  # it has no workload
+                continue
+            # One object for each combination of causes: the others have the same sentences.
+            by_causes = {tuple(finding.cause for finding in d.findings): d for d in reversed(result.diagnoses)}
+            result = replace(result, diagnoses=tuple(reversed(by_causes.values())))
             formats = diagnosis_formats(result, verbose=True)
             try:
                 shown += "marker" in check(formats, "text", "json", "markdown", "html", *["yaml"] * everywhere)
@@ -189,7 +206,7 @@ def test_a_rehearsal() -> None:
 
 
 def test_the_checks_find_what_they_look_for() -> None:
-    for leak in (MARK, json.dumps(MARK.partition("<")[0]), "u:zq9zq"):
+    for leak in (MARK, MARK.partition("<")[0], "u:zq9zq"):
         with pytest.raises(AssertionError):
             check_text(leak)
     for command in (f"kubectl get {MARK}", f'kubectl get "{MARK}"'):

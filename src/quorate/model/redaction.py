@@ -122,7 +122,7 @@ _FORMS = (
     # Variables of a container, as JSON, YAML and Go write them
     (
         "value",
-        rf"""(?:PASS(?:WORD|WD)?|PWD|SECRET|TOKEN|_KEY)\\?["']?,?\s{{0,40}}\\?["']?[Vv]alue\\?["']?: ?(?!,){_ARGUMENT}""",
+        rf"""(?:PASS(?:WORD|WD)?|PWD|SECRET|TOKEN|_KEY)\\?["']?,?[\s+-]{{0,40}}\\?["']?[Vv]alue\\?["']?: ?(?!,){_ARGUMENT}""",
     ),
     # Short options
     (" -p", rf"\b(?:mysql|mariadb)[\w-]{{0,12}} [^\n|;]{{0,200}}?(?<= )-p{_ARGUMENT}"),

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, TextIO
 
-from quorate.model.redaction import printable, sanitize
+from quorate.model.redaction import printable, redact, sanitize
 from quorate.report import terminal
 from quorate.report.document import Block, Document, Paragraph, Span, Style
 
@@ -81,7 +81,7 @@ def print_diff(diff: str, *, err: bool = False) -> None:
     if isinstance(stream, io.TextIOWrapper):
         stream.reconfigure(errors="surrogateescape")
     parts = re.split(r"(\r(?=\n)|[\udca0-\udcff]+)", diff)
-    stream.write("".join(part if number % 2 else sanitize(part) for number, part in enumerate(parts)))
+    stream.write(redact("".join(part if number % 2 else printable(part) for number, part in enumerate(parts))))
 
 
 def is_terminal(err: bool = False) -> bool:

@@ -95,8 +95,9 @@ def _result(result: Result, run: Run) -> Obj:
     finding, subject = result.finding, result.finding.subject
     # GitHub refuses a result without a file. An object of a cluster or a pipe has its name in that place.
     name = "/".join(filter(None, (subject.namespace, subject.kind, subject.name)))
+    place = redact(result.place)  # as an address it would not be recognised
     location = {
-        "physicalLocation": _location(normpath(run.folder / result.place) if result.place else name, run.root),
+        "physicalLocation": _location(normpath(run.folder / place) if place else redact(name), run.root),
         "logicalLocations": [{"name": subject.name, "fullyQualifiedName": name, "kind": "resource"}],
     }
     kind = "inSource" if result.is_annotated else "external"
@@ -117,7 +118,7 @@ def _result(result: Result, run: Run) -> Obj:
 def _location(place: str, root: PurePath) -> Obj:
     match = re.fullmatch(r"(.+):(\d+)", place)
     file, line = match.groups() if match else (place, "1")
-    path = PurePath(redact(file))  # after the encoding it would not be recognised
+    path = PurePath(file)
     if path.is_absolute() and path.is_relative_to(root):
         path = path.relative_to(root)
     address = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")

@@ -1,0 +1,34 @@
+"""What is printed has no secrets and no control characters."""
+
+import io
+
+import pytest
+
+from quorate.report import output
+
+UNSAFE, SAFE = "a\x1b]0;title\x07 [red]password=b", "a [red]password=***"
+
+
+@pytest.mark.parametrize("colours", [False, True])
+def test_each_way_to_print(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, colours: bool) -> None:
+    monkeypatch.setenv("FORCE_COLOR", "1") if colours else monkeypatch.delenv("FORCE_COLOR", raising=False)
+    monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
+    output.echo(UNSAFE, style="bad")
+    output.say(UNSAFE)
+    output.print_diff(UNSAFE)
+    output.print_data([UNSAFE], "json")
+    output.LossyOutput()(UNSAFE)
+    assert output.confirm(UNSAFE)
+    output.warn(UNSAFE)
+    out, err = capsys.readouterr()
+    assert (out.count(SAFE), err.count(SAFE)) == (6, 1) and "title" not in out + err
+
+
+def test_exact_text_keeps_only_its_secrets(capsys: pytest.CaptureFixture[str]) -> None:
+    output.echo(UNSAFE, redact=False)
+    assert capsys.readouterr().out == "a [red]password=b\n"
+
+
+def test_a_diff_keeps_its_line_ends(capsys: pytest.CaptureFixture[str]) -> None:
+    output.print_diff(" - name: DB_PASSWORD\r\n   value: a\r\n+b\rc\r\n")
+    assert capsys.readouterr().out == " - name: DB_PASSWORD\r\n   value: ***\r\n+b\ufffdc\r\n"
