@@ -174,6 +174,11 @@ def test_data() -> None:
     }
 
 
+def test_a_command_in_data_cannot_write_the_mask() -> None:
+    kept, masked = sanitize_data({"commands": ["kubectl get pods", "kubectl set env sts/db PASSWORD=a"]})["commands"]
+    assert kept == "kubectl get pods" and masked.splitlines()[1:] == ["# kubectl set env sts/db PASSWORD=***"]
+
+
 PIECES = st.sampled_from(
     ["password=", "password '", "a://b:", "@", "'", '"', "\\", " ", ";marker", "\x1b]", "\x07", "\x1b\\", "x"]
 )

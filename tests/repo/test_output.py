@@ -13,7 +13,7 @@ LIBRARIES = {"rich", "jinja2", "markupsafe", "junitparser"}
 HARMLESS = {"isatty", "flush", "fileno"}
 EXCEPTIONS = {
     "cli/main.py": "it discards the streams when their reader has ended",
-    "simulator/server/app.py": "the traceback of a bug in the simulator, which lies below quorate.report",
+    "simulator/server/api.py": "the traceback of a bug in the simulator, which lies below quorate.report",
     "watch/questions/child.py": "stdout is a pipe to the parent process",
     "sources/cluster/exec_plugin.py": "a login plugin may talk to its user",
 }

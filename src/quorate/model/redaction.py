@@ -16,6 +16,7 @@ from typing import Any
 from quorate.kube.lazy_regex import lazy_regex
 
 MASK = "***"
+MASKED_NOTE = f"# {MASK} stands for a secret. Put its value back before you use this."
 
 # Neither expression removes a quote or a backslash that escapes one: the quoting of a shell command must stay as it is.
 _ESCAPE_SEQUENCE = lazy_regex(
@@ -167,10 +168,18 @@ def redact(text: str) -> str:
     return _redact_cached(text) if len(text) <= 2000 else _redact(text)
 
 
+def sanitize_code(code: str, *, is_command: bool = True) -> str:
+    """Sanitize what people paste. A command that loses a secret is commented out: it would overwrite the secret with MASK."""
+    text = printable(code)
+    if (masked := redact(text)) == text:
+        return text
+    return "\n".join((MASKED_NOTE, *(f"# {line}" if is_command else line for line in masked.split("\n"))))
+
+
 def sanitize_data(value: Any, name: str = "") -> Any:
     """Return dicts, dataclasses, lists and scalars as plain data, with every key and string sanitized. `name`: the value's key."""
     if isinstance(value, str):
-        return MASK if is_secret(name, value) else sanitize(value)
+        return MASK if is_secret(name, value) else sanitize_code(value) if name == "commands" else sanitize(value)
     if is_dataclass(value):
         value = {field.name: getattr(value, field.name) for field in fields(value)}
     if isinstance(value, Mapping):
@@ -181,7 +190,7 @@ def sanitize_data(value: Any, name: str = "") -> Any:
             )
             for key, item in value.items()
         }
-    return [sanitize_data(item) for item in value] if isinstance(value, list | tuple) else value
+    return [sanitize_data(item, name) for item in value] if isinstance(value, list | tuple) else value
 
 
 def is_secret(name: str, value: str) -> bool:

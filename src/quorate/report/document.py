@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal, TypeAlias
 
-from quorate.model.redaction import MASK, printable, redact, sanitize
+from quorate.model.redaction import sanitize, sanitize_code
 
 Style = Literal["", "strong", "dim", "code", "good", "warning", "bad", "info"]
 Fold = Literal["", "open", "closed"]
@@ -20,7 +20,6 @@ STATUS_STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("note", "progressing", "changing"), "info"),
 }
 """The verdicts, severities and states of all commands. Others are dim."""
-MASKED_NOTE = f"# {MASK} stands for a secret. Put its value back before you use this."
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,12 +64,7 @@ class Code:
 
     @property
     def lines(self) -> list[str]:
-        """The sanitized lines. A command that has lost a secret is commented out: it would overwrite that with the mask."""
-        text = printable(self.text).rstrip("\n")
-        lines = redact(text).split("\n")
-        if "\n".join(lines) == text:
-            return lines
-        return [MASKED_NOTE, *(f"# {line}" if self.language == "sh" else line for line in lines)]
+        return sanitize_code(self.text.rstrip("\n"), is_command=self.language == "sh").split("\n")
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,8 @@ from urllib.parse import quote, urlsplit
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
-from quorate.report.document import Code, plain
+from quorate.model.redaction import sanitize_code
+from quorate.report.document import plain
 from quorate.watch.notify.incident import Message, Thread
 from quorate.watch.notify.situation import FiringAlert, Situation
 from quorate.watch.notify.subjects import FOREIGN
@@ -92,7 +93,7 @@ def _finding(problem: Problem) -> Obj:
         name: one_line(getattr(problem, name)) for name in ("cause", "title", "headline", "remedy", "risk", "diagnose")
     }
     # A command is never cut: half of one may do something else.
-    commands = ["\n".join(Code(command).lines) for command in problem.commands]
+    commands = [sanitize_code(command) for command in problem.commands]
     lists = {"evidence": [*map(one_line, problem.evidence)], "others": [*map(one_line, problem.others)]}
     return {**texts, **lists, "commands": commands, "since": time_text(problem.since)}
 
