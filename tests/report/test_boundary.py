@@ -28,7 +28,7 @@ from quorate.audit.report.report import Report
 from quorate.diagnose.report.formats import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import TargetError
-from quorate.drills.drill import default_drills
+from quorate.drills.drill_file import default_drills
 from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, LogKey
