@@ -39,7 +39,8 @@ def test_an_ingress_with_a_placeholder_is_skipped(etcd, rehearse) -> None:
 def test_a_budget_without_a_spec_selects_nothing(etcd, rehearse) -> None:
     etcd.more.append({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "x"}})
     report = rehearse(etcd, "node-drain", prove=True)
-    assert report.warnings == ("a.yaml:1: PodDisruptionBudget x selects none of the pods in these manifests",)
+    (warning,) = report.warnings
+    assert warning.startswith("a.yaml:1: PodDisruptionBudget x: it selects none of the pods in these manifests")
 
 
 def test_a_set_that_is_not_supported(etcd, rehearse) -> None:
@@ -245,5 +246,5 @@ def test_a_storage_class_replaces_the_built_in_one(etcd, rehearse) -> None:
     etcd.without_spread()
     report = rehearse(etcd, "zone-loss", prove=True)
     assert report.outcomes[0].verdict == "fail"
-    assert [p.fix.ids for p in report.fix_evaluation.fixes] == [{"spread", "zones"}]
+    assert [p.proposal.ids for p in report.fix_evaluation.fixes] == [{"spread", "zones"}]
     assert "uses a simulated driver instead of ebs.csi.aws.com" in report.warnings[0]

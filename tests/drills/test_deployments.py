@@ -14,7 +14,7 @@ from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.strategic import apply_strategic_patch, strategic_difference
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED, is_rehearsed
-from quorate.rehearse.fixes import storage
+from quorate.rehearse.fixes import combine, snippet
 from quorate.rehearse.recording import recorded_drills
 
 Obj = dict[str, Any]
@@ -88,8 +88,8 @@ def test_a_claim_that_is_missing_is_taken_for_a_disk(rehearse: Any) -> None:
 def test_the_fix_is_the_strategy(rehearse: Any) -> None:
     obj = {**MYSQL, "spec": {**MYSQL["spec"], "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1}}}}
     (fix,) = rehearse([CLAIM, obj], "rolling-update", prove=True).fix_evaluation.fixes
-    (change,) = fix.fix.changes
-    assert change.snippet["spec"] == {"strategy": {"type": "Recreate", "rollingUpdate": None}}
+    (change,) = fix.proposal.fix.edits
+    assert snippet(change)["spec"] == {"strategy": {"type": "Recreate", "rollingUpdate": None}}
     assert [(c.before, c.after) for c in fix.improvements] == [("fail", "degraded")]
 
 
@@ -100,12 +100,12 @@ def test_data_without_a_claim_is_gone_with_the_pod(rehearse: Any) -> None:
     (outcome,) = report.outcomes
     assert outcome.lost_writes and "lost with the pods, since they have no volumes" in outcome.why
     (fix,) = report.fix_evaluation.fixes
-    claim, workload = (c.new for c in fix.fix.changes)
+    claim, workload = (c.new for c in fix.proposal.fix.edits)
     assert claim["kind"] == "PersistentVolumeClaim" and "emptyDir" not in str(workload)
     assert workload["spec"]["strategy"] == {"type": "Recreate"}
     kind = by_kind("apps/v1", "Deployment")
     assert kind is not None
-    assert apply_strategic_patch(kind.type, server, fix.fix.changes[1].snippet)["spec"] == workload["spec"]
+    assert apply_strategic_patch(kind.type, server, snippet(fix.proposal.fix.edits[1]))["spec"] == workload["spec"]
     (outcome,) = rehearse([claim, workload], "pod-delete").outcomes
     assert (outcome.verdict, outcome.lost_writes) == ("degraded", 0)
 
@@ -120,7 +120,7 @@ def test_two_deployments_on_one_volume(rehearse: Any) -> None:
     second["metadata"]["name"] = second["spec"]["template"]["metadata"]["labels"]["app"] = "reports"
     second["spec"]["selector"] = {"matchLabels": {"app": "reports"}}
     report = rehearse([CLAIM, own, first, second], "node-drain", prove=True)
-    assert any("db and reports share the volume of claim files (ReadWriteOnce)" in w for w in report.warnings)
+    assert any("it shares claim files, which is ReadWriteOnce, with deployment/reports" in w for w in report.warnings)
     outcome = report.outcomes[0]
     assert outcome.verdict == "fail" and "waits for the volume of claim files, which reports-" in outcome.why
     assert all("node-drain" not in str(f.improvements) for f in report.fix_evaluation.fixes)
@@ -131,8 +131,8 @@ def test_data_in_a_directory_with_the_host_name(rehearse: Any) -> None:
     report = rehearse([CLAIM, queue], "pod-delete", prove=True)
     assert "lost with the host name" in report.outcomes[0].why
     (fix,) = report.fix_evaluation.fixes
-    (change,) = fix.fix.changes
-    assert change.snippet["spec"]["template"]["spec"] == {"hostname": "db"}
+    (change,) = fix.proposal.fix.edits
+    assert snippet(change)["spec"]["template"]["spec"] == {"hostname": "db"}
     assert rehearse([CLAIM, change.new], "pod-delete").outcomes[0].lost_writes == 0
 
 
@@ -150,9 +150,9 @@ def test_a_new_volume_is_mounted_where_the_data_is(image: str, directory: str) -
     old["metadata"]["annotations"] = {REHEARSED: "true"}
     old["spec"]["template"]["spec"]["volumes"] = []
     old["spec"]["template"]["spec"]["containers"][0]["volumeMounts"] = []
-    fix = storage.propose((Manifest("a.yaml:1", old),), 0)
+    fix = combine((Manifest("a.yaml:1", old),), "db", ["storage"])
     assert fix is not None
-    new = fix.changes[-1].new
+    new = fix.fix.edits[-1].new
     mounts = new["spec"]["template"]["spec"]["containers"][0]["volumeMounts"]
     assert [m["mountPath"] for m in mounts] == [directory]
     kind = by_kind("apps/v1", "Deployment")

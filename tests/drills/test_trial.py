@@ -92,7 +92,7 @@ def test_a_revert_is_blocked_under_ordered_ready(etcd, rehearse) -> None:
     report = rehearse(etcd, "bad-update", prove=True)
     assert verdicts(report) == {"bad-update": "degraded"}
     assert why(report) == "the revert was blocked: etcd-2 had to be deleted manually"
-    assert [p.fix.id for p in report.fix_evaluation.fixes] == ["parallel"]
+    assert [p.proposal.id for p in report.fix_evaluation.fixes] == ["parallel"]
     assert "fail" not in {outcome.verdict for outcome in report.outcomes}
 
 
@@ -205,7 +205,7 @@ def test_etcd_admits_no_member_that_has_lost_its_disk(etcd, rehearse) -> None:
     assert "somebody must remove the member" in why(rehearse(etcd, "volume-loss"))
     report = rehearse(etcd.without_claims(), "pod-delete", prove=True)
     assert report.outcomes[0].recovery is None and "waits for a person: remove the member" in why(report)
-    assert [f.fix.id for f in report.fix_evaluation.fixes] == ["storage"]
+    assert [f.proposal.id for f in report.fix_evaluation.fixes] == ["storage"]
 
 
 def test_without_claims_and_spread_a_dead_node_takes_the_data(etcd, rehearse) -> None:
@@ -215,7 +215,7 @@ def test_without_claims_and_spread_a_dead_node_takes_the_data(etcd, rehearse) ->
     assert (
         outcome.why == f"{outcome.lost_writes} acknowledged writes were lost with the pods, since they have no volumes"
     )
-    assert report.fix_evaluation.fixes[0].fix.id == "spread+storage"
+    assert report.fix_evaluation.fixes[0].proposal.id == "spread+storage"
 
 
 def test_whenscaled_delete_costs_a_resync(etcd, rehearse) -> None:
@@ -320,7 +320,7 @@ def test_members_that_cannot_find_each_other_never_recover(etcd, rehearse) -> No
     assert verdicts(report) == {"zone-loss": "fail", "rolling-update": "pass"}
     lost = report.outcomes[0]
     assert lost.recovery is None and "the members cannot find each other: Service etcd" in lost.why
-    assert any("publishes only ready members" in w for w in report.warnings)
+    assert any("names only ready ones" in w for w in report.warnings)
 
 
 @pytest.mark.parametrize("spread", [True, False])
@@ -331,8 +331,8 @@ def test_members_find_each_other_at_the_first_start_with_the_fixes(etcd, rehears
     del etcd.service["spec"]["publishNotReadyAddresses"]
     report = rehearse(etcd, "zone-loss", prove=True)
     evaluation = report.fix_evaluation
-    assert {f.fix.id for f in evaluation.fixes} == ({"publish"} if spread else {"publish", "spread"})
-    publish = next(f for f in evaluation.fixes if f.fix.id == "publish")
+    assert {f.proposal.id for f in evaluation.fixes} == ({"publish"} if spread else {"publish", "spread"})
+    publish = next(f for f in evaluation.fixes if f.proposal.id == "publish")
     assert ("restart-all", "never recovers", "pass") in [(c.drill, c.before, c.after) for c in publish.improvements]
     assert any(c.new["kind"] == "Service" and c.new["spec"]["publishNotReadyAddresses"] for c in evaluation.changes)
     assert what_to_do(report).startswith("To do: apply") and "first start" not in what_to_do(report)

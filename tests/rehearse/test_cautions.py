@@ -6,7 +6,7 @@ import yaml
 from quorate.model.application import applications_of
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload
-from quorate.rehearse.cautions import cautions
+from quorate.rehearse.cautions import cautions, warning_text
 from quorate.rehearse.report.formats import rehearsal_formats
 
 
@@ -14,7 +14,7 @@ def warnings_for(etcd) -> list[str]:
     docs = etcd.docs()
     given = [Manifest(f"a.yaml:{i + 1}", d) for i, d in enumerate(docs)]
     specs = applications_of([Workload(d, docs) for d in docs if d["kind"] == "StatefulSet"])
-    return list(cautions(given, [w for s in specs for w in s.workloads]))
+    return [warning_text(finding) for finding in cautions(given, specs)]
 
 
 def test_the_good_example_has_no_warnings(etcd) -> None:
@@ -30,34 +30,34 @@ def headed(etcd) -> None:
     [
         (
             lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
-            "a.yaml:1: Service etcd publishes only ready members (no publishNotReadyAddresses)",
+            "a.yaml:3: StatefulSet etcd: members need each other to become ready, but Service etcd names only ready ones",
         ),
-        (headed, "a.yaml:1: Service etcd is not headless (clusterIP: None)"),
+        (headed, "a.yaml:3: StatefulSet etcd: its governing Service etcd is not headless"),
         (
             lambda e: e.budget["spec"]["selector"]["matchLabels"].update(tier="db"),
-            "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests",
+            "a.yaml:2: PodDisruptionBudget etcd: with tier=db it selects no pod",
         ),
         (
             lambda e: e.budget["metadata"].update(namespace="other"),
-            "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests",
+            "a.yaml:2: PodDisruptionBudget etcd: it selects none of the pods in these manifests",
         ),
         (
             lambda e: e.more.append({**e.budget, "metadata": {"name": "again"}}),
-            "a.yaml:4: the pods of etcd have 2 PodDisruptionBudgets, again and etcd: no pod with more than one can be evicted",
+            "a.yaml:3: PodDisruptionBudget etcd: it selects the pods of statefulset/etcd, as budget again does",
         ),
         (
             lambda e: e.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0].update(
                 labelSelector={"matchExpressions": [{"key": "app", "operator": "In", "values": ["etcd"]}]}
             ),
-            "a.yaml:3: podAntiAffinity of etcd over kubernetes.io/hostname selects none of the pods in these manifests",
+            "a.yaml:3: StatefulSet etcd: its anti-affinity over nodes selects no pod",
         ),
         (
             lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
-            "a.yaml:3: topologySpreadConstraints of etcd over topology.kubernetes.io/zone selects none",
+            "a.yaml:3: StatefulSet etcd: its spread constraint over zones selects no pod",
         ),
         (
             lambda e: e.spec.pop("podManagementPolicy"),
-            "a.yaml:3: the configuration of etcd-0 names all members, but OrderedReady creates etcd-1 only when etcd-0 is ready",
+            "a.yaml:3: StatefulSet etcd: etcd-0 needs its peers to become ready, but OrderedReady creates them only then",
         ),
     ],
 )
@@ -84,8 +84,8 @@ def test_rules_that_select_no_pods_do_not_spread_members(etcd, rehearse) -> None
         term["labelSelector"] = {"matchLabels": {"app": "etcd"}}
     del etcd.pod["topologySpreadConstraints"]
     report = rehearse(etcd, "node-crash", prove=True)
-    assert report.outcomes[0].verdict == "fail" and [p.fix.id for p in report.fix_evaluation.fixes] == ["spread"]
-    assert report.warnings[0].endswith("selects none of the pods in these manifests")
+    assert report.outcomes[0].verdict == "fail" and [p.proposal.id for p in report.fix_evaluation.fixes] == ["spread"]
+    assert [f.check for f in report.cautions] == ["spread-selects-nothing"]
 
 
 def test_members_that_look_for_each_other_need_the_governing_service(etcd) -> None:
@@ -103,12 +103,12 @@ def test_a_missing_governing_service_is_the_thing_to_do(etcd, rehearse) -> None:
     service, etcd.service = etcd.service, {}
     report = rehearse(etcd, "pod-delete")
     (warning,) = report.warnings
-    assert warning.startswith(
-        "a.yaml:2: Service etcd is not in these manifests: without it the names of etcd's members"
-    )
+    assert warning.startswith("a.yaml:2: StatefulSet etcd: its governing Service etcd is not in these manifests")
     text = rehearsal_formats(report).render("table", 120)
     assert text.endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")
     added = yaml.safe_load(warning.partition("Add: ")[2])
-    assert added["spec"].items() <= {**service["spec"]}.items()
+    assert all(
+        added["spec"][key] == service["spec"][key] for key in ("clusterIP", "publishNotReadyAddresses", "selector")
+    )
     etcd.service = added
     assert rehearse(etcd, "pod-delete").warnings == ()

@@ -7,7 +7,7 @@ import pytest
 from quorate.drills.runner import DrillRunner
 from quorate.drills.steps import definitions
 from quorate.drills.trial import Trial
-from quorate.rehearse.fixes import proposers
+from quorate.rehearse.fixes import PROPOSERS
 from quorate.rehearse.related_sets import related_sets
 
 
@@ -66,7 +66,7 @@ def test_the_effort_grows_with_the_number_of_sets_not_with_its_square(etcd, rehe
     for_one = len(drills)
     drills.clear()
     report = rehearse([*renamed(docs, "a"), *renamed(docs, "b")], "node-drain", prove=True)
-    assert {f.fix.workload for f in report.fix_evaluation.fixes} == {"a", "b"}
+    assert {f.proposal.workload for f in report.fix_evaluation.fixes} == {"a", "b"}
     with_all_fixes = 1
     assert (drills.count("a"), drills.count("b")) == (for_one + with_all_fixes, for_one + with_all_fixes)
 
@@ -81,7 +81,7 @@ def test_unrelated_sets_are_deployed_together_only_once_the_fixes_are_known(etcd
     monkeypatch.setattr(Trial, "__call__", counted)
     docs = etcd.without_budget().docs()
     report = rehearse([*renamed(docs, "a"), *renamed(docs, "b")], "node-drain", prove=True)
-    assert {f.fix.workload for f in report.fix_evaluation.fixes} == {"a", "b"}
+    assert {f.proposal.workload for f in report.fix_evaluation.fixes} == {"a", "b"}
     assert set(deployed[:-1]) == {"a", "b"} and deployed[-1] == "ab"
 
 
@@ -96,7 +96,7 @@ def test_fixes_are_tried_with_those_of_the_applications_that_they_need(etcd, reh
         "env": [{"name": name, "value": value} for name, value in env.items()],
     }
     evaluation = rehearse([*brokers, *store], "node-crash", prove=True).fix_evaluation
-    assert {(f.fix.workload, f.fix.id) for f in evaluation.fixes} == {("kafka", "spread"), ("zk", "spread")}
+    assert {(f.proposal.workload, f.proposal.id) for f in evaluation.fixes} == {("kafka", "spread"), ("zk", "spread")}
     assert {o.verdict for o in evaluation.remaining} == {"degraded"}
 
 
@@ -112,7 +112,7 @@ def test_servers_and_those_that_watch_them_are_each_spread_and_protected(etcd, r
         }
         del container["readinessProbe"]
     evaluation = rehearse([*servers, *watchers], "node-drain", "node-crash", prove=True).fix_evaluation
-    assert {(f.fix.workload, id) for f in evaluation.fixes for id in f.fix.ids} >= {
+    assert {(f.proposal.workload, id) for f in evaluation.fixes for id in f.proposal.ids} >= {
         ("cache", "spread"),
         ("sentinel", "spread"),
     }
@@ -120,7 +120,7 @@ def test_servers_and_those_that_watch_them_are_each_spread_and_protected(etcd, r
 
 
 def test_fixes_name_steps_that_exist() -> None:
-    named = {step for _, module in proposers() for step in getattr(module, "STEPS", ())}
+    named = {step for proposer in PROPOSERS.values() for step in proposer.steps}
     assert named and named <= definitions().keys()
 
 

@@ -45,7 +45,7 @@ def fix_of(chart: Chart) -> EvaluatedFix:
     evaluation = rehearsed(chart).fix_evaluation
     assert evaluation is not None
     (fix,) = evaluation.fixes
-    assert fix.fix.id == "budget" and fix.values is not None
+    assert fix.proposal.id == "budget" and fix.values is not None
     return fix
 
 
@@ -78,7 +78,7 @@ def test_the_values_of_a_subchart_stand_under_its_alias(tmp_path: Path) -> None:
 )
 def test_a_value_that_does_not_help_is_not_offered(tmp_path: Path, template: str) -> None:
     fix = fix_of(Chart(str(write_chart(tmp_path / "db", "db", template))))
-    assert fix.values.values == {} and fix.patches == fix.fix.changes
+    assert fix.values.values == {} and fix.patches == fix.proposal.fix.edits
     assert fix.values.heading == "chart db has no known value for this"
 
 
@@ -94,7 +94,7 @@ def test_no_values_that_give_each_member_a_zone_if_there_are_too_few(tmp_path: P
     evaluation = rehearsed(chart, drill="node-crash").fix_evaluation
     assert evaluation is not None
     (fix,) = evaluation.fixes
-    assert fix.fix.id == "spread" and fix.values is not None
+    assert fix.proposal.id == "spread" and fix.values is not None
     assert ("topology.kubernetes.io/zone" in str(fix.values.values)) == (replicas == 3)
 
 

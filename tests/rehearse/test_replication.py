@@ -9,6 +9,7 @@ import pytest
 from quorate.drills.drill_file import drills
 from quorate.model.manifests import Chart
 from quorate.rehearse.engine import Report
+from quorate.rehearse.fixes import Proposal
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
 from quorate.sources.manifests.reader import read_manifests
@@ -57,7 +58,7 @@ def test_values_that_copy_the_data_are_a_fix(tmp_path: Path, name: str, moves: b
     (fix,) = report.fix_evaluation.fixes
     assert fix.values is not None and fix.values.values["config"]["storage"]["collection"] == {"replication_factor": 2}
     assert [(c.before, c.after) for c in fix.improvements] == [("fail", "pass")]
-    assert ("empty volumes" in fix.fix.why) == moves
+    assert ("empty volumes" in fix.proposal.why) == moves
     assert what_to_do(report).splitlines() == ["To do: apply this fix. Then every drill passes."]
 
 
@@ -65,7 +66,9 @@ def test_fixes_for_the_old_architecture_are_an_alternative(tmp_path: Path) -> No
     report = rehearsed(tmp_path)
     assert report.fix_evaluation is not None
     (fix,) = report.fix_evaluation.fixes
-    other = replace(fix, fix=replace(fix.fix, id="spread", workload="copies"))
+    other = replace(
+        fix, proposal=Proposal("copies", (replace(fix.proposal.parts[0], check="spread"),), fix.proposal.fix)
+    )
     (db,) = report.workloads
     with_copies = replace(db, workloads=(*db.workloads, replace(db.workloads[0], name="copies")))
     both = replace(report, workloads=(with_copies,), fix_evaluation=replace(report.fix_evaluation, fixes=(fix, other)))

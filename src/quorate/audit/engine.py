@@ -1,15 +1,14 @@
 """The main path of an audit: detect, play, judge."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
+from quorate.audit.playing import Suspicion, play_all
 from quorate.audit.restarts import restart_risk
 from quorate.audit.result import AuditResult
 from quorate.audit.unjudged import unjudged
 from quorate.checks import check_named
 from quorate.checks.check import Check
-from quorate.checks.resources import SETS
 from quorate.checks.scope import Scope, scopes_of
 from quorate.checks.trial import Simulator
 from quorate.drills.trial import Mapper
@@ -47,7 +46,7 @@ def audit(
     unknown: list[Finding] = []
     for number, scope in enumerate(scopes):
         on_progress(f"{number} of {len(scopes) - 1} namespaces checked")
-        for found in (f for check in checks for f in _detect(check, scope)):
+        for found in (f for check in checks for f in check.run(scope)):
             if found.is_undecided:
                 unknown.append(found)
             else:
@@ -70,17 +69,6 @@ def audit(
         tuple(w.ref for s in scopes for w in s.workloads),
         given.remarks,
     )
-
-
-def _detect(check: Check, scope: Scope) -> Iterator[Finding]:
-    if scope.is_live and (unread := [r for r in check.needs if not scope.was_read(r)]):
-        if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
-            yield replace(scope.unread(unread[0]), check=check.id)
-        return
-    try:
-        yield from check.detect(scope)
-    except MALFORMED_ERRORS as error:
-        yield undecided(scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})", check=check.id)
 
 
 def _unproven(suspicion: Suspicion, proof: Proof) -> Finding | None:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.audit.equal_trials import fingerprinter
+from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
 from quorate.drills.errors import RehearsalError
@@ -12,10 +13,6 @@ from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.finding import Finding, Proof, Unknown
 from quorate.model.fix import Edit, ObjectRef
-
-MALFORMED = "an object is not as the API defines it"
-MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)
-"""What an object with a wrong shape causes in a check. One such object must not end the audit of all others."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Literal
 
-from quorate.audit.playing import MALFORMED_ERRORS
+from quorate.checks.check import MALFORMED_ERRORS
 from quorate.checks.resources import (
     AUTOSCALERS,
     BUDGETS,

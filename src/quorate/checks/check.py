@@ -7,9 +7,13 @@ from typing import Any
 
 from quorate.checks.resources import SETS
 from quorate.checks.scope import Scope
-from quorate.model.finding import Finding, Severity
+from quorate.model.finding import Finding, Severity, undecided
 
 Detect = Callable[[Scope], Iterable[Finding]]
+
+MALFORMED = "an object is not as the API defines it"
+MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)
+"""What an object with a wrong shape causes in a check. One such object must not end the audit of all others."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +49,17 @@ class Check:
     def detect(self, scope: Scope) -> Iterator[Finding]:
         """Yield its findings in a namespace, also the undecided ones. Nothing is simulated."""
         return (replace(finding, check=self.id, title=self.title) for finding in self.function(scope))
+
+    def run(self, scope: Scope) -> Iterator[Finding]:
+        """Like `detect`, but it is undecided if what it needs was not read, or if an object is malformed."""
+        if scope.is_live and (unread := [r for r in self.needs if not scope.was_read(r)]):
+            if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
+                yield replace(scope.unread(unread[0]), check=self.id)
+            return
+        try:
+            yield from self.detect(scope)
+        except MALFORMED_ERRORS as error:
+            yield undecided(scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})", check=self.id)
 
 
 def check(id: str, title: str, **declaration: Any) -> Callable[[Detect], Check]:

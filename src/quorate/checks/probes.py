@@ -7,11 +7,12 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks.check import check
-from quorate.checks.network.names import is_headless, member_name_in_use
+from quorate.checks.health_checks import add_readiness_probe, probed_containers
+from quorate.checks.network.names import PUBLISH, is_headless, member_name_in_use
 from quorate.checks.resources import PODS
 from quorate.checks.rollouts import container_field, restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Comparison, Simulation, Trial, drill_runner, last_member, proposed_changes, restarts
+from quorate.checks.trial import Comparison, Simulation, Trial, drill_runner, last_member, restarts
 from quorate.diagnose.case import plural
 from quorate.drills import steps
 from quorate.drills.member_sets import main_container
@@ -23,12 +24,10 @@ from quorate.kube.times import duration_text, parse_duration
 from quorate.model.application import MIN_START, who_must_serve
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknown, refuted
-from quorate.model.fix import Edit, Fix, apply_actions, edit, edit_container, edit_pod_spec
+from quorate.model.fix import Edit, Fix, Patch, apply_actions, edit, edit_container, edit_pod_spec
 from quorate.model.pod_state import exit_of
 from quorate.model.wording import join_words, short_duration
 from quorate.model.workload import SETTINGS, is_rehearsed, title_of
-from quorate.rehearse.fixes import readiness, startup
-from quorate.rehearse.fixes.startup import HANDLERS
 from quorate.simulator.nodes.simulated import sync
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of
@@ -56,6 +55,22 @@ class SlowStart:
     source: str
     is_certain: bool = True
     was_seen: bool = False
+
+
+HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
+STARTUP_PERIOD, LEAST_STARTUP = 10, 10 * MINUTE
+"""Of a startup probe that is proposed: the seconds between its tries, and how long it waits at least."""
+
+
+def add_startup_probe(workload: Obj, container: Obj, allowed: Duration = LEAST_STARTUP) -> Patch:
+    """Return the edit with which no probe kills the container for so long. Its startup probe asks what its liveness probe does."""
+    probe = container.get("startupProbe")
+    if not probe:
+        asked = {k: v for k, v in container["livenessProbe"].items() if k in (*HANDLERS, "timeoutSeconds")}
+        probe = {**asked, "periodSeconds": STARTUP_PERIOD}
+    return edit_container(
+        workload, container["name"], {"startupProbe": {**probe, "failureThreshold": allowed // period_of(probe)}}
+    )
 
 
 def first_killing_probe(container: Obj) -> str:
@@ -171,12 +186,12 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
         application, lacking = first.application, [w for w in first.peers if _is_ready_at_once(w)]
         if application is None or application.is_single or not lacking:
             continue
-        proposed = [proposed_changes(readiness.propose, w) for w in lacking]
+        proposed = [add_readiness_probe(w, application) for w in lacking]
         if not any(proposed) and not application.holds_data:
             continue
         workload, container = lacking[0], main_container(lacking[0].obj)
         names = join_words(w.ref.name for w in lacking)
-        changes = tuple(c for own in proposed for c in own) if all(proposed) else ()
+        changes = tuple(filter(None, proposed)) if all(proposed) else ()
         any_probes = tuple(
             edit_container(w.obj, main_container(w.obj)["name"], {"readinessProbe": ANY_PROBE}) for w in lacking
         )
@@ -207,7 +222,7 @@ def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...])
     first, names = lacking[0], join_words(w.ref.name for w in lacking)
     assert first.application is not None
     services = {s["metadata"]["name"]: s for w in lacking if (s := _service_that_would_hide(w)) is not None}
-    published = tuple(edit(s, {"spec": {"publishNotReadyAddresses": True}}) for s in services.values())
+    published = tuple(edit(s, PUBLISH) for s in services.values())
     title = f"give {names} a readiness probe that asks the member itself"
     title += f", and set publishNotReadyAddresses in Service {join_words(services)}" if services else ""
     fix = Fix(title, probes and probes + published, risk=restart_caveat(first))
@@ -234,7 +249,7 @@ def _service_that_would_hide(workload: AuditedWorkload) -> Obj | None:
 
 
 def _is_ready_at_once(workload: AuditedWorkload) -> bool:
-    has_probe = readiness.probed_containers(workload.obj)
+    has_probe = probed_containers(workload.obj)
     return not (
         has_probe or main_container(workload.obj).get("startupProbe") or workload.pod_spec.get("readinessGates")
     )
@@ -299,12 +314,8 @@ def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart)
     field = first_killing_probe(container)
     probe, kind = container[field], field.removesuffix("Probe")
     patience = duration_text(earliest_kill(probe))
-    allowed = max(startup.PERIOD * startup.FAILURES * SECOND, 3 * start.takes)
-    timeout = {k: v for k, v in probe.items() if k == "timeoutSeconds"}
-    new = probe if field == "startupProbe" else {**handler_of(probe), **timeout, "periodSeconds": startup.PERIOD}
-    change = edit_container(
-        workload.obj, container["name"], {"startupProbe": {**new, "failureThreshold": allowed // period_of(new)}}
-    )
+    allowed = max(LEAST_STARTUP, 3 * start.takes)
+    change = add_startup_probe(workload.obj, container, allowed)
     doubt = () if start.is_certain else ("whether the probe passes during such a start is not known",)
     return Finding(
         subject=workload.ref,

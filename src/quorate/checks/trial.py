@@ -20,12 +20,10 @@ from quorate.kube.clock import Instant
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.application import Application
 from quorate.model.finding import Proof, Severity, Simulated, refuted
-from quorate.model.fix import Create, Edit, ObjectRef, Patch, apply_actions, edit, edit_pod_spec
-from quorate.model.manifests import Manifest
+from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spec
 from quorate.model.wording import short_duration
 from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
 from quorate.rehearse.alerts.report import Alert
-from quorate.rehearse.fixes import Fix as RehearsedFix
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World
@@ -188,8 +186,6 @@ def consequence(outcome: Outcome, application: Application) -> str:
 
 # The objects with which a finding is played: its application, and no more, so that the effort does not grow with the namespace.
 
-Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
-
 
 def trial_objects(workload: AuditedWorkload, changes: Iterable[Edit] = ()) -> tuple[Obj, ...]:
     """Return the application of a workload as manifests, with all objects that these changes concern."""
@@ -264,15 +260,6 @@ def _with_valid_image(container: Obj) -> Obj:
     if not _has_invalid_image(container):
         return container
     return {**container, "image": re.sub(r"[^a-z0-9./:-]+", "x", container["image"].partition("@")[0].lower())}
-
-
-def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Edit, ...]:
-    """Return the changes that a module of quorate.rehearse.fixes proposes; none if it has no fix. It sees only the application."""
-    own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer, as_rehearsed(peer.obj))}
-    objects = list(own.values())
-    fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))
-    changes = fix.changes if fix is not None else ()
-    return tuple(Create.of(c.new) if c.position is None else Patch.between(objects[c.position], c.new) for c in changes)
 
 
 # What a play takes for granted, so that its proof can say it.

@@ -24,7 +24,6 @@ from quorate.model.application import Application, applications_of
 from quorate.model.manifests import Manifest, is_helm_test, name_of
 from quorate.model.wording import short_duration
 from quorate.model.workload import NO_JUDGEMENT, AnnotationError, Judgement, Workload, is_rehearsed, namespace_of
-from quorate.rehearse.cautions import cautions
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.world import World
 from quorate.software.recognition import SettingError
@@ -126,7 +125,6 @@ def deploy(
     if not specs:
         skipped = next((w for w in warnings if ": StatefulSet " in w), "")
         raise RehearsalError(skipped) if skipped else NothingToRehearseError(nothing_to_rehearse(manifests))
-    warnings += cautions(created, [w for s in specs for w in s.workloads])
     applications = [SimulatedApplication(world, s) for s in specs]
     by_title = {a.spec.title: a for a in applications}
     for application in applications:

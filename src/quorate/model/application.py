@@ -305,10 +305,6 @@ class Application:
         return bool(named and main.shared_claim and not has_name and not self.recognised.found(named))
 
     @property
-    def missing_services(self) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(w.missing_service for w in self.workloads if w.missing_service))
-
-    @property
     def has_volumes(self) -> bool:
         """Whether its members have volumes that outlive their pods."""
         return any(w.has_volumes for w in self.workloads)

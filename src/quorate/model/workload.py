@@ -268,21 +268,6 @@ class Workload:
         pattern = rf"(?:{re.escape(self.name)}-\d+|[)}}])\.{re.escape(name)}(?![-\w])"
         return name if name and self._mentions(pattern) else ""
 
-    @cached_property
-    def missing_service(self) -> str:
-        """The governing Service if it is not there although its members need it, else "".
-
-        They do if something uses names that resolve only with it, or if they form a group and have another Service.
-        """
-        name, software = self.obj["spec"].get("serviceName") or "", self.own.software
-        if not name or self.governing_service is not None:
-            return ""
-        is_group = (
-            software.known and software.leadership != "separate" and not software.members.any_name and self.replicas > 1
-        )
-        pattern = rf"[\w)}}]\.{re.escape(name)}(?![-\w])|hostname\s+(?:-[fd]|--fqdn|--domain)\b"
-        return name if (is_group and self.services) or self._mentions(pattern) else ""
-
     def _mentions(self, pattern: str) -> bool:
         """Whether the pod template or a ConfigMap contains it."""
         search = re.compile(pattern).search
@@ -482,6 +467,11 @@ def title_of(obj: Obj) -> str:
 def namespace_of(obj: Obj) -> str:
     """Return the namespace in a manifest, by default "default"."""
     return (obj.get("metadata") or {}).get("namespace") or "default"
+
+
+def namespace_field(obj: Obj) -> Obj:
+    """Return the metadata that puts a new object beside this one: none if its manifest names no namespace."""
+    return {key: value for key, value in obj["metadata"].items() if key == "namespace"}
 
 
 def pod_labels(obj: Obj) -> dict[str, str]:

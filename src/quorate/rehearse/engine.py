@@ -17,11 +17,14 @@ from quorate.drills.trial import (
     drill_tasks,
     run_drill,
 )
-from quorate.drills.verdict import Outcome
+from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
+from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
+from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
-from quorate.rehearse.fix_evaluation import FixEvaluation, evaluate_fixes
+from quorate.rehearse.cautions import cautions, warning_text
+from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
 
 if TYPE_CHECKING:
     from quorate.rehearse.alerts.report import AlertReport, DrillKey
@@ -39,6 +42,7 @@ class Report:
     places           title of a StatefulSet or Deployment -> its place
     samples          metrics of the drills that ran, if they were requested
     alerts           the alerts that would fire; None if no rules were given
+    cautions         findings about the manifests that no drill shows; `warnings` has them as text
     """
 
     seed: int
@@ -52,6 +56,35 @@ class Report:
     places: Mapping[str, str] = field(default_factory=dict)
     samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
     alerts: "AlertReport | None" = None
+    cautions: tuple[Finding, ...] = ()
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """An error for each drill that fails, a warning for each that is degraded, and the cautions."""
+        return by_severity((*(self.finding_of(o) for o in self.outcomes if severity(o)), *self.cautions))
+
+    def finding_of(self, outcome: Outcome) -> Finding:
+        """Return a failed or degraded drill as a finding, with the most effective fix that improves its verdict."""
+        workload = next(a for a in self.workloads if a.title == outcome.workload).workloads[0]
+        subject = ObjectRef(workload.kind, workload.namespace, workload.name)
+        fixes = [(f.proposal.fix, c.after) for f in self.fixes for c in f.improvements if c.concerns(outcome)]
+        fix, after = fixes[0] if fixes else (NO_FIX, "")
+        return Finding(
+            check=outcome.drill,
+            subject=subject,
+            severity="error" if outcome.verdict == "fail" else "warning",
+            message=outcome.why,
+            evidence=outcome.facts,
+            proof=Simulated(outcome.why, outcome.drill, outcome.verdict, after, fix_helps=bool(fixes)),
+            fix=fix,
+            workload=subject,
+            place=self.place_of(outcome.workload),
+        )
+
+    @property
+    def fixes(self) -> tuple[EvaluatedFix, ...]:
+        """Those that improve a verdict, the most effective first."""
+        return self.fix_evaluation.fixes if self.fix_evaluation is not None else ()
 
     def place_of(self, workload: str) -> str:
         """Return the place of a workload's StatefulSet; of the first manifest if it has none of its own."""
@@ -96,6 +129,18 @@ def rehearse(
     timelines = tuple(r.timeline for r in results if r.timeline is not None)
     places = {title_of(m.obj): m.source for m in manifests if is_rehearsed(m.obj)}
     samples = {(r.outcome.workload, r.outcome.drill): r.samples for r in results if r.samples is not None}
+    found = cautions(manifests, deployed.workloads)
+    warnings = (*deployed.warnings, *map(warning_text, found))
     return Report(
-        seed, deployed.workloads, deployed.warnings, outcomes, sources, evaluation, trace, timelines, places, samples
+        seed,
+        deployed.workloads,
+        warnings,
+        outcomes,
+        sources,
+        evaluation,
+        trace,
+        timelines,
+        places,
+        samples,
+        cautions=found,
     )

@@ -10,17 +10,16 @@ from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
 from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
 from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
-from quorate.kube import Obj
+from quorate.model.fix import Create, Edit, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
 from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.chart_values.offer import ChartValues
-from quorate.rehearse.fixes import Fix, ManifestChange, can_change, combine, failing_sets, publish
+from quorate.rehearse.fixes import Manifests, Proposal, can_change, combine, with_edits, with_fixes
 from quorate.rehearse.related_sets import related_sets
 
 START = "restart-all"
 """The drill that is like a first start."""
-Manifests = tuple[Manifest, ...]
 FixId = tuple[str, str]
 """(workload, id)."""
 FixIds = frozenset[FixId]
@@ -36,6 +35,9 @@ class VerdictChange:
     before: str
     after: str
 
+    def concerns(self, outcome: Outcome) -> bool:
+        return (self.workload, self.drill) == (outcome.workload, outcome.drill)
+
 
 @dataclass(frozen=True, slots=True)
 class EvaluatedFix:
@@ -45,24 +47,18 @@ class EvaluatedFix:
     values   what to add to the values of the chart that made the StatefulSet; None if it is from no known chart
     """
 
-    fix: Fix
+    proposal: Proposal
     effect: int
     improvements: tuple[VerdictChange, ...]
     regressions: tuple[VerdictChange, ...] = ()
     values: ChartValues | None = None
 
     @property
-    def patches(self) -> tuple[ManifestChange, ...]:
+    def patches(self) -> tuple[Edit, ...]:
         """The changes of manifests that are necessary beside tested values."""
-        return self.fix.changes_without(self.values.ids if self.values is not None and not self.values.untested else ())
-
-
-@dataclass(frozen=True, slots=True)
-class ChangedObject:
-    """An object without and with all fixes. `old` is None for a new object."""
-
-    old: Obj | None
-    new: Obj
+        return self.proposal.edits_without(
+            self.values.ids if self.values is not None and not self.values.untested else ()
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +72,7 @@ class FixEvaluation:
 
     fixes: tuple[EvaluatedFix, ...] = ()
     remaining: tuple[Outcome, ...] = ()
-    changes: tuple[ChangedObject, ...] = ()
+    changes: tuple[Edit, ...] = ()
 
 
 def evaluate_fixes(
@@ -107,15 +103,17 @@ def evaluate_fixes(
     alone = trial.make_world.has_room and not any(stores.values()) and _failing_groups(groups, outcomes) > 1
     for group in _stores_first(groups, stores):
         needed = {store for title in group for store in stores.get(title, ())} - group
-        of_stores = frozenset((f.fix.workload, id) for f in fixes if f.fix.workload in needed for id in f.fix.ids)
+        of_stores = frozenset(
+            (f.proposal.workload, id) for f in fixes if f.proposal.workload in needed for id in f.proposal.ids
+        )
         own = [o for o in outcomes if o.workload in group]
         evaluation = together.with_applied(of_stores, own, group if alone else frozenset()).evaluate()
         fixes += evaluation.fixes
         remaining += evaluation.remaining
     if not fixes:
         return FixEvaluation(remaining=tuple(o for o in remaining if (o.workload, o.drill) in chosen))
-    fix_ids = frozenset((f.fix.workload, id) for f in fixes for id in f.fix.ids)
-    if alone or len({f.fix.workload for f in fixes}) > 1 or any(stores.values()):
+    fix_ids = frozenset((f.proposal.workload, id) for f in fixes for id in f.proposal.ids)
+    if alone or len({f.proposal.workload for f in fixes}) > 1 or any(stores.values()):
         # Unrelated sets still share the nodes, and one may depend on another: the report promises only what all fixes together
         # have shown.
         remaining = together.remaining(fix_ids)
@@ -132,9 +130,8 @@ def _starts_that_fail(
     """
     if any(d.name == start.name for d in drills):
         return []
-    unpublished = {
-        title_of(m.obj) for i, m in enumerate(manifests) if is_rehearsed(m.obj) and publish.propose(manifests, i)
-    }
+    titles = (w.title for application in deployed.workloads for w in application.workloads)
+    unpublished = {title for title in titles if combine(manifests, title, ["publish"])}
     tasks = [
         drill_task(deployed, a.title, start) for a in deployed.workloads if unpublished & {w.title for w in a.workloads}
     ]
@@ -173,8 +170,8 @@ class FixEvaluator:
     mapper: Mapper
     on_progress: Callable[[str], None]
     sets: frozenset[str] = frozenset()
-    _positions: dict[str, int] = field(init=False)
-    """Workload -> index of its StatefulSet in the manifests."""
+    _workloads: list[str] = field(init=False)
+    """The titles of those with a failed or degraded drill, in the order of the manifests."""
     _failing: list[Case] = field(init=False)
     """The drills that do not pass without a fix, the shortest first: they soon show which fixes are necessary."""
     _worlds: dict[FixIds, DeployedWorld | None] = field(init=False, default_factory=dict)
@@ -186,7 +183,10 @@ class FixEvaluator:
         self._drills = {d.name: d for d in self.drills}
         self._worlds[frozenset()] = self.deployed
         self._tried.update(((frozenset(), case), outcome) for case, outcome in by_drill(self.outcomes).items())
-        self._positions = {title_of(self.manifests[i].obj): i for i in failing_sets(self.manifests, self.outcomes)}
+        failing = {title for outcome in self.outcomes if severity(outcome) for title in outcome.sets}
+        self._workloads = [
+            title for m in self.manifests if is_rehearsed(m.obj) and (title := title_of(m.obj)) in failing
+        ]
         self._failing = [(o.workload, o.drill) for o in sorted(self.outcomes, key=_recovery) if severity(o)]
 
     def with_applied(self, fix_ids: FixIds, outcomes: Sequence[Outcome], sets: frozenset[str]) -> "FixEvaluator":
@@ -209,7 +209,7 @@ class FixEvaluator:
         # What helps only with the fixes for another StatefulSet is evaluated with them.
         fixes = [
             evaluated
-            for workload in self._positions
+            for workload in self._workloads
             if (own := frozenset(f for f in fix_ids if f[0] == workload))
             for evaluated in self._separate(own)
             or self._evaluate_each([own])
@@ -223,10 +223,10 @@ class FixEvaluator:
         after = self._try([fix_ids], list(before))[0] or before
         return [o for o in after.values() if severity(o)]
 
-    def changes(self, fix_ids: FixIds) -> tuple[ChangedObject, ...]:
+    def changes(self, fix_ids: FixIds) -> tuple[Edit, ...]:
         """Return the objects that these fixes change or add."""
         pairs = zip_longest((m.obj for m in self.manifests), (m.obj for m in self._with_fixes(fix_ids)))
-        return tuple(ChangedObject(old, new) for old, new in pairs if old is not new)
+        return tuple(Create.of(new) if old is None else Patch.between(old, new) for old, new in pairs if old is not new)
 
     # -- run drills with fixes
 
@@ -263,9 +263,8 @@ class FixEvaluator:
     def _with_fixes(self, fix_ids: FixIds) -> Manifests:
         """Apply several fixes. Each is proposed again for the manifests that the previous ones have changed."""
         manifests = self.manifests
-        for workload, position in self._positions.items():
-            fix = combine(manifests, position, {id for w, id in fix_ids if w == workload})
-            manifests = fix.apply(manifests) if fix is not None else manifests
+        for workload in self._workloads:
+            manifests = with_fixes(manifests, workload, {id for w, id in fix_ids if w == workload})
         return manifests
 
     # -- which fixes are necessary
@@ -273,10 +272,10 @@ class FixEvaluator:
     def _proposed(self) -> FixIds:
         """Every fix that a StatefulSet with a failed or degraded drill may need."""
         manifests, out = self.manifests, set()
-        for workload, position in self._positions.items():
-            fix = combine(manifests, position)
+        for workload in self._workloads:
+            fix = combine(manifests, workload)
             if fix is not None:
-                manifests = fix.apply(manifests)
+                manifests = with_edits(manifests, fix.fix.edits)
                 out |= {(workload, id) for id in fix.ids}
         return frozenset(out)
 
@@ -306,7 +305,7 @@ class FixEvaluator:
     def _missed(self, fix_ids: FixIds, candidates: Sequence[FixId], best: Outcomes) -> FixIds:
         """Return the candidates without each of which the outcomes are worse than `best`."""
         missed: FixIds = frozenset()
-        workloads = ", ".join(self._positions)
+        workloads = ", ".join(self._workloads)
         self.on_progress(f"fixes for {workloads}: 0 of {len(candidates)} evaluated")
         for number in range(1, len(self._failing) + 1):
             # Drills that have not run can at most become as good as "pass".
@@ -338,7 +337,7 @@ class FixEvaluator:
         before, *results = self._try([others, *(v | others for v in variants)], list(by_drill(self.outcomes)))
         for fix_ids, after in zip(variants, results, strict=True):
             (workload,) = {workload for workload, _ in fix_ids}
-            fix = combine(self.manifests, self._positions[workload], {id for _, id in fix_ids})
+            fix = combine(self.manifests, workload, {id for _, id in fix_ids})
             changes = [
                 (severity(old) - severity(new), VerdictChange(*key, *verdict_texts(old, new)))
                 for key, old in before.items()
@@ -351,18 +350,20 @@ class FixEvaluator:
                 out.append(EvaluatedFix(fix, sum(effect for effect, _ in changes), improvements, regressions))
         return out
 
-    def _with_effects_of_parts(self, fix: Fix, after: Outcomes, improvements: Sequence[VerdictChange]) -> Fix:
+    def _with_effects_of_parts(self, fix: Proposal, after: Outcomes, improvements: Sequence[VerdictChange]) -> Proposal:
         """Let each part say for which drills it alone is enough, as far as that was played."""
         parts = []
-        for part in fix.parts:
-            alone = frozenset(((fix.workload, part.id),))
+        for part in fix.parts if len(fix.parts) > 1 else ():
+            alone = frozenset(((fix.workload, part.check),))
             cases = [(c.workload, c.drill) for c in improvements]
             played = [(case, self._tried[alone, case]) for case in cases if (alone, case) in self._tried]
             enough = [drill for (_, drill), o in played if severity(o) <= severity(after[o.workload, drill])]
             parts.append(
-                replace(part, why=f"{part.why}. Alone it is enough for {join_words(enough)}") if enough else part
+                replace(part, message=f"{part.message}. Alone it is enough for {join_words(enough)}")
+                if enough
+                else part
             )
-        return replace(fix, parts=tuple(parts))
+        return replace(fix, parts=tuple(parts) or fix.parts)
 
 
 def _recovery(outcome: Outcome) -> float:
@@ -370,4 +371,4 @@ def _recovery(outcome: Outcome) -> float:
 
 
 def _effect_then_rank(evaluated: EvaluatedFix) -> tuple[int, int]:
-    return -evaluated.effect, evaluated.fix.rank
+    return -evaluated.effect, evaluated.proposal.rank

@@ -36,9 +36,9 @@ def manifests(labels: dict[str, str], image: str = "bitnami/etcd:3.6") -> tuple[
 def test_the_fix_of_a_known_chart_has_its_keys(template: str, values: dict) -> None:
     given = manifests(LABELS)
     position = next(i for i, m in enumerate(given) if m.obj["kind"] == "StatefulSet")
-    fix, release = combine(given, position), release_of(given[position].obj, template)
+    fix, release = combine(given, "etcd"), release_of(given[position].obj, template)
     assert fix is not None and release is not None and release.name == "db"
-    offered = known_values_for(fix, given, given[position].obj, release)
+    offered = known_values_for(fix, given[position].obj, release)
     assert offered is not None and offered.values == values and offered.ids == {"budget"}
     assert f"keys of etcd {known_charts()['etcd'][0].version}, not tested" in offered.heading
     assert ("of a subchart" in offered.heading) == (not template)
@@ -48,9 +48,9 @@ def test_the_fix_of_a_known_chart_has_its_keys(template: str, values: dict) -> N
 def test_a_chart_of_another_publisher_is_not_taken_for_it() -> None:
     given = manifests(LABELS, "example.org/etcd:3.6")
     position = next(i for i, m in enumerate(given) if m.obj["kind"] == "StatefulSet")
-    fix, release = combine(given, position), release_of(given[position].obj)
+    fix, release = combine(given, "etcd"), release_of(given[position].obj)
     assert fix is not None and release is not None
-    assert known_values_for(fix, given, given[position].obj, release) is None
+    assert known_values_for(fix, given[position].obj, release) is None
 
 
 def test_manifests_without_the_labels_of_helm_are_from_no_chart() -> None:

@@ -108,6 +108,6 @@ def test_copies_of_a_fixed_primary_belong_on_other_nodes(etcd, rehearse, apart: 
     assert ("All members of etcd can be on one node" in what_to_do(rehearse(etcd, "node-crash"))) != apart
     report = rehearse(etcd, "node-crash", prove=True)
     assert "All members of etcd can be on one node" not in what_to_do(report)
-    assert [(f.fix.id, c.before, c.after) for f in report.fix_evaluation.fixes for c in f.improvements] == (
+    assert [(f.proposal.id, c.before, c.after) for f in report.fix_evaluation.fixes for c in f.improvements] == (
         [] if apart else [("spread", "fail (no copy left to promote)", "fail (a copy left to promote)")]
     )

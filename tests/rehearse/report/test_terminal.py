@@ -57,7 +57,7 @@ def test_the_yaml_of_a_fix_is_valid(ill) -> None:
     text = shown(ill, 60)
     block = re.search(r"a new object:\n((?:     .*\n)+)", text)
     assert block is not None
-    assert yaml.safe_load(block[1]) == ill.fix_evaluation.fixes[0].fix.changes[0].new
+    assert yaml.safe_load(block[1]) == ill.fix_evaluation.fixes[0].proposal.fix.edits[0].new
     assert "To do: apply this fix. Then every drill passes." in text
 
 

@@ -29,6 +29,7 @@ from quorate.checks.check import check
 from quorate.checks.resources import CLAIMS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.claims import member_volumes
+from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.selectors import matches
@@ -315,8 +316,7 @@ class SnapshotAttempt:
         world.run_for(SECOND)
         for made in list(world.reader.list(CLASSES)):
             client.delete(CLASSES, "", made["metadata"]["name"])
-        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-        client.create(CLAIMS, _named("v1", "PersistentVolumeClaim", "data", spec))
+        client.create(CLAIMS, plain_claim("data"))
 
         def attempt(classes: tuple[Obj, ...], name: str) -> Obj:
             for given in classes:

@@ -10,6 +10,7 @@ from quorate.checks.budgets.selection import (
     budgets_of,
     is_covered,
     misdirected_budgets,
+    new_budget,
     one_at_a_time,
     selector_of,
     with_selector,
@@ -24,9 +25,8 @@ from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches, of_labels, selector
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Create, Delete, Edit, Fix, ObjectRef, Patch
+from quorate.model.fix import Delete, Edit, Fix, ObjectRef, Patch
 from quorate.model.wording import join_words
-from quorate.rehearse.fixes.budget import API_VERSION
 from quorate.simulator.runtime.plan import Obj
 
 # budget-missing
@@ -124,14 +124,8 @@ def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
         if sum(w.replicas for w in selected) < 2:
             continue
         covered += selected
-        name = workload.ref.name + ("-members" if scope.get(BUDGETS, workload.ref.name) is not None else "")
-        budget = {
-            "apiVersion": API_VERSION,
-            "kind": "PodDisruptionBudget",
-            "metadata": {"namespace": scope.namespace, "name": name},
-            "spec": {"maxUnavailable": 1, "selector": own},
-        }
-        changes.append(Create.of(budget))
+        assert own is not None
+        changes.append(new_budget(workload.obj, workload.name, own, scope.list(BUDGETS)))
     return Fix("add a PodDisruptionBudget that allows one eviction at a time", tuple(changes)) if changes else None
 
 

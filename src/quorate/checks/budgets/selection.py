@@ -1,10 +1,11 @@
 """Which pods a PodDisruptionBudget counts, and for which workload it was meant."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from difflib import ndiff
+from itertools import chain
 
 from quorate.checks.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -14,9 +15,9 @@ from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.selectors import Requirement, matches, selector
-from quorate.model.fix import Edit, ObjectRef, edit
+from quorate.model.fix import Create, Edit, ObjectRef, edit
 from quorate.model.manifests import is_custom
-from quorate.model.workload import as_rehearsed, pod_labels
+from quorate.model.workload import as_rehearsed, namespace_field, namespace_of, pod_labels
 
 # What the checks of PodDisruptionBudgets share: which pods a budget counts, and how many evictions it allows.
 
@@ -114,6 +115,14 @@ def template_labels(workload: Obj) -> Mapping[str, str]:
     return pod_labels((workload.get("spec") or {}).get("jobTemplate") or workload)
 
 
+def new_budget(workload: Obj, name: str, selector: Obj, existing: Iterable[Obj]) -> Create:
+    """Return a budget beside the workload that allows one eviction at a time. An existing one of that name selects other pods."""
+    is_taken = any((namespace_of(b), b["metadata"].get("name")) == (namespace_of(workload), name) for b in existing)
+    meta = {**namespace_field(workload), "name": f"{name}-members" if is_taken else name}
+    spec = {"maxUnavailable": 1, "selector": selector}
+    return Create.of({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": meta, "spec": spec})
+
+
 def one_at_a_time(budget: Obj) -> Edit:
     return edit(budget, {"spec": {"minAvailable": None, "maxUnavailable": 1}})
 
@@ -134,8 +143,11 @@ def selects_by_role(budget: Obj, labels: Mapping[str, str]) -> bool:
     return bool(lacking) and all(key not in labels and _ROLE.search(key.lower()) for key in lacking)
 
 
-def selects_any(budget: Obj, label_sets: Sequence[Mapping[str, str]]) -> bool:
-    return any(matches(budget["spec"].get("selector"), labels) for labels in label_sets)
+def selects_any(scope: Scope, budget: Obj) -> bool:
+    """Whether it selects a pod or a pod template of the namespace, stateful or not."""
+    templates = (template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource))
+    pods = (pod["metadata"].get("labels") for pod in scope.list(PODS))
+    return any(matches(budget["spec"].get("selector"), labels) for labels in chain(templates, pods))
 
 
 # The selectors of budgets: those that select no pods, the workload for which each was meant, and the right one for it.
@@ -161,12 +173,14 @@ def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]
     empty = [b for b in budgets_of(scope) if not b.groups and not b.is_of_operator]
     if not empty:
         return
-    templates = [template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource)]
-    pods = [p["metadata"].get("labels") or {} for p in scope.list(PODS)]
     uncovered = [w for w in scope.workloads if w.replicas and not w.operator and not is_covered(w)]
-    is_alone = len(templates) == 1 and not scope.is_live and not any(is_custom(m.obj) for m in scope.evidence.manifests)
+    is_alone = (
+        sum(len(scope.list(r)) for r in WITH_TEMPLATES) == 1
+        and not scope.is_live
+        and not any(is_custom(m.obj) for m in scope.evidence.manifests)
+    )
     for budget in empty:
-        if selects_any(budget.obj, (*templates, *pods)):
+        if selects_any(scope, budget.obj):
             continue
         candidates = [w for w in uncovered if not selects_by_role(budget.obj, w.pod_labels)]
         named = [w for w in candidates if w.ref.name == _AFFIX.sub("", budget.ref.name)]

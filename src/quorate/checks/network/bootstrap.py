@@ -7,6 +7,7 @@ from functools import partial
 from quorate.checks.check import check
 from quorate.checks.clusters import START_TIMEOUT, NewCluster
 from quorate.checks.network.names import (
+    PUBLISH,
     NameUse,
     discovery_in_use,
     is_running_well,
@@ -28,8 +29,6 @@ from quorate.model.fix import Fix, edit
 from quorate.model.wording import short_duration
 
 # bootstrap-deadlock
-
-PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
 
 
 @check(

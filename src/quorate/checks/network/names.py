@@ -20,6 +20,7 @@ CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch",
 POD_OWNERS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "replicationcontrollers", "rollouts.argoproj.io")
 VARIABLE = lazy_regex(r"\$[({]?([A-Za-z_]\w*)[)}]?")
 ASSIGNMENT = lazy_regex(r"(?m)(?<!\S)(\w+)=[\"']?([a-z][-.\w]*)[\"']?$")
+PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
 OWN_NAME = lazy_regex(r"hostname\s+(?:-[fd]|--fqdn|--domain)\b")
 DISCOVERY = lazy_regex(
     r"(?i)dns(?:srv\w*)?\+|dns[._-]?(?:query|ping)|seed_hosts|unicast\.hosts|discovery|nslookup|getent|\bdig\s|peer-finder"

@@ -10,11 +10,11 @@ from quorate.checks.resources import DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube import Obj
-from quorate.kube.names import HOSTNAME
+from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
-from quorate.model.fix import Edit, edit_pod_spec
-from quorate.model.workload import as_rehearsed, pod_labels
+from quorate.model.fix import Edit, edit, edit_pod_spec
+from quorate.model.workload import Workload, as_rehearsed, pod_labels
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -166,7 +166,7 @@ class MemberGroup:
         common = self.common_selector()
         selectors = [common] if common is not None else [w.obj["spec"]["selector"] for w in self.workloads]
         terms = [{"topologyKey": key, "labelSelector": s} for s in selectors]
-        return tuple(_with_terms(w, terms) for w in self.workloads)
+        return tuple(with_terms(w, terms) for w in self.workloads)
 
     def with_constraint(self, key: str, max_skew: int = 1, **fields: str | int) -> tuple[Edit, ...]:
         common = self.common_selector()
@@ -178,7 +178,8 @@ class MemberGroup:
         )
 
 
-def _with_terms(workload: AuditedWorkload, terms: Iterable[Obj]) -> Edit:
+def with_terms(workload: Workload, terms: Iterable[Obj]) -> Edit:
+    """Return the edit that adds these terms to its required anti-affinity."""
     present = required_terms(workload.pod_spec)
     required = [*present, *(t for t in terms if t not in present)]
     return edit_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: required}}})
@@ -264,3 +265,50 @@ def _resembles(selector: Obj | None, labels: dict[str, str]) -> bool:
 def _is_similar(one: str, other: str) -> bool:
     short, long = sorted((one.lower(), other.lower()), key=len)
     return f"-{short}-" in f"-{long}-" or SequenceMatcher(None, short, long).ratio() >= SIMILAR
+
+
+# The restriction to one zone.
+
+OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
+
+
+def allow_all_zones(workload: Workload, classes: Iterable[Obj]) -> tuple[Edit, ...]:
+    """Return the edits that free its pods, and those of these StorageClasses that it uses, from a single zone."""
+    fields: Obj = {}
+    selector = workload.pod_spec.get("nodeSelector") or {}
+    if zones := selector.keys() & {ZONE, OLD_ZONE}:
+        fields["nodeSelector"] = dict.fromkeys(zones) if len(zones) < len(selector) else None
+    affinity = workload.pod_spec.get("affinity") or {}
+    if (nodes := _without_zone(affinity.get("nodeAffinity") or {})) is not None:
+        fields["affinity"] = {"nodeAffinity": nodes or None} if nodes or len(affinity) > 1 else None
+    used = {t["spec"].get("storageClassName") for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
+    tied = (c for c in classes if c["metadata"]["name"] in used and len(zones_of_class(c)) == 1)
+    untied = (edit(c, {"allowedTopologies": None, "volumeBindingMode": "WaitForFirstConsumer"}) for c in tied)
+    return (*([edit_pod_spec(workload.obj, fields)] if fields else []), *untied)
+
+
+def zones_of_class(storage_class: Obj) -> set[str]:
+    """Return the zones to which allowedTopologies limits a StorageClass; none if it does not."""
+    rules = (e for t in storage_class.get("allowedTopologies") or () for e in t.get("matchLabelExpressions") or ())
+    return {zone for rule in rules if is_zone(rule["key"]) for zone in rule.get("values") or ()}
+
+
+def _without_zone(node_affinity: Obj) -> Obj | None:
+    """Return the merge patch that takes out its zone, {} if nothing remains; None unless all required terms name one zone."""
+    terms = (node_affinity.get(REQUIRED) or {}).get("nodeSelectorTerms") or ()
+    zones = {tuple(e["values"]) for t in terms for e in t.get("matchExpressions") or () if _names_one_zone(e)}
+    if len(zones) != 1 or not all(any(map(_names_one_zone, t.get("matchExpressions") or ())) for t in terms):
+        return None
+    new_terms = [{**t, "matchExpressions": [e for e in t["matchExpressions"] if not _names_one_zone(e)]} for t in terms]
+    # An empty term matches no node. Terms are alternatives, so if one is empty now, no rule remains.
+    if all(t["matchExpressions"] or t.get("matchFields") for t in new_terms):
+        return {REQUIRED: {"nodeSelectorTerms": new_terms}}
+    return {REQUIRED: None} if len(node_affinity) > 1 else {}
+
+
+def _names_one_zone(expression: Obj) -> bool:
+    return (
+        expression["key"] in (ZONE, OLD_ZONE)
+        and expression["operator"] == "In"
+        and len(expression.get("values") or ()) == 1
+    )

@@ -22,9 +22,11 @@ from quorate.checks.placement.nodes import (
 from quorate.checks.placement.rules import (
     ANTI_AFFINITY,
     CONSTRAINTS,
+    OLD_ZONE,
     REQUIRED,
     MemberGroup,
     SpreadRule,
+    allow_all_zones,
     allowed_values,
     constraint_patch,
     domain_word,
@@ -34,6 +36,7 @@ from quorate.checks.placement.rules import (
     required_terms,
     rules_of,
     with_replaced_term,
+    zones_of_class,
 )
 from quorate.checks.placement.simulations import (
     DomainLoss,
@@ -46,7 +49,7 @@ from quorate.checks.placement.simulations import (
 )
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, proposed_changes, separate_servers, third_voter
+from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, separate_servers, third_voter
 from quorate.kube.claims import storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.model.application import who_must_serve
@@ -54,7 +57,6 @@ from quorate.model.command import get
 from quorate.model.finding import Finding, Severity, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions, edit_pod_spec
 from quorate.model.wording import join_words
-from quorate.rehearse.fixes import zones
 from quorate.simulator.runtime.plan import Obj
 
 # spread-missing
@@ -297,11 +299,10 @@ def zones_missing(scope: Scope) -> Iterator[Finding]:
 
 def _allowed_zones(workload: AuditedWorkload) -> set[str] | None:
     """Return the zones to which its pods, or else the classes of its volumes, are limited; None if they are not."""
-    own = allowed_values(workload.pod_spec, ZONE) or allowed_values(workload.pod_spec, zones.OLD_ZONE)
+    own = allowed_values(workload.pod_spec, ZONE) or allowed_values(workload.pod_spec, OLD_ZONE)
     templates = workload.obj["spec"].get("volumeClaimTemplates") or ()
     classes = (workload.scope.get(CLASSES, storage_class_name(t)) or {} for t in templates)
-    expressions = (e for c in classes for t in c.get("allowedTopologies") or () for e in t["matchLabelExpressions"])
-    return own or {zone for e in expressions if is_zone(e["key"]) for zone in e["values"]} or None
+    return own or {zone for storage_class in classes for zone in zones_of_class(storage_class)} or None
 
 
 def _tied(group: MemberGroup, zone: str) -> Finding | None:
@@ -309,7 +310,7 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
     alike = (w for w in scope.workloads if w.application is not None and w.application.software.id == software.id)
     if any(len(limit := _allowed_zones(w) or ()) == 1 and zone not in limit for w in alike):
         return None
-    untied = tuple(c for w in group.workloads for c in proposed_changes(zones.propose, w))
+    untied = tuple(c for w in group.workloads for c in allow_all_zones(w, scope.list(CLASSES)))
     if not untied or not _can_survive(group, untied):
         return None
     rule = untied if _is_spread(group) else (*untied, *group.with_constraint(ZONE))

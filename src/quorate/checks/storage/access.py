@@ -7,6 +7,7 @@ from quorate.checks.check import check
 from quorate.checks.clusters import BareServer
 from quorate.checks.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS, pod_template, username_of
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
@@ -248,5 +249,4 @@ class Deletion:
 
 def _manifest(claim: Claim) -> Obj:
     meta = {"name": claim.name, "namespace": claim.workload.namespace, "labels": dict(claim.labels)}
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec}
+    return {**plain_claim(claim.name), "metadata": meta}

@@ -15,7 +15,7 @@ from quorate.kube.pod import claim_names
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef, Patch
-from quorate.model.workload import named_claims, title_of
+from quorate.model.workload import Workload, named_claims, title_of
 from quorate.simulator.runtime.plan import Obj
 
 # Where the volumes of a workload come from: its claim templates, the claims that it names, and their classes.
@@ -255,7 +255,7 @@ def has_own_size(storage_class: Obj) -> bool:
 RETENTION = "persistentVolumeClaimRetentionPolicy"
 
 
-def deleting_rules(workload: AuditedWorkload) -> list[str]:
+def deleting_rules(workload: Workload) -> list[str]:
     """Return those of whenScaled and whenDeleted that delete the claims of its templates."""
     spec = workload.obj["spec"]
     policy = (spec.get(RETENTION) or {}) if spec.get("volumeClaimTemplates") and not workload.is_equivalent else {}

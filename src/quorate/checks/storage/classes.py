@@ -6,7 +6,7 @@ from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.placement.nodes import label_of, usable_nodes
-from quorate.checks.placement.rules import REQUIRED
+from quorate.checks.placement.rules import REQUIRED, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.capacity import CSI_NODES
@@ -413,9 +413,7 @@ def _binds_early(scope: Scope, storage_class: Obj, source: ClaimSource) -> bool:
 
 def _zones(scope: Scope, storage_class: Obj) -> list[str]:
     """Return the zones among which the driver chooses; none if neither the class nor nodes tell."""
-    rules = (e for t in storage_class.get("allowedTopologies") or () for e in t.get("matchLabelExpressions") or ())
-    allowed = {zone for e in rules if e["key"].endswith("/zone") for zone in e.get("values") or ()}
-    return sorted(allowed or {zone for node in scope.list(NODES) if (zone := _zone_of(node))})
+    return sorted(zones_of_class(storage_class) or {zone for node in scope.list(NODES) if (zone := _zone_of(node))})
 
 
 def _zone_of(node: Obj) -> str:

@@ -10,6 +10,7 @@ from quorate.checks.placement.nodes import has_nodes, surges, usable_nodes
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.simulations import claim_spec
 from quorate.checks.trial import Trial, built_in_drill, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
 from quorate.drills.members import hosts_of_volume
@@ -244,7 +245,7 @@ def _fix(workload: AuditedWorkload, claim: Obj, change: Edit) -> Fix:
 DRILLS = ("rolling-update", "pod-delete")
 DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")
 """In the name or the path of a mount."""
-NEW_CLAIM = {"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
+NEW_CLAIM = {"spec": claim_spec()}
 RECREATE = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
 EXPLAINS = (
     "readiness-probe-missing",

@@ -25,12 +25,15 @@ FIRST_START = "first-start"
 CONTAINERS = [{"name": "member", "image": "member"}]
 
 
+def claim_spec(size: str = "1Gi") -> Obj:
+    return {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
+
+
 def plain_claim(name: str, size: str = "1Gi", storage_class: str | None = None) -> Obj:
     """Return a claim, or a template of claims. `storage_class` None: the default."""
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
     named = {} if storage_class is None else {"storageClassName": storage_class}
     meta = {"name": name, "namespace": NAMESPACE}
-    return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec | named}
+    return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": claim_spec(size) | named}
 
 
 def plain_set(workload: AuditedWorkload, source: ClaimSource, replicas: int = 1, pod_fields: Obj | None = None) -> Obj:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
-from quorate.rehearse.fixes import merge
+from quorate.model.fix import nested
 
 MAX_DEPTH = 4
 """How deep a chart's values for one component are nested at most, e.g. server.ha."""
@@ -43,9 +43,11 @@ def merged(values: Iterable[Obj]) -> Obj:
     return reduce(merge, values, start)
 
 
-def nested(path: Sequence[str], values: Obj) -> Obj:
-    """Return the values as those of a component or subchart."""
-    return reduce(lambda inner, key: {key: inner}, reversed(path), values)
+def merge(old: Any, new: Any) -> Any:
+    """Merge two nested mappings; other values of `new`, also None, replace those of `old`."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return {**old, **{key: merge(old.get(key), value) for key, value in new.items()}}
+    return new
 
 
 def _sections(values: Obj, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Obj]]:

@@ -8,12 +8,12 @@ from importlib import resources
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
-from quorate.model.manifests import Manifest
-from quorate.rehearse.chart_values.candidates import candidates, merged, nested
+from quorate.model.fix import nested
+from quorate.rehearse.chart_values.candidates import candidates, merged
 from quorate.rehearse.chart_values.fields import changed_fields
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.chart_values.release import Release, set_labels
-from quorate.rehearse.fixes import Fix
+from quorate.rehearse.fixes import Proposal
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,13 +35,8 @@ class KnownChart:
     replicate_with: Obj
 
 
-def known_values_for(
-    fix: Fix, manifests: tuple[Manifest, ...], stateful_set: Obj, release: Release
-) -> ChartValues | None:
-    """Return the values that the chart most likely has for the fix; None if those are not known.
-
-    manifests   those that the fix changes
-    """
+def known_values_for(proposal: Proposal, stateful_set: Obj, release: Release) -> ChartValues | None:
+    """Return the values that the chart most likely has for the fix; None if those are not known."""
     known = _known_chart(stateful_set, release.chart)
     if known is None:
         return None
@@ -49,11 +44,11 @@ def known_values_for(
     section = next((known.sections[label] for label in labels if label in known.sections), "")
     path = (*release.path, *filter(None, section.split(".")))
     found: dict[str, Obj] = {}
-    for part in fix.parts or (fix,):
-        fields = changed_fields(part, manifests).items()
+    for part in proposal.parts:
+        fields = changed_fields(part.fix).items()
         values = [_value_for(name, value, known.keys, stateful_set) for (name, _), value in fields]
         if None not in values:
-            found[part.id] = nested(path, merged(filter(None, values)))
+            found[part.check] = nested(path, merged(filter(None, values)))
     if not found:
         return None
     untested = f"keys of {known.name} {known.version}, not tested: give the chart with --chart"

@@ -12,12 +12,12 @@ from quorate.drills.verdict import Outcomes, by_drill, improvement, severity
 from quorate.kube import Obj
 from quorate.model.manifests import Chart, Manifest
 from quorate.model.workload import title_of
-from quorate.rehearse.chart_values.candidates import merged
+from quorate.rehearse.chart_values.candidates import merge, merged
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.chart_values.release import Release, release_of
 from quorate.rehearse.engine import Report
-from quorate.rehearse.fix_evaluation import EvaluatedFix, Manifests
-from quorate.rehearse.fixes import combine, merge
+from quorate.rehearse.fix_evaluation import EvaluatedFix
+from quorate.rehearse.fixes import Manifests, with_fixes
 from quorate.sources.manifests.reader import ManifestError, with_values
 from quorate.sources.manifests.rendering import helm_arguments
 
@@ -39,21 +39,21 @@ def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare
     releases = {w: r for w, d in sets.items() if (r := release_of(d.obj, d.template)) is not None}
     by_chart: dict[Chart | None, list[EvaluatedFix]] = defaultdict(list)
     for fix in evaluation.fixes:
-        if fix.fix.workload in releases:
-            by_chart[sets[fix.fix.workload].chart].append(fix)
+        if fix.proposal.workload in releases:
+            by_chart[sets[fix.proposal.workload].chart].append(fix)
     offers: dict[int, ChartValues] = {}
     for chart, fixes in by_chart.items():
         if chart is not None:
             zones = prepare(documents).factory.zones
             offers |= _RenderedChart(chart, report, documents, releases, prepare, play, zones).offers(fixes)
             continue
-        offers |= _from_known_keys(fixes, prepare(documents).manifests, sets, releases)
+        offers |= _from_known_keys(fixes, sets, releases)
     offered = tuple(replace(f, values=offers.get(id(f))) for f in evaluation.fixes)
     return replace(report, fix_evaluation=replace(evaluation, fixes=offered))
 
 
 def _from_known_keys(
-    fixes: Sequence[EvaluatedFix], manifests: Manifests, sets: Mapping[str, Manifest], releases: Mapping[str, Release]
+    fixes: Sequence[EvaluatedFix], sets: Mapping[str, Manifest], releases: Mapping[str, Release]
 ) -> dict[int, ChartValues]:
     """Return the values of well-known charts that are not at hand, by the identity of the fix."""
     from quorate.rehearse.chart_values.known import known_values_for
@@ -61,8 +61,7 @@ def _from_known_keys(
     found = {
         id(f): values
         for f in fixes
-        if (w := f.fix.workload)
-        and (values := known_values_for(f.fix, manifests, sets[w].obj, releases[w])) is not None
+        if (w := f.proposal.workload) and (values := known_values_for(f.proposal, sets[w].obj, releases[w])) is not None
     }
     # Several shards may share their values: what fits only one of them is no fix.
     return {
@@ -93,12 +92,12 @@ class _RenderedChart:
         from quorate.rehearse.chart_values.search import ValuesSearch
         from quorate.sources.manifests.rendering import values_of
 
-        workloads = {f.fix.workload for f in fixes}
+        workloads = {f.proposal.workload for f in fixes}
         releases = {w: r for w, r in self.releases.items() if w in workloads}
         defaults = {path: values_of(self.chart, path) for path in {r.path for r in releases.values()}}
         chart_values = {w: defaults[r.path] for w, r in releases.items()}
         search = ValuesSearch(self.prepare(self.documents).manifests, releases, chart_values, self._render)
-        found = search.find(frozenset((f.fix.workload, id) for f in fixes for id in f.fix.ids))
+        found = search.find(frozenset((f.proposal.workload, id) for f in fixes for id in f.proposal.ids))
         if not found or not self._is_as_good(found):
             found = [entry for f in fixes for entry in self._effective(f, found)]
         return {id(f): self._offer(f, found) for f in fixes}
@@ -107,7 +106,9 @@ class _RenderedChart:
         own = _values_for(fix, found)
         values = merged(values for _, values in own)
         release = helm_arguments(self.chart)[0]
-        return ChartValues(self.releases[fix.fix.workload].whole, release, values, frozenset(id for (_, id), _ in own))
+        return ChartValues(
+            self.releases[fix.proposal.workload].whole, release, values, frozenset(id for (_, id), _ in own)
+        )
 
     def _render(self, values: Obj) -> Manifests | None:
         """Return the manifests with these values; None if the chart refuses them, or if they need more zones than before."""
@@ -146,16 +147,14 @@ class _RenderedChart:
             prepared = self.prepare(documents)
             manifests, done = prepared.manifests, {fix_id for fix_id, _ in found}
             for fix in fixes:
-                workload = fix.fix.workload
-                position = next(
-                    i for i, m in enumerate(manifests) if title_of(m.obj) == workload and m.obj["kind"] == "StatefulSet"
+                workload = fix.proposal.workload
+                manifests = with_fixes(
+                    manifests, workload, {id for id in fix.proposal.ids if (workload, id) not in done}
                 )
-                patch = combine(manifests, position, {id for id in fix.fix.ids if (workload, id) not in done})
-                manifests = patch.apply(manifests) if patch is not None else manifests
             return by_drill(self.play(replace(prepared, manifests=manifests)).outcomes)
         except (ManifestError, RehearsalError):
             return {}
 
 
 def _values_for(fix: EvaluatedFix, found: "Found") -> "Found":
-    return [(key, values) for key, values in found if key[0] == fix.fix.workload and key[1] in fix.fix.ids]
+    return [(key, values) for key, values in found if key[0] == fix.proposal.workload and key[1] in fix.proposal.ids]

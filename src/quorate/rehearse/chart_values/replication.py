@@ -9,6 +9,8 @@ from dataclasses import replace
 from quorate.drills.errors import RehearsalError
 from quorate.drills.verdict import Outcome, severity, verdict_texts
 from quorate.model.application import Application
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.offer import ChartValues
@@ -16,7 +18,7 @@ from quorate.rehearse.chart_values.offering import Play, Prepare
 from quorate.rehearse.chart_values.release import release_of
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
-from quorate.rehearse.fixes import REPLICATE, Fix
+from quorate.rehearse.fixes import REPLICATE, Proposal
 from quorate.sources.manifests.reader import ManifestError, with_values
 from quorate.sources.manifests.rendering import helm_arguments
 
@@ -61,7 +63,9 @@ def _with_offer(
     if effect <= 0:
         return report
     keeps_volumes = _sets(report.workloads, application.title) <= _sets(played.workloads)
-    fix = Fix(REPLICATE, 0, application.title, *_texts(application, keeps_volumes), ())
+    title, why = _texts(application, keeps_volumes)
+    finding = Finding(check=REPLICATE, subject=ObjectRef.of(document.obj), message=why, fix=Fix(title))
+    fix = Proposal(application.title, (finding,), finding.fix)
     offer = ChartValues(release.whole, helm_arguments(document.chart)[0], values, fix.ids)
     better, worse = (tuple(c for effect, c in changes if effect * sign > 0) for sign in (1, -1))
     remaining = [o for o in evaluation.remaining if o.workload != application.title] + [o for o in after if severity(o)]

@@ -5,12 +5,13 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.model.fix import nested
 from quorate.model.workload import title_of
-from quorate.rehearse.chart_values.candidates import candidates, merged, nested, words_of
+from quorate.rehearse.chart_values.candidates import candidates, merged, words_of
 from quorate.rehearse.chart_values.fields import Field, changed_fields
 from quorate.rehearse.chart_values.release import Release
-from quorate.rehearse.fix_evaluation import FixId, FixIds, Manifests
-from quorate.rehearse.fixes import combine
+from quorate.rehearse.fix_evaluation import FixId, FixIds
+from quorate.rehearse.fixes import Manifests, combine
 
 MAX_RENDERS = 4
 """Rendering a chart takes a second, or ten if it makes certificates. The first or second value is nearly always right."""
@@ -77,10 +78,8 @@ class ValuesSearch:
     def _missing(self, manifests: Manifests, fix_ids: FixIds) -> dict[Key, Any]:
         """Return the fields that fixes still want to change, with their new values."""
         out: dict[Key, Any] = {}
-        positions = {title_of(m.obj): i for i, m in enumerate(manifests) if m.obj["kind"] == "StatefulSet"}
         for workload in dict.fromkeys(w for w, _ in sorted(fix_ids)):
-            fix = combine(manifests, positions[workload], {id for w, id in fix_ids if w == workload})
-            for part in (fix.parts or (fix,)) if fix is not None else ():
-                fields = changed_fields(part, manifests)
-                out |= {((workload, part.id), name): value for name, value in fields.items()}
+            proposal = combine(manifests, workload, {id for w, id in fix_ids if w == workload})
+            for part in proposal.parts if proposal is not None else ():
+                out |= {((workload, part.check), name): value for name, value in changed_fields(part.fix).items()}
         return out

@@ -7,10 +7,9 @@ from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.wording import join_words
-from quorate.rehearse.cautions import NEVER_STARTS
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
-from quorate.rehearse.fixes import REPLICATE
+from quorate.rehearse.fixes import REPLICATE, snippet
 from quorate.software.entry import settings_in
 from quorate.software.recognition import number_of
 
@@ -32,11 +31,11 @@ def what_to_do(report: Report) -> str:
 
 def _before_the_first_start(report: Report) -> Iterator[tuple[str, str]]:
     """What no drill shows, as they begin with members that run: (what to do, what the drills assume)."""
-    if services := dict.fromkeys(s for w in report.workloads for s in w.missing_services):
+    missing = (f for f in report.cautions if f.check == "headless-service-missing")
+    if services := [change.ref.name for f in missing for change in f.fix.edits if change.old is None]:
         yield f"add Service {join_words(services)} (see the warning)", "it exists"
-    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
-    is_fixed = any({"publish", "parallel"} & set(f.fix.ids) for f in fixes)
-    if not is_fixed and any(NEVER_STARTS in warning for warning in report.warnings):
+    is_fixed = any({"publish", "parallel"} & set(f.proposal.ids) for f in report.fixes)
+    if not is_fixed and any(f.check == "bootstrap-deadlock" for f in report.cautions):
         yield "see the warning about the first start, which may never complete", "it has succeeded"
 
 
@@ -60,18 +59,18 @@ def _advice(report: Report) -> str:
     remaining = "; ".join(_problems(evaluation.remaining, report))
     if not remaining:
         return f"To do: apply {applied}. Then every drill passes."
-    is_other = any(REPLICATE in f.fix.ids for f in evaluation.fixes)
+    is_other = any(REPLICATE in f.proposal.ids for f in evaluation.fixes)
     again = " Rehearse again with these values to see the fixes for them." if is_other else ""
     return f"To do: apply {applied}. These problems remain: {remaining}.{again}"
 
 
 def _applied(fixes: Sequence[EvaluatedFix], report: Report) -> str:
     """Return "all these fixes", or which: those for an architecture are of no use with another one."""
-    replaced = {f.fix.workload for f in fixes if REPLICATE in f.fix.ids}
+    replaced = {f.proposal.workload for f in fixes if REPLICATE in f.proposal.ids}
     sets = {w.title for a in report.workloads if a.title in replaced for w in a.workloads}
     numbers: dict[bool, list[str]] = {True: [], False: []}
     for number, evaluated in enumerate(fixes, 1):
-        numbers[evaluated.fix.workload in sets and REPLICATE not in evaluated.fix.ids].append(str(number))
+        numbers[evaluated.proposal.workload in sets and REPLICATE not in evaluated.proposal.ids].append(str(number))
     if not numbers[True]:
         return "this fix" if len(fixes) == 1 else "all these fixes"
     new, old = (f"fix{'es' if len(found) > 1 else ''} {join_words(found)}" for found in (numbers[False], numbers[True]))
@@ -91,8 +90,7 @@ def _problems(outcomes: Sequence[Outcome], report: Report) -> Iterator[str]:
 
 def _data_in_pods(report: Report) -> Iterator[str]:
     """Say whose data is gone with the last pod, unless a fix gives it volumes."""
-    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
-    with_volumes = {f.fix.workload for f in fixes if "storage" in f.fix.ids}
+    with_volumes = {f.proposal.workload for f in report.fixes if "storage" in f.proposal.ids}
     for application in report.workloads:
         is_kept = application.has_volumes or with_volumes & {w.title for w in application.workloads}
         if application.is_known and application.holds_data and not is_kept and not application.needs_names:
@@ -114,8 +112,7 @@ def _other_software(report: Report) -> Iterator[str]:
 
 
 def _other_architecture(application: Application, report: Report) -> Iterator[str]:
-    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
-    is_replicated = any(REPLICATE in f.fix.ids and f.fix.workload == application.title for f in fixes)
+    is_replicated = any(REPLICATE in f.proposal.ids and f.proposal.workload == application.title for f in report.fixes)
     if not application.needs_other_software or is_replicated:
         return
     reason = (
@@ -146,9 +143,8 @@ def _manual_step(application: Application) -> Iterator[str]:
 
 def _copies_on_one_node(application: Application, report: Report) -> Iterator[str]:
     """Say how a copy is left to promote, unless a fix sees to it."""
-    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
     sets = {w.title for w in application.workloads}
-    is_spread = any("spread" in f.fix.ids for f in fixes if f.fix.workload in sets)
+    is_spread = any("spread" in f.proposal.ids for f in report.fixes if f.proposal.workload in sets)
     crashes = [o.why for o in report.outcomes if (o.workload, o.drill) == (application.title, "node-crash")]
     takes_all = any(all(m.name in why for m in application.members) for why in crashes)
     if application.has_copies_to_promote and takes_all and not is_spread:
@@ -212,10 +208,7 @@ def drill_name(row: Outcome | VerdictChange, report: Report) -> str:
 
 def fixes_of(outcome: Outcome, report: Report) -> list[EvaluatedFix]:
     """Return the fixes that improve this verdict."""
-    case = outcome.workload, outcome.drill
-    evaluation = report.fix_evaluation
-    fixes = evaluation.fixes if evaluation is not None else ()
-    return [f for f in fixes if any((c.workload, c.drill) == case for c in f.improvements)]
+    return [f for f in report.fixes if any(change.concerns(outcome) for change in f.improvements)]
 
 
 def snippets(evaluated: EvaluatedFix, report: Report) -> Iterator[tuple[str, Obj]]:
@@ -225,5 +218,5 @@ def snippets(evaluated: EvaluatedFix, report: Report) -> Iterator[tuple[str, Obj
         yield values.heading, values.values
         link = "" if not values.values else "or " if values.untested else "and "
     for change in evaluated.patches:
-        place = "a new object" if change.position is None else f"in {report.sources[change.position]}"
-        yield link + place, change.snippet
+        place = "a new object" if change.old is None else f"in {change.place}"
+        yield link + place, snippet(change)

@@ -4,9 +4,10 @@ from typing import Any
 
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import SECOND, Duration
+from quorate.model.fix import Edit
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
-from quorate.rehearse.fixes import ManifestChange
+from quorate.rehearse.fixes import snippet
 
 WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 
@@ -92,14 +93,14 @@ def _drill(outcome: Outcome) -> dict[str, Any]:
 
 
 def _fix(evaluated: EvaluatedFix, report: Report) -> dict[str, Any]:
-    fix = evaluated.fix
+    fix = evaluated.proposal
     return {
         "id": fix.id,
         "workload": fix.workload,
-        "title": fix.title,
+        "title": fix.fix.title,
         "why": fix.why,
-        "parts": [{"id": p.id, "title": p.title, "why": p.why} for p in fix.parts],
-        "changes": [_manifest_change(c, report) for c in fix.changes],
+        "parts": [{"id": p.check, "title": p.fix.title, "why": p.message} for p in fix.parts if len(fix.parts) > 1],
+        "changes": [_manifest_change(c) for c in fix.fix.edits],
         "values": _values(evaluated),
         "cures": [_verdict_change(c) for c in evaluated.improvements],
         "harms": [_verdict_change(c) for c in evaluated.regressions],
@@ -120,12 +121,8 @@ def _values(evaluated: EvaluatedFix) -> dict[str, Any] | None:
     }
 
 
-def _manifest_change(change: ManifestChange, report: Report) -> dict[str, Any]:
-    return {
-        "source": report.sources[change.position] if change.position is not None else None,
-        "object": f"{change.new['kind']}/{change.new['metadata']['name']}",
-        "yaml": change.snippet,
-    }
+def _manifest_change(change: Edit) -> dict[str, Any]:
+    return {"source": change.place or None, "object": change.ref.label, "yaml": snippet(change)}
 
 
 def _verdict_change(change: VerdictChange) -> dict[str, str]:

@@ -137,14 +137,15 @@ def _alerts(report: Report, alerts: AlertReport) -> Iterator[Block]:
 
 
 def _fix(evaluated: EvaluatedFix, report: Report, mark: str) -> Section:
-    fix, blocks = evaluated.fix, list[Block]()
+    proposal, blocks = evaluated.proposal, list[Block]()
     for but, changes in (("", evaluated.improvements), ("but ", evaluated.regressions)):
         blocks += (
             Paragraph((Span(but, "warning"), f"{drill_name(c, report)}: ", status(c.before), " -> ", status(c.after)))
             for c in changes
         )
-    blocks += [Item(f"{part.title}: {part.why}") for part in fix.parts] or [Paragraph(fix.why)]
+    parts = [Item(f"{part.fix.title}: {part.message}") for part in proposal.parts]
+    blocks += parts if len(parts) > 1 else [Paragraph(proposal.why)]
     for title, data in snippets(evaluated, report):
         blocks.append(Paragraph(title + (":" if data else ""), "dim"))
         blocks += [Code(go_yaml.dump(data, short=True, width=100), "yaml")] if data else []
-    return Section(fix.title, blocks, mark=mark)
+    return Section(proposal.fix.title, blocks, mark=mark)

@@ -1,14 +1,12 @@
 """A rehearsal in all formats, and what only JUnit and SARIF say of it."""
 
-import shlex
 from collections.abc import Collection, Sequence
 from functools import partial
 from pathlib import PurePath
 
 from quorate.drills.drill import Drill
 from quorate.drills.verdict import Outcome
-from quorate.model.finding import Finding
-from quorate.model.fix import ObjectRef
+from quorate.model.command import quorate
 from quorate.rehearse.engine import Report
 from quorate.rehearse.report.advice import fixes_of
 from quorate.rehearse.report.data import report_data
@@ -44,7 +42,7 @@ def drill_formats(drills: Sequence[Drill]) -> Formats:
 
 
 def _fixes(outcome: Outcome, report: Report) -> list[str]:
-    return [f"Fix: {evaluated.fix.title}" for evaluated in fixes_of(outcome, report)]
+    return [f"Fix: {evaluated.proposal.fix.title}" for evaluated in fixes_of(outcome, report)]
 
 
 def _suites(report: Report, failing: Collection[str]) -> Suites:
@@ -67,15 +65,10 @@ def _run(report: Report, drills: Sequence[Drill], folder: PurePath) -> Run:
     rules = []
     for drill in drills:
         kind = "planned work" if drill.planned else "an accident"
-        facts = {"Kind": kind, "To repeat it": f"quorate rehearse --drill {shlex.quote(drill.name)}"}
+        facts = {"Kind": kind, "To repeat it": str(quorate("rehearse").followed_by("--drill", drill.name))}
         rules.append(Rule(drill.name, f"Drill {drill.name}", drill.about, facts))
     results = []
     for o in (o for o in report.outcomes if o.verdict in ("fail", "degraded")):
-        workload = next(a for a in report.workloads if a.title == o.workload).workloads[0]
-        subject = ObjectRef(workload.kind, workload.namespace, workload.name)
-        finding = Finding(
-            check=o.drill, subject=subject, severity="error" if o.verdict == "fail" else "warning", message=o.why
-        )
         text = ". ".join((f"{o.workload}, {o.drill}: {o.why}", *_fixes(o, report))) + "."
-        results.append(Result(finding, text, report.place_of(o.workload), f"{o.workload}/{o.drill}"))
+        results.append(Result(report.finding_of(o), text, report.place_of(o.workload), f"{o.workload}/{o.drill}"))
     return Run("rehearse", rules, results, folder, folder)

@@ -3,18 +3,17 @@
 from collections.abc import Sequence
 
 from quorate.kube import Obj, go_yaml
-from quorate.kube.api_resources import by_kind
-from quorate.kube.patch.strategic import strategic_difference
+from quorate.model.fix import Edit
 from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import merged
-from quorate.rehearse.fix_evaluation import ChangedObject, EvaluatedFix
-from quorate.rehearse.fixes import snippet_of
+from quorate.rehearse.fix_evaluation import EvaluatedFix
+from quorate.rehearse.fixes import snippet
 
 KUSTOMIZATION = "kustomization.yaml"
 MANIFESTS = "manifests.yaml"
 
 
-def kustomization(changes: Sequence[ChangedObject], manifests: Sequence[Manifest], base: str = "") -> dict[str, str]:
+def kustomization(changes: Sequence[Edit], manifests: Sequence[Manifest], base: str = "") -> dict[str, str]:
     """Return the files, by their names.
 
     manifests   the objects as they were given, each once
@@ -30,9 +29,7 @@ def kustomization(changes: Sequence[ChangedObject], manifests: Sequence[Manifest
             files[name] = _yaml([change.new])
         elif _identity(change.old) in given:
             patches.append({"path": name})
-            resource = by_kind(change.old["apiVersion"], change.old["kind"])
-            difference = strategic_difference(resource.type if resource else "", change.old, change.new)
-            files[name] = _yaml([snippet_of(change.old, difference)])
+            files[name] = _yaml([snippet(change)])
     head = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization"}
     return {
         KUSTOMIZATION: _yaml([{**head, "resources": resources, **({"patches": patches} if patches else {})}]),
@@ -44,12 +41,14 @@ def values_files(fixes: Sequence[EvaluatedFix]) -> dict[str, str]:
     """Return a file of values for each release of a chart, by its name, with a comment that names the fixes it leaves out."""
     files = {}
     # By rank, as they were tested together: two fixes may set the same value.
-    offers = [(f, f.values) for f in sorted(fixes, key=lambda f: f.fix.rank) if f.values is not None]
+    offers = [(f, f.values) for f in sorted(fixes, key=lambda f: f.proposal.rank) if f.values is not None]
     for release in dict.fromkeys(values.release for _, values in offers if values.values):
-        own = [(f.fix, values) for f, values in offers if values.release == release]
-        parts = [(part, values) for fix, values in own for part in fix.parts or (fix,)]
+        own = [(f.proposal, values) for f, values in offers if values.release == release]
+        parts = [(part, values) for fix, values in own for part in fix.parts]
         missing = [
-            f"# Not here, as the chart has no known value for it: {p.title}\n" for p, v in parts if p.id not in v.ids
+            f"# Not here, as the chart has no known value for it: {p.fix.title}\n"
+            for p, v in parts
+            if p.check not in v.ids
         ]
         values = merged(v.values for _, v in own)
         heading = next(v.heading for _, v in own if v.values)

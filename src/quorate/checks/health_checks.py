@@ -1,4 +1,4 @@
-"""Add a readiness probe: without one a rollout continues although updated members do not serve."""
+"""A readiness probe for a server that has none."""
 
 import re
 from collections.abc import Sequence
@@ -6,18 +6,21 @@ from collections.abc import Sequence
 from quorate.drills.member_sets import main_container
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.manifests import Manifest
-from quorate.model.workload import Workload, namespace_of
-from quorate.rehearse.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
+from quorate.model.application import Application
+from quorate.model.fix import Patch, edit_container
+from quorate.model.workload import Workload
 from quorate.software.configuration import image_name
 
-RANK = 4
-KINDS = ("StatefulSet", "Deployment")
-
 MONGO = "h = db.hello(); quit(h.isWritablePrimary || h.secondary ? 0 : 1)"
+
+
 OLD_MONGO = "h = db.isMaster(); quit(h.ismaster || h.secondary ? 0 : 1)"
+
+
 SLOW = {"periodSeconds": 10, "timeoutSeconds": 10}
 """For commands that start an interpreter or another virtual machine: the default timeout of 1 s would always fail them."""
+
+
 PROBES: tuple[tuple[str, Obj], ...] = (
     ("postgres", {"exec": {"command": ["pg_isready", "-U", "postgres"]}}),
     ("patroni", {"httpGet": {"path": "/readiness", "port": 8008}}),
@@ -32,16 +35,24 @@ PROBES: tuple[tuple[str, Obj], ...] = (
     ("redis", {"exec": {"command": ["sh", "-c", "redis-cli ping | grep -qE 'PONG|NOAUTH'"]}}),
 )
 """(part of the image name, health check of that server). None needs a password, TLS or a tool that the image may lack."""
+
+
 GROUP_PROBES: tuple[tuple[str, int, Obj], ...] = (
     ("zookeeper", 2181, {"exec": {"command": ["sh", "-c", "echo srvr | nc -w 2 127.0.0.1 2181 | grep -q Mode"]}}),
     ("etcd", 2379, {"httpGet": {"path": "/readyz", "port": 2379}}),
 )
 """(part of the image name, port, a check that passes only in a group that accepts writes). Under OrderedReady the second pod waits
 until the first is ready: there such a check would keep the group from ever starting, and a connection to the port has to do."""
+
+
 TLS = r"--cert-file|^ETCD_CERT_FILE=|client-urls[= \"]+https:|CLIENT_URLS=https:"
 """Settings of servers that answer no plain request at the port for clients."""
+
+
 FIRST_READYZ = (3, 5, 11)
 """The version of etcd from which on it has /readyz. Older ones have /health."""
+
+
 WATCHER = lazy_regex(r"exporter|metrics|fluent|filebeat|promtail|reloader")
 """In the name or the image of a sidecar that answers whether the server does or not."""
 
@@ -65,40 +76,20 @@ def _probes_only_itself(sidecar: Obj, main: Obj) -> bool:
     return request.get("port") in own if own else request.get("port") not in of_server
 
 
-def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
-    stateful_set = manifests[position].obj
-    workload = Workload(stateful_set)
-    if probed_containers(stateful_set):
-        return None
-    containers = stateful_set["spec"]["template"]["spec"]["containers"]
-    main = main_container(stateful_set)
-    spec = application_at(manifests, position)
-    uses_tls = spec is not None and bool(spec.recognised.found(TLS))
-    health_check = _health_check(main, workload.ordered, uses_tls) or _service_port(manifests, stateful_set)
+def add_readiness_probe(workload: Workload, application: Application) -> Patch | None:
+    """Return the edit that gives the server a readiness probe; None if only the user knows how to ask it."""
+    main, uses_tls = main_container(workload.obj), bool(application.recognised.found(TLS))
+    health_check = _health_check(main, workload.ordered, uses_tls) or _service_port(workload)
     if health_check is None:
-        return None  # only the user knows how to ask this server
+        return None
     probe = {**health_check, "periodSeconds": health_check.get("periodSeconds", 5)}
-    new_containers = [{**c, "readinessProbe": probe} if c is main else c for c in containers]
-    new = change_pod_spec(position, stateful_set, {"containers": new_containers}).new
-    fields = {"spec": {"template": {"spec": {"containers": [{"name": main["name"], "readinessProbe": probe}]}}}}
-    return Fix(
-        "readiness",
-        RANK,
-        workload.title,
-        f"Add a readiness probe to container {main['name']}",
-        "without one a pod is ready as soon as it runs, so an update stops the next member before this one serves",
-        (ManifestChange(position, new, snippet_of(stateful_set, fields)),),
-    )
+    return edit_container(workload.obj, main["name"], {"readinessProbe": probe})
 
 
-def _service_port(manifests: tuple[Manifest, ...], stateful_set: Obj) -> Obj | None:
-    """A connection to the port to which a Service of the set sends its clients."""
-    labels = stateful_set["spec"]["template"]["metadata"]["labels"].items()
-    for obj in (m.obj for m in manifests if m.obj["kind"] == "Service"):
-        selector, ports = obj["spec"].get("selector"), obj["spec"].get("ports")
-        if selector and ports and selector.items() <= labels and namespace_of(obj) == namespace_of(stateful_set):
-            return {"tcpSocket": {"port": ports[0].get("targetPort") or ports[0]["port"]}}
-    return None
+def _service_port(workload: Workload) -> Obj | None:
+    """A connection to the port to which one of its Services sends its clients."""
+    port = next((port for service in workload.services for port in service["spec"].get("ports") or ()), None)
+    return port and {"tcpSocket": {"port": port.get("targetPort") or port["port"]}}
 
 
 def _health_check(container: Obj, ordered: bool, uses_tls: bool) -> Obj | None:

@@ -4,13 +4,12 @@ import copy
 
 import pytest
 
-from quorate.drills.verdict import Outcome
 from quorate.kube.api_resources import by_kind
-from quorate.kube.patch.strategic import apply_strategic_patch, strategic_difference
+from quorate.kube.patch.strategic import apply_strategic_patch
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
-from quorate.model.workload import REHEARSED, is_rehearsed
-from quorate.rehearse.fixes import combine, proposers
+from quorate.model.workload import REHEARSED
+from quorate.rehearse.fixes import PROPOSERS, combine, snippet, with_edits
 
 
 def given_of(etcd):
@@ -19,17 +18,18 @@ def given_of(etcd):
 
 def proposed(etcd, id: str):
     given = given_of(etcd)
-    at = next(i for i, g in enumerate(given) if is_rehearsed(g.obj))
     before = copy.deepcopy([g.obj for g in given])
-    fix = dict(proposers())[id].propose(given, at)
+    fix = combine(given, "etcd", [id])
     assert [g.obj for g in given] == before, "manifests are not changed in place"
     if fix is not None:
-        assert fix.id == id and dict(proposers())[id].propose(fix.apply(given), at) is None, "once mended it is well"
+        assert fix.id == id and combine(with_edits(given, fix.fix.edits), "etcd", [id]) is None, (
+            "once mended it is well"
+        )
     return fix
 
 
 def test_fixes_are_found_by_name_in_the_order_of_their_rank() -> None:
-    ids = [id for id, _ in proposers()]
+    ids = sorted(PROPOSERS, key=lambda id: PROPOSERS[id].rank)
     assert ids == [
         "handover",
         "recreate",
@@ -48,7 +48,7 @@ def test_fixes_are_found_by_name_in_the_order_of_their_rank() -> None:
     ]
 
 
-@pytest.mark.parametrize("id", [id for id, _ in proposers()])
+@pytest.mark.parametrize("id", PROPOSERS)
 def test_the_good_example_needs_no_fix(etcd, id: str) -> None:
     assert proposed(etcd, id) is None
 
@@ -91,26 +91,24 @@ SPOILT = {
 }
 
 
-@pytest.mark.parametrize("id", [id for id, _ in proposers()])
+@pytest.mark.parametrize("id", PROPOSERS)
 def test_each_fix_detects_its_problem(etcd, id: str) -> None:
     SPOILT[id](etcd)
     fix = proposed(etcd, id)
-    assert fix is not None and fix.title and fix.why and fix.changes
-    for change in fix.changes:
-        assert change.snippet["kind"] and change.snippet["metadata"]["name"]
-        assert set(change.snippet["metadata"]) <= {"name", "namespace"}
+    assert fix is not None and fix.fix.title and fix.why and fix.fix.edits
+    for change in fix.fix.edits:
+        assert snippet(change)["kind"] and snippet(change)["metadata"]["name"]
+        assert set(snippet(change)["metadata"]) <= {"name", "namespace"}
 
 
-@pytest.mark.parametrize("id", [id for id, _ in proposers()])
+@pytest.mark.parametrize("id", PROPOSERS)
 def test_the_patch_of_a_fix_makes_the_same_change(etcd, id: str) -> None:
     SPOILT[id](etcd)
-    given = given_of(etcd)
     fix = proposed(etcd, id)
-    for change in fix.changes:
-        if change.position is not None:
-            old = given[change.position].obj
+    for change in fix.fix.edits:
+        if (old := change.old) is not None:
             type = by_kind(old["apiVersion"], old["kind"]).type
-            assert apply_strategic_patch(type, old, strategic_difference(type, old, change.new)) == change.new
+            assert apply_strategic_patch(type, old, change.body) == change.new
 
 
 # -- handover
@@ -135,9 +133,9 @@ def test_no_hook_where_it_would_not_work(etcd, container) -> None:
 def test_the_hook_has_time_to_end(etcd) -> None:
     sentinel(etcd)
     etcd.pod["terminationGracePeriodSeconds"] = 10
-    (change,) = proposed(etcd, "handover").changes
-    assert change.snippet["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] == 30
-    assert change.snippet["spec"]["template"]["spec"]["containers"][0]["lifecycle"]["preStop"]["exec"]["command"][
+    (change,) = proposed(etcd, "handover").fix.edits
+    assert snippet(change)["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] == 30
+    assert snippet(change)["spec"]["template"]["spec"]["containers"][0]["lifecycle"]["preStop"]["exec"]["command"][
         :2
     ] == ["timeout", "20"]
 
@@ -145,7 +143,7 @@ def test_the_hook_has_time_to_end(etcd) -> None:
 def test_a_planned_stop_costs_no_takeover_with_the_hook(etcd, rehearse) -> None:
     sentinel(etcd)
     report = rehearse(etcd, "rolling-update", prove=True)
-    assert [(f.fix.id, [i.after for i in f.improvements]) for f in report.fix_evaluation.fixes] == [
+    assert [(f.proposal.id, [i.after for i in f.improvements]) for f in report.fix_evaluation.fixes] == [
         ("handover", ["pass"])
     ]
 
@@ -168,20 +166,12 @@ def test_a_budget_keeps_the_members_with_one_task(etcd) -> None:
     etcd.budget["spec"] = {"minAvailable": 0, "selector": {"matchLabels": {"role": "data"}}}
     etcd.set = {}
     given = given_of(etcd)
-    fix = dict(proposers())["budget"].propose(given, 0)
-    assert fix is not None and fix.changes[0].new["spec"]["maxUnavailable"] == 1
+    fix = combine(given, "search-data", ["budget"])
+    assert fix is not None and fix.fix.edits[0].new["spec"]["maxUnavailable"] == 1
     etcd.budget["spec"] = {"maxUnavailable": 1, "selector": {"matchLabels": {"role": "data"}}}
-    assert dict(proposers())["budget"].propose(given_of(etcd), 0) is None
-    fix = dict(proposers())["budget"].propose(given_of(etcd), 1)
-    assert fix is not None and fix.changes[0].new["spec"]["selector"] == {"matchLabels": {"role": "master"}}
-
-
-def test_a_budget_of_an_old_version_is_updated_where_it_stands(etcd) -> None:
-    spec = etcd.budget["spec"]
-    etcd.budget["apiVersion"] = "policy/v1beta1"
-    fix = proposed(etcd, "budget")
-    assert fix.title == "Write policy/v1 in PodDisruptionBudget etcd" and fix.changes[0].position == 1
-    assert fix.changes[0].new["apiVersion"] == "policy/v1" and fix.changes[0].new["spec"] == spec
+    assert combine(given_of(etcd), "search-data", ["budget"]) is None
+    fix = combine(given_of(etcd), "search-master", ["budget"])
+    assert fix is not None and fix.fix.edits[0].new["spec"]["selector"] == {"matchLabels": {"role": "master"}}
 
 
 @pytest.mark.parametrize(
@@ -199,18 +189,18 @@ def test_a_budget_of_an_old_version_is_updated_where_it_stands(etcd) -> None:
 def test_only_a_wrong_budget_is_changed(etcd, spec, title) -> None:
     etcd.budget["spec"] = {**spec, "unhealthyPodEvictionPolicy": "AlwaysAllow", "selector": etcd.spec["selector"]}
     fix = proposed(etcd, "budget")
-    assert (fix.title if fix else None) == title
+    assert (fix.fix.title if fix else None) == title
     if fix:
         after = {"maxUnavailable": 1, "unhealthyPodEvictionPolicy": "AlwaysAllow", "selector": etcd.spec["selector"]}
-        assert fix.changes[0].new["spec"] == after
+        assert fix.fix.edits[0].new["spec"] == after
 
 
 def test_a_new_budget_is_where_its_set_is(etcd) -> None:
     for doc in etcd.without_budget().docs():
         doc["metadata"]["namespace"] = "prod"
-    fix = proposed(etcd, "budget")
-    assert fix is not None and fix.changes[0].position is None
-    assert fix.changes[0].snippet["metadata"] == {"name": "etcd", "namespace": "prod"}
+    fix = combine(given_of(etcd), "prod/etcd", ["budget"])
+    assert fix is not None and fix.fix.edits[0].old is None
+    assert snippet(fix.fix.edits[0])["metadata"] == {"name": "etcd", "namespace": "prod"}
 
 
 def test_a_single_server_gets_no_budget_but_one_that_blocks_its_drain_is_opened(etcd) -> None:
@@ -221,9 +211,9 @@ def test_a_single_server_gets_no_budget_but_one_that_blocks_its_drain_is_opened(
 
 def test_a_budget_for_other_pods_keeps_its_name(etcd, rehearse) -> None:
     etcd.budget["spec"]["selector"] = {"matchLabels": {"app": "misspelt"}}
-    assert proposed(etcd, "budget").changes[0].new["metadata"]["name"] == "etcd-members"
+    assert proposed(etcd, "budget").fix.edits[0].new["metadata"]["name"] == "etcd-members"
     evaluation = rehearse(etcd, "node-drain", prove=True).fix_evaluation
-    assert [f.fix.id for f in evaluation.fixes] == ["budget"]
+    assert [f.proposal.id for f in evaluation.fixes] == ["budget"]
 
 
 def test_a_single_server_gets_no_budget(etcd) -> None:
@@ -242,7 +232,7 @@ def test_no_fix_for_two_budgets(etcd) -> None:
 def test_only_what_is_missing_is_added(etcd) -> None:
     del etcd.pod["affinity"]
     fix = proposed(etcd, "spread")
-    assert fix is not None and set(fix.changes[0].snippet["spec"]["template"]["spec"]) == {"affinity"}
+    assert fix is not None and set(snippet(fix.fix.edits[0])["spec"]["template"]["spec"]) == {"affinity"}
     assert fix.why == (
         "no required scheduling rule prevents two members from sharing a node. With the rule a member stays Pending with fewer "
         "than 3 nodes"
@@ -255,7 +245,7 @@ def test_soft_rules_do_not_count(etcd, soft: str) -> None:
     fix = proposed(etcd, "spread")
     assert (fix is None) == (soft == "DoNotSchedule")
     if fix:
-        (constraint,) = fix.changes[0].snippet["spec"]["template"]["spec"]["topologySpreadConstraints"]
+        (constraint,) = fix.fix.edits[0].new["spec"]["template"]["spec"]["topologySpreadConstraints"]
         assert constraint["whenUnsatisfiable"] == "DoNotSchedule", "in the place of the soft one"
 
 
@@ -263,7 +253,7 @@ def test_preferred_anti_affinity_is_kept_beside_the_required(etcd) -> None:
     preferred = [{"weight": 1, "podAffinityTerm": {"topologyKey": "kubernetes.io/hostname", "labelSelector": {}}}]
     etcd.pod["affinity"] = {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": preferred}}
     fix = proposed(etcd, "spread")
-    anti = fix.changes[0].snippet["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]
+    anti = fix.fix.edits[0].new["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]
     assert anti["preferredDuringSchedulingIgnoredDuringExecution"] == preferred
     assert len(anti["requiredDuringSchedulingIgnoredDuringExecution"]) == 1
 
@@ -279,7 +269,7 @@ def test_one_a_zone_is_one_a_node(etcd) -> None:
 def test_members_are_told_apart_by_the_selector_not_by_labels_that_change(etcd) -> None:
     etcd.without_spread().spec["template"]["metadata"]["labels"]["app.kubernetes.io/version"] = "3.6"
     fix = proposed(etcd, "spread")
-    assert "version" not in str(fix.changes[0].snippet)
+    assert "version" not in str(snippet(fix.fix.edits[0]))
 
 
 def zone_terms(*zones: list[str]):
@@ -303,13 +293,13 @@ def test_one_zone_by_affinity(etcd, node_affinity, pinned: bool) -> None:
     fix = proposed(etcd, "zones")
     assert (fix is not None) == pinned
     if fix is not None:
-        affinity = fix.changes[0].new["spec"]["template"]["spec"]["affinity"]
+        affinity = fix.fix.edits[0].new["spec"]["template"]["spec"]["affinity"]
         assert "nodeAffinity" not in affinity and "podAntiAffinity" in affinity
 
 
 def test_the_rest_of_a_node_selector_is_kept(etcd) -> None:
     etcd.pod["nodeSelector"] = {"topology.kubernetes.io/zone": "a", "disk": "nvme"}
-    assert proposed(etcd, "zones").changes[0].new["spec"]["template"]["spec"]["nodeSelector"] == {"disk": "nvme"}
+    assert proposed(etcd, "zones").fix.edits[0].new["spec"]["template"]["spec"]["nodeSelector"] == {"disk": "nvme"}
 
 
 # -- the others
@@ -339,9 +329,9 @@ def test_the_rest_of_a_node_selector_is_kept(etcd) -> None:
 )
 def test_the_probe_asks_the_server_s_own_question(etcd, image: str, ports, expected) -> None:
     etcd.without_probe().container.update(image=image, ports=ports)
-    probe = (
-        proposed(etcd, "readiness").changes[0].snippet["spec"]["template"]["spec"]["containers"][0]["readinessProbe"]
-    )
+    probe = snippet(proposed(etcd, "readiness").fix.edits[0])["spec"]["template"]["spec"]["containers"][0][
+        "readinessProbe"
+    ]
     question = probe.get("httpGet") or probe.get("tcpSocket") or probe["exec"]["command"]
     assert question == expected
 
@@ -349,7 +339,7 @@ def test_the_probe_asks_the_server_s_own_question(etcd, image: str, ports, expec
 def test_under_ordered_ready_a_probe_needs_no_quorum(etcd) -> None:
     """Else the second pod would never be created."""
     etcd.without_probe().spec["podManagementPolicy"] = "OrderedReady"
-    containers = proposed(etcd, "readiness").changes[0].snippet["spec"]["template"]["spec"]["containers"]
+    containers = snippet(proposed(etcd, "readiness").fix.edits[0])["spec"]["template"]["spec"]["containers"]
     assert containers[0]["readinessProbe"] == {"periodSeconds": 5, "tcpSocket": {"port": 2379}}
 
 
@@ -362,7 +352,7 @@ def test_under_ordered_ready_a_probe_needs_no_quorum(etcd) -> None:
 )
 def test_no_plain_request_to_a_port_with_tls(etcd, ports, expected) -> None:
     etcd.without_probe().container.update(args=["--listen-client-urls=https://0.0.0.0:2379"], ports=ports)
-    containers = proposed(etcd, "readiness").changes[0].snippet["spec"]["template"]["spec"]["containers"]
+    containers = snippet(proposed(etcd, "readiness").fix.edits[0])["spec"]["template"]["spec"]["containers"]
     assert containers[0]["readinessProbe"] == {"periodSeconds": 5, **expected}
 
 
@@ -371,8 +361,8 @@ def test_the_container_with_the_data_is_the_one_to_ask(etcd) -> None:
         0, {"name": "proxy", "image": "envoy:1", "ports": [{"containerPort": 80}]}
     )
     fix = proposed(etcd, "readiness")
-    assert fix.title == "Add a readiness probe to container etcd"
-    containers = fix.changes[0].new["spec"]["template"]["spec"]["containers"]
+    assert fix.fix.title == "Add a readiness probe to container etcd"
+    containers = fix.fix.edits[0].new["spec"]["template"]["spec"]["containers"]
     assert ["readinessProbe" in c for c in containers] == [False, True]
 
 
@@ -401,7 +391,7 @@ def test_a_user_interface_with_the_labels_of_the_database_is_no_member(etcd) -> 
     etcd.without_spread().more.append(
         {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "ui"}, "spec": spec}
     )
-    pod_spec = proposed(etcd, "spread").changes[0].new["spec"]["template"]["spec"]
+    pod_spec = proposed(etcd, "spread").fix.edits[0].new["spec"]["template"]["spec"]
     rules = pod_spec["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
     assert not matches(rules[-1]["labelSelector"], labels)
     assert matches(rules[-1]["labelSelector"], etcd.spec["template"]["metadata"]["labels"])
@@ -415,11 +405,11 @@ def test_members_without_data_may_start_together(etcd) -> None:
 
 def test_claims_take_the_place_of_the_directories_that_go_with_the_pod(etcd) -> None:
     etcd.without_claims().pod["volumes"].append({"name": "tmp", "emptyDir": {}})
-    after = proposed(etcd, "storage").changes[0].new["spec"]
+    after = proposed(etcd, "storage").fix.edits[0].new["spec"]
     assert [t["metadata"]["name"] for t in after["volumeClaimTemplates"]] == ["data"]
     assert after["template"]["spec"]["volumes"] == [{"name": "tmp", "emptyDir": {}}], "nothing is mounted there"
     etcd.container["volumeMounts"].append({"name": "tmp", "mountPath": "/tmp"})
-    after = proposed(etcd, "storage").changes[0].new["spec"]
+    after = proposed(etcd, "storage").fix.edits[0].new["spec"]
     assert [t["metadata"]["name"] for t in after["volumeClaimTemplates"]] == ["data"]
 
 
@@ -439,7 +429,7 @@ def test_a_claim_is_mounted_where_the_image_keeps_its_data(etcd, image: str, dir
     if not directory:
         assert fix is None
         return
-    pod = fix.changes[0].new["spec"]["template"]["spec"]
+    pod = fix.fix.edits[0].new["spec"]["template"]["spec"]
     assert [(m["name"], m["mountPath"]) for m in pod["containers"][0]["volumeMounts"]] == [("data", directory)]
     assert pod["securityContext"].get("fsGroup") == group
 
@@ -476,7 +466,7 @@ def test_a_cache_needs_no_claims(etcd, command: str, is_cache: bool) -> None:
 
 def test_claims_are_kept_on_scale_down(etcd) -> None:
     etcd.spec["persistentVolumeClaimRetentionPolicy"] = {"whenScaled": "Delete", "whenDeleted": "Delete"}
-    after = proposed(etcd, "storage").changes[0].new["spec"]
+    after = proposed(etcd, "storage").fix.edits[0].new["spec"]
     assert after["persistentVolumeClaimRetentionPolicy"] == {"whenScaled": "Retain", "whenDeleted": "Delete"}
 
 
@@ -486,35 +476,24 @@ def test_claims_are_kept_on_scale_down(etcd) -> None:
 def test_combined_fixes_have_one_change_per_object(etcd) -> None:
     etcd.without_spread().without_budget().without_probe()
     given = given_of(etcd)
-    fix = combine(given, 1, {"budget", "spread", "readiness"})
+    fix = combine(given, "etcd", {"budget", "spread", "readiness"})
     assert fix is not None and fix.ids == {"budget", "spread", "readiness"}
-    new, changed = fix.changes
-    assert new.position is None and new.new["kind"] == "PodDisruptionBudget"
-    assert changed.position == 1
-    assert set(changed.snippet["spec"]["template"]["spec"]) == {"affinity", "topologySpreadConstraints", "containers"}
-    mended = fix.apply(given)
-    assert len(mended) == 3 and all(m.propose(mended, 1) is None for _, m in proposers())
-    assert combine(given, 1, {"zones"}) is None
-    assert combine(given, 1, {"zones", "spread"}).id == "spread"
+    new, changed = fix.fix.edits
+    assert new.old is None and new.new["kind"] == "PodDisruptionBudget"
+    assert changed.place == "a.yaml:2"
+    assert set(snippet(changed)["spec"]["template"]["spec"]) == {"affinity", "topologySpreadConstraints", "containers"}
+    mended = with_edits(given, fix.fix.edits)
+    assert len(mended) == 3 and combine(mended, "etcd") is None
+    assert combine(given, "etcd", {"zones"}) is None
+    assert combine(given, "etcd", {"zones", "spread"}).id == "spread"
 
 
 def test_combined_fixes_of_one_container_are_all_shown(etcd) -> None:
     etcd.without_budget().without_probe()
     etcd.container["imagePullPolicy"] = "Always"
-    fix = combine(given_of(etcd), 1, {"readiness", "image-pull"})
-    (container,) = fix.changes[0].snippet["spec"]["template"]["spec"]["containers"]
+    fix = combine(given_of(etcd), "etcd", {"readiness", "image-pull"})
+    (container,) = snippet(fix.fix.edits[0])["spec"]["template"]["spec"]["containers"]
     assert set(container) == {"name", "readinessProbe", "imagePullPolicy"}
-
-
-def test_fixes_are_proposed_only_for_failing_sets(etcd) -> None:
-    from quorate.rehearse.fixes import failing_sets
-
-    def came_out(verdict):
-        return [Outcome("etcd", "x", verdict, 1, 0, 0, 0, 0, "", sets=("etcd",))]
-
-    given = given_of(etcd.without_spread())
-    assert [given[i].obj["kind"] for i in failing_sets(given, came_out("fail"))] == ["StatefulSet"]
-    assert failing_sets(given, came_out("pass")) == failing_sets(given, came_out("skipped")) == []
 
 
 def test_changes_that_help_only_together_are_combined(etcd, rehearse) -> None:
@@ -524,14 +503,14 @@ def test_changes_that_help_only_together_are_combined(etcd, rehearse) -> None:
     etcd.without_budget()
     report = rehearse(etcd, "zone-loss", "node-drain", prove=True)
     (proven,) = report.fix_evaluation.fixes
-    assert proven.fix.ids == {"budget", "spread", "zones"} and report.fix_evaluation.remaining == ()
-    assert [p.title for p in proven.fix.parts][-1] == "Let etcd use every zone"
+    assert proven.proposal.ids == {"budget", "spread", "zones"} and report.fix_evaluation.remaining == ()
+    assert [p.fix.title for p in proven.proposal.parts][-1] == "Let etcd use every zone"
 
 
 def test_combined_changes_say_for_which_drills_one_of_them_is_enough(etcd, rehearse) -> None:
     sentinel(etcd.without_spread().without_budget().without_probe())
     (proven,) = rehearse(etcd, "node-drain", "pod-delete", prove=True).fix_evaluation.fixes
-    why = {p.id: p.why for p in proven.fix.parts}
+    why = {p.check: p.message for p in proven.proposal.parts}
     assert why["handover"].endswith(". Alone it is enough for pod-delete")
     assert set(why) > {"handover", "budget"} and "enough" not in why["budget"]
 
@@ -540,7 +519,7 @@ def test_independent_problems_get_separate_fixes(etcd, rehearse) -> None:
     etcd.without_probe()
     etcd.pod["nodeSelector"] = {"topology.kubernetes.io/zone": "zone-a"}
     report = rehearse(etcd, "zone-loss", "rolling-update", "bad-update", prove=True)
-    assert [p.fix.id for p in report.fix_evaluation.fixes] == ["readiness", "zones"], (
+    assert [p.proposal.id for p in report.fix_evaluation.fixes] == ["readiness", "zones"], (
         "the one that cures more comes first"
     )
     assert report.fix_evaluation.remaining == ()
@@ -550,7 +529,7 @@ def test_a_single_member_gets_everything_that_several_members_need_at_once(etcd,
     etcd.without_spread().without_budget().spec["replicas"] = 1
     evaluation = rehearse(etcd, "node-drain", "node-crash", prove=True).fix_evaluation
     (evaluated,) = evaluation.fixes
-    assert evaluated.fix.ids == {"budget", "replicas", "spread"} and evaluation.remaining == ()
+    assert evaluated.proposal.ids == {"budget", "replicas", "spread"} and evaluation.remaining == ()
     assert {c.after for c in evaluated.improvements} == {"pass"}
 
 
@@ -581,17 +560,16 @@ def test_fixes_say_what_they_would_do_to_members_that_run(etcd) -> None:
     )
     storage = proposed(etcd, "storage").why
     assert "Save the data first, as each member begins again with an empty volume" in storage
-    assert "delete statefulset etcd --cascade=orphan" in storage
+    assert "delete statefulset/etcd --cascade=orphan" in storage
     etcd.set = copy.deepcopy(etcd.set)
     etcd.spec["replicas"] = 1
     assert "Let the new members join the one that runs" in proposed(etcd, "replicas").why
 
 
 def test_the_command_to_replace_a_set_names_its_namespace(etcd) -> None:
-    from quorate.rehearse.fixes import parallel
 
     del etcd.spec["podManagementPolicy"]
     etcd.set["metadata"]["namespace"] = "prod"
     given = given_of(etcd)
-    fix = parallel.propose(given, len(given) - 1)
-    assert fix is not None and "kubectl delete statefulset etcd -n prod --cascade=orphan" in fix.why
+    fix = combine(given, "prod/etcd", ["parallel"])
+    assert fix is not None and "kubectl delete statefulset/etcd -n prod --cascade=orphan" in fix.why

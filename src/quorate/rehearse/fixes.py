@@ -1,0 +1,576 @@
+"""The fixes that a rehearsal tries. Each proposes edits of the manifests; fix_evaluation.py finds out whether they help.
+
+Where a check of the audit finds the same mistake, the edit is that of the check. A proposal is bolder than a check: it needs no
+evidence of harm, as the drills decide.
+"""
+
+import re
+from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from quorate.checks.budgets.selection import new_budget, one_at_a_time
+from quorate.checks.health_checks import add_readiness_probe, probed_containers
+from quorate.checks.network.names import PUBLISH
+from quorate.checks.placement.rules import allow_all_zones, constraint_patch, rules_of, with_terms
+from quorate.checks.probes import add_startup_probe, earliest_kill, first_killing_probe, period_of
+from quorate.checks.rollouts import RELEASE
+from quorate.checks.storage.claims import RETENTION, deleting_rules
+from quorate.checks.storage.sharing import RECREATE
+from quorate.checks.storage.simulations import claim_spec, plain_claim
+from quorate.drills.member_sets import main_container, selector_of_members, sets_of_members
+from quorate.kube import Obj
+from quorate.kube.budgets import allowed_evictions
+from quorate.kube.clock import SECOND
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import HOSTNAME, ZONE, full_name
+from quorate.kube.selectors import matches
+from quorate.model.application import Application, applications_of, who_must_serve
+from quorate.model.finding import Finding
+from quorate.model.fix import (
+    Create,
+    Delete,
+    Edit,
+    Fix,
+    ObjectRef,
+    edit,
+    edit_container,
+    edit_pod_spec,
+    one_for_each_object,
+)
+from quorate.model.kubectl import command_for
+from quorate.model.manifests import Manifest
+from quorate.model.wording import join_words
+from quorate.model.workload import Workload, budgets_for, is_rehearsed, namespace_field, pod_labels
+
+REPLICATE = "replicate"
+"""Id of the fix that only values of a chart can make: another member takes over, or has a copy of the data."""
+
+Manifests = tuple[Manifest, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """One or several findings about the workload with this title, and one fix for them all.
+
+    parts   by rank. The `check` of each is an id of PROPOSERS, and its message says why it is proposed
+    """
+
+    workload: str
+    parts: tuple[Finding, ...]
+    fix: Fix
+
+    @property
+    def id(self) -> str:
+        return "+".join(part.check for part in self.parts)
+
+    @property
+    def ids(self) -> frozenset[str]:
+        return frozenset(part.check for part in self.parts)
+
+    @property
+    def rank(self) -> int:
+        """The order among fixes with the same effect, lowest first."""
+        return _rank(self.parts[0])
+
+    @property
+    def why(self) -> str:
+        return self.parts[0].message if len(self.parts) == 1 else "none of them has this effect alone"
+
+    def edits_without(self, ids: Collection[str]) -> tuple[Edit, ...]:
+        """Return the edits that remain if the parts with these ids are made elsewhere."""
+        return tuple(e for p in self.parts if p.check not in ids for e in p.fix.edits) if ids else self.fix.edits
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """A workload among the manifests."""
+
+    workload: Workload
+    application: Application
+    manifests: Manifests
+
+    @property
+    def obj(self) -> Obj:
+        return self.workload.obj
+
+    @property
+    def objects(self) -> list[Obj]:
+        return [manifest.obj for manifest in self.manifests]
+
+    def of_kind(self, kind: str) -> list[Obj]:
+        return [manifest.obj for manifest in self.manifests if manifest.obj["kind"] == kind]
+
+    def finding(self, title: str, why: str, *edits: Edit) -> Finding:
+        """Return the finding whose fix makes these edits, each at the place of its manifest."""
+        places = {id(manifest.obj): manifest.source for manifest in self.manifests}
+        placed = (replace(change, place=places.get(id(change.old), "")) for change in one_for_each_object(edits))
+        return Finding(subject=ObjectRef.of(self.obj), severity="warning", message=why, fix=Fix(title, tuple(placed)))
+
+    def immutable(self) -> str:
+        """Say how to apply a change that Kubernetes allows only for a new StatefulSet. Its pods run on meanwhile."""
+        delete = command_for(Delete(ObjectRef.of(self.obj), orphan=True))
+        return f"The field is immutable: run {delete}, then apply the manifest"
+
+
+def combine(manifests: Manifests, title: str, ids: Collection[str] | None = None) -> Proposal | None:
+    """Combine the fixes with these ids, by default all that the workload with this title needs, into one.
+
+    Each is proposed for the manifests that the previous ones have changed. So are those that only a previous one makes
+    necessary: a budget is of use when there are several members.
+    """
+    target, parts = _target(manifests, title), []
+    if target is None or target.application.needs_names:
+        return None  # no field of a Deployment gives its pods names
+    # The others concern as many members as there will be.
+    waiting = sorted((id for id in PROPOSERS if ids is None or id in ids), key=lambda id: id != "replicas")
+    while target is not None and (part := _first_proposed(target, waiting)):
+        parts.append(part)
+        waiting.remove(part.check)
+        target = _target(with_edits(target.manifests, part.fix.edits), title) if waiting else None
+    if not parts:
+        return None
+    edits = one_for_each_object(change for part in parts for change in part.fix.edits)
+    together = Fix(parts[0].fix.title if len(parts) == 1 else f"Apply these {len(parts)} changes together", edits)
+    return Proposal(title, tuple(sorted(parts, key=_rank)), together)
+
+
+def with_edits(manifests: Manifests, edits: Sequence[Edit]) -> Manifests:
+    """Return the manifests after edits that were proposed for them, and new objects last."""
+    changed = {id(change.old): change.new for change in edits}
+    existing = (replace(m, obj=changed[id(m.obj)]) if id(m.obj) in changed else m for m in manifests)
+    return (*existing, *(Manifest(f"new {change.ref.label}", change.new) for change in edits if change.old is None))
+
+
+def with_fixes(manifests: Manifests, title: str, ids: Collection[str]) -> Manifests:
+    """Return the manifests after those of these fixes that the workload needs."""
+    proposal = combine(manifests, title, ids)
+    return manifests if proposal is None else with_edits(manifests, proposal.fix.edits)
+
+
+def snippet(change: Edit) -> Obj:
+    """Return the YAML for the user: a new object completely, else its name and a strategic merge patch."""
+    if change.old is None:
+        return change.new
+    meta = {k: v for k, v in change.new["metadata"].items() if k in ("name", "namespace")}
+    return {"apiVersion": change.new["apiVersion"], "kind": change.ref.kind, "metadata": meta, **change.body}
+
+
+def can_change(id: str, steps: Collection[str]) -> bool:
+    """Whether a fix can change the outcome of a drill with these steps."""
+    return not PROPOSERS[id].steps or not PROPOSERS[id].steps.isdisjoint(steps)
+
+
+def _first_proposed(target: Target, ids: Iterable[str]) -> Finding | None:
+    fitting = (id for id in ids if target.workload.kind in PROPOSERS[id].kinds)
+    return next((replace(found, check=id) for id in fitting if (found := PROPOSERS[id].propose(target))), None)
+
+
+def _rank(part: Finding) -> int:
+    return PROPOSERS[part.check].rank if part.check in PROPOSERS else 0
+
+
+_applications: dict[tuple[int, ...], tuple[Manifests, list[Application]]] = {}
+"""The applications of the manifests that were asked for last, by the identities of their objects."""
+
+
+def _target(manifests: Manifests, title: str) -> Target | None:
+    """Return None if the workload has no members."""
+    key = tuple(id(m.obj) for m in manifests)
+    if key not in _applications:
+        if len(_applications) >= 64:
+            _applications.clear()
+        objects = [m.obj for m in manifests]
+        found = applications_of([Workload(o, objects) for o in objects if is_rehearsed(o)])
+        _applications[key] = manifests, found  # the manifests stay alive, so that no other object gets their identity
+    return next((Target(w, a, manifests) for a in _applications[key][1] for w in a.workloads if w.title == title), None)
+
+
+# -- members
+
+HOOK_SECONDS = 20
+"""The hook gives up after this time. A takeover takes less than a second, longer if no copy is ready for it."""
+
+
+GRACE_PERIOD = 30
+"""Seconds for the hook and the stop of the server; also what Kubernetes grants by default."""
+
+
+def _handover(target: Target) -> Finding | None:
+    """Move the leadership before a member stops, for software whose planned stop costs as much time as a crash."""
+    application, container = target.application, main_container(target.obj)
+    hook, has_hook = application.software.failover.switchover_hook, (container.get("lifecycle") or {}).get("preStop")
+    if not application.can_take_over or application.recognised.hands_over or has_hook:
+        return None
+    if not hook.script or application.recognised.found(hook.unless):
+        return None
+    pre_stop = {"exec": {"command": ["timeout", str(HOOK_SECONDS), "sh", "-c", hook.script]}}
+    edits = [edit_container(target.obj, container["name"], {"lifecycle": {"preStop": pre_stop}})]
+    if (target.workload.pod_spec.get("terminationGracePeriodSeconds") or GRACE_PERIOD) < GRACE_PERIOD:
+        edits.append(edit_pod_spec(target.obj, {"terminationGracePeriodSeconds": GRACE_PERIOD}))
+    why = f"{application.software.name} notices a planned stop no sooner than a crash"
+    return target.finding(f"Let a member of {application.name} hand over before it stops", why, *edits)
+
+
+def _replicas(target: Target) -> Finding | None:
+    """Run enough members to survive the loss of one, if the software makes a group of them by itself."""
+    application = target.application
+    if len(application.workloads) > 1 or not application.grows or target.workload.quorum:
+        return None
+    copies = application.recognised.settings.get(application.software.replication.factor_setting)
+    if copies is not None and copies.number < 2:
+        return None  # further members would divide the data, so that each of them is missed
+    if application.replicas >= 3 or application.replicas > application.needed_for_writes:
+        return None
+    why = (
+        f"no member may fail now: {who_must_serve(application)}. Let the new members join the one that runs, as the manual of "
+        f"{application.software.name} says: those that begin a group of their own take writes which the others never see"
+    )
+    return target.finding(f"Run three members of {application.name}", why, edit(target.obj, {"spec": {"replicas": 3}}))
+
+
+def _publish(target: Target) -> Finding | None:
+    """Publish members that are not ready, so that members which need their peers to become ready can find them."""
+    workload, service = target.workload, target.workload.governing_service
+    if not workload.service or not workload.needs_peers or workload.ordered:
+        return None
+    if service is None or service["spec"].get("publishNotReadyAddresses"):
+        return None
+    why = "it publishes only ready members: if none is ready, the members never find each other and stay unready"
+    return target.finding(
+        f"Let Service {workload.service} publish members that are not ready", why, edit(service, PUBLISH)
+    )
+
+
+# -- evictions and placement
+
+
+def _budget(target: Target) -> Finding | None:
+    """Add or correct a PodDisruptionBudget: evictions keep the quorum, and nodes can still be drained."""
+    budgets, replicas = budgets_for(target.objects, target.obj), target.workload.replicas
+    if not budgets:
+        return _add_budget(target)
+    if len(budgets) > 1:
+        return None  # the API server evicts no pod with two budgets; only the user knows which one to delete
+    allowed, name = allowed_evictions(budgets[0], replicas), budgets[0]["metadata"]["name"]
+    if allowed < 1:
+        title = f"Let PodDisruptionBudget {name} allow one eviction at a time"
+        required = f"all {replicas} members" if replicas > 1 else "the only member"
+        why = f"it requires {required}, so a node with a member can never be drained"
+    elif allowed > _tolerated(target):
+        title = f"Limit PodDisruptionBudget {name} to one eviction at a time"
+        why = f"it allows {allowed} of {replicas} members to be evicted at once; {who_must_serve(target.application)}"
+    else:
+        return None
+    return target.finding(title, why, one_at_a_time(budgets[0]))
+
+
+def _add_budget(target: Target) -> Finding | None:
+    application = target.application
+    selector = selector_of_members(target.objects, application, target.obj)
+    if application.replicas < 2 or selector is None:
+        return None  # for one member a budget could only block the drain, or do nothing
+    is_apart = len(sets_of_members(target.objects, application, target.obj)) == 1
+    names = [target.workload.name] if is_apart else [w.name for w in application.workloads]
+    budget = new_budget(target.obj, names[0], selector, target.of_kind("PodDisruptionBudget"))
+    why = "without one, two nodes with members can be drained at the same time"
+    return target.finding(f"Add a PodDisruptionBudget for {join_words(names)}", why, budget)
+
+
+def _tolerated(target: Target) -> int:
+    """Return how many members of this set may be away at once, at least one. Those of other sets may have other tasks."""
+    application = target.application
+    names = [m.name for m in application.members if m.workload is target.workload]
+    enough = [n for n in range(1, len(names) + 1) if application.are_enough_without(names[:n])]
+    return max(1, min(application.replicas - application.needed_for_writes, len(enough)))
+
+
+def _spread(target: Target) -> Finding | None:
+    """Put members on different nodes and in different zones with required rules, as the scheduler may ignore preferences."""
+    workload, application = target.workload, target.application
+    # The template's labels may contain a version. With them, pods of two revisions could share a node.
+    selector = selector_of_members(target.objects, application, target.obj)
+    sets = sets_of_members(target.objects, application, target.obj) if selector is not None else [target.obj]
+    required = (rule for rule in rules_of(workload.pod_spec) if rule.is_required)
+    rules = [r for r in required if all(matches(r.term.get("labelSelector"), pod_labels(s)) for s in sets)]
+    keys = {rule.key for rule in rules}
+    # Anti-affinity over zones implies different nodes.
+    if (
+        application.replicas < 2
+        or {ZONE, HOSTNAME} <= keys
+        or any(r.key == ZONE and not r.is_constraint for r in rules)
+    ):
+        return None
+    selector, edits, shared, pending = selector or target.obj["spec"]["selector"], [], [], []
+    if HOSTNAME not in keys:
+        edits.append(with_terms(workload, [{"topologyKey": HOSTNAME, "labelSelector": selector}]))
+        shared.append("node")
+        pending.append(f"with fewer than {sum(s['spec'].get('replicas', 1) for s in sets)} nodes")
+    if ZONE not in keys:
+        edits.append(edit_pod_spec(target.obj, constraint_patch(workload.pod_spec, ZONE, selector, 1)))
+        shared.append("zone")
+        pending += [f"without nodes with the label {ZONE}", "if its volume is in the zone of another's"]
+    why = (
+        f"no required scheduling rule prevents two members from sharing a {' or '.join(shared)}. With the rule a member stays "
+        f"Pending {' or '.join(pending)}"
+    )
+    return target.finding(
+        f"Keep the members of {application.name if len(sets) > 1 else workload.name} apart", why, *edits
+    )
+
+
+def _zones(target: Target) -> Finding | None:
+    """Let a workload that is restricted to one zone use all zones, so that it survives the loss of that zone."""
+    edits = allow_all_zones(target.workload, target.of_kind("StorageClass"))
+    if target.workload.replicas < 2 or not edits:
+        return None
+    why = "its pods or volumes are restricted to one zone, so all members fail with that zone. Volumes that exist stay there"
+    if edits[-1].ref.kind == "StorageClass":
+        why += ". A StorageClass is immutable: delete it, which keeps its volumes, and apply it again"
+    return target.finding(f"Let {target.workload.name} use every zone", why, *edits)
+
+
+# -- updates and restarts
+
+TOLERATED_START = 60
+"""Seconds. A liveness probe that waits this long was probably chosen with the start in mind."""
+
+
+def _readiness(target: Target) -> Finding | None:
+    """Add a readiness probe: without one a rollout continues although updated members do not serve."""
+    if probed_containers(target.obj) or not (change := add_readiness_probe(target.workload, target.application)):
+        return None
+    why = "without one a pod is ready as soon as it runs, so an update stops the next member before this one serves"
+    return target.finding(f"Add a readiness probe to container {main_container(target.obj)['name']}", why, change)
+
+
+def _startup(target: Target) -> Finding | None:
+    """Add a startup probe: a liveness probe kills a member that needs longer to start than it tolerates, again and again."""
+    edits = [
+        add_startup_probe(target.obj, container)
+        for container in target.workload.pod_spec["containers"]
+        if first_killing_probe(container) == "livenessProbe"
+        if earliest_kill(probe := container["livenessProbe"]) + period_of(probe) < TOLERATED_START * SECOND
+    ]
+    why = "without a startup probe the liveness probe kills a member that reads a long log, and it begins again"
+    return target.finding("Give the members time to start", why, *edits) if edits else None
+
+
+def _image_pull(target: Target) -> Finding | None:
+    """Use the images that nodes have. For "latest", which does not always mean the same image, Always is right."""
+    edits = [
+        edit_container(target.obj, c["name"], {"imagePullPolicy": "IfNotPresent"})
+        for c in target.workload.pod_spec["containers"]
+        if c.get("imagePullPolicy") == "Always" and c.get("image") and not full_name(c["image"]).endswith(":latest")
+    ]
+    why = "with imagePullPolicy Always no container restarts while the registry cannot be reached"
+    return target.finding("Use the images that the nodes have already", why, *edits) if edits else None
+
+
+def _parallel(target: Target) -> Finding | None:
+    """With podManagementPolicy Parallel a revert replaces a broken pod instead of waiting for it (kubernetes/kubernetes#67250)."""
+    workload, application = target.workload, target.application
+    if (
+        workload.replicas < 2
+        or not workload.ordered
+        or workload.on_delete
+        or application.software.members.starts_in_order
+    ):
+        return None
+    if not application.can_take_over and application.holds_data:
+        return None
+    why = "with OrderedReady a revert waits forever for the broken pod. Do this only if the members may start at the same time"
+    change = edit(target.obj, {"spec": {"podManagementPolicy": "Parallel"}})
+    return target.finding(f"Manage the pods of {workload.name} in parallel", f"{why}. {target.immutable()}", change)
+
+
+def _partition(target: Target) -> Finding | None:
+    """Remove the partition: without a reminder, the members below it keep the old revision for good."""
+    if not target.workload.partition:
+        return None
+    why = "every update stops at the partition, and nothing reminds you of the members that keep the old revision"
+    return target.finding(
+        f"Remove the partition of {target.workload.name} after the canary", why, edit(target.obj, RELEASE)
+    )
+
+
+def _recreate(target: Target) -> Finding | None:
+    """Stop the old pod of a Deployment before the new one starts, as both cannot work on one volume; and run one pod only."""
+    claim, pods = target.application.workloads[0].shared_claim, target.workload.replicas
+    title, change = "the old pod before the new one starts", edit(target.obj, RECREATE)
+    if claim and pods > target.application.replicas:
+        why = f"its {pods} pods share the volume of claim {claim}, on which one server can work"
+        one_pod = edit(target.obj, {"spec": {"replicas": 1}})
+        return target.finding(f"Run one pod of {target.application.name}, and stop {title}", why, one_pod, change)
+    if not claim or (target.obj["spec"].get("strategy") or {}).get("type") == "Recreate":
+        return None
+    why = f"an update starts the new pod first, which waits for the volume of claim {claim}"
+    return target.finding(f"Stop {title}", why, change)
+
+
+# -- data
+
+MAX_HOST_NAME = 63
+DATA = lazy_regex(r"data|/var/lib/|/bitnami/|/db\b")
+TEMPORARY = lazy_regex(r"/(?:tmp|run|etc|dev|var/run|var/log|config|scripts)\b")
+ROOT = 0
+DIRECTORIES = (
+    (r"docker.io/(?:library/)?postgres:(?:9|1[0-7])\b", "/var/lib/postgresql/data", ROOT),
+    (r"docker.io/(?:library/)?postgres:", "/var/lib/postgresql", ROOT),
+    (r"docker.io/(?:library/)?(?:mysql|mariadb):", "/var/lib/mysql", ROOT),
+    (r"docker.io/(?:(?:library/)?(?:redis|neo4j|zookeeper)|valkey/valkey|dgraph/dgraph):", "/data", ROOT),
+    (r"docker.io/(?:library/)?mongo:", "/data/db", ROOT),
+    (r"docker.io/(?:library/)?(cassandra|rabbitmq):", r"/var/lib/\1", ROOT),
+    (r"docker.io/(?:library/)?influxdb:2", "/var/lib/influxdb2", ROOT),
+    (r"docker.io/(?:library/)?couchdb:", "/opt/couchdb/data", ROOT),
+    (r"docker.io/clickhouse/clickhouse-server:", "/var/lib/clickhouse", ROOT),
+    (r"docker.io/nacos/nacos-server:", "/home/nacos/data", ROOT),
+    (r"docker.io/qdrant/qdrant:(?!.*unprivileged)", "/qdrant/storage", ROOT),
+    (r"docker.io/apache/iotdb:", "/iotdb/data", ROOT),
+    (r"docker.(?:io|elastic.co)/(?:library/|elasticsearch/)?elasticsearch:", "/usr/share/elasticsearch/data", 1000),
+    (r"docker.io/opensearchproject/opensearch:", "/usr/share/opensearch/data", 1000),
+    (r"docker.io/confluentinc/cp-(?:kafka|server):", "/var/lib/kafka/data", 1000),
+    (r"docker.io/prom/(prometheus|alertmanager):", r"/\1", 65534),
+    (r"docker.io/bitnami(?:legacy)?/([a-z]+)(?:-repmgr|-galera|-cluster|-sentinel)?:", r"/bitnami/\1", 1001),
+)
+"""(pattern of the image, its directory for data, the group that must be able to write there)."""
+LASTING = {"persistentVolumeClaim", "ephemeral", "hostPath", "nfs", "csi", "iscsi", "fc"}
+"""Volumes that somebody has chosen for the data."""
+
+
+def _host_name(target: Target) -> Finding | None:
+    """Give the pod of a Deployment a host name that stays, if the software keeps its data in a directory with that name."""
+    application = target.application
+    if not application.loses_host_name:
+        return None
+    why = (
+        f"{application.software.name} keeps its data in a directory with the name of the host. Each new pod has another one, "
+        "and begins empty"
+    )
+    change = edit_pod_spec(target.obj, {"hostname": application.name[:MAX_HOST_NAME].replace(".", "-").rstrip("-")})
+    return target.finding(f"Let the pod of {application.name} keep its host name", why, change)
+
+
+def _storage(target: Target) -> Finding | None:
+    """Keep the data of a member when its pod is deleted or the workload is scaled down."""
+    workload = target.workload
+    if workload.claim_templates:
+        if "whenScaled" not in deleting_rules(workload):
+            return None
+        change = edit(target.obj, {"spec": {RETENTION: {"whenScaled": "Retain"}}})
+        return target.finding(
+            f"Keep the claims of {workload.name} on scale-down", "scaling down deletes the member's data", change
+        )
+    if not _needs_claims(target) or (found := _data_volumes(target.obj)) is None:
+        return None
+    if workload.kind == "Deployment":
+        return _add_claims(target, *found) if workload.replicas == 1 else None
+    templates = [{"metadata": {"name": name}, "spec": claim_spec("10Gi")} for name in found[0]]
+    why = (
+        "a member's data is deleted with its pod. Save the data first, as each member begins again with an empty volume"
+    )
+    change = edit(target.obj, {"spec": {"template": {"spec": found[1]}, "volumeClaimTemplates": templates}})
+    return target.finding(
+        f"Give the members of {workload.name} persistent volumes", f"{why}. {target.immutable()}", change
+    )
+
+
+def _needs_claims(target: Target) -> bool:
+    """Whether the members hold data, as arbiters, caches and gateways do not, and have no other lasting volumes."""
+    application, volumes = target.application, target.workload.pod_spec.get("volumes") or ()
+    has_data = any(m.workload is target.workload and not m.arbiter for m in application.members)
+    is_kept = any(volume.keys() & LASTING for volume in volumes)
+    return application.is_known and application.recognised.holds_data and has_data and not is_kept
+
+
+def _add_claims(target: Target, volumes: Sequence[str], pod_fields: Obj) -> Finding:
+    """Keep the data of a Deployment's only pod on PVCs, which two pods of an update cannot share."""
+    name = target.workload.name
+    names = {volume: name if len(volumes) < 2 else f"{name}-{volume}" for volume in volumes}
+    claims = (
+        Create.of({**plain_claim(claim, "10Gi"), "metadata": {**namespace_field(target.obj), "name": claim}})
+        for claim in names.values()
+    )
+    sources = [{"name": volume, "persistentVolumeClaim": {"claimName": claim}} for volume, claim in names.items()]
+    mounted = edit_pod_spec(target.obj, {**pod_fields, "volumes": [*(pod_fields["volumes"] or ()), *sources]})
+    why = "its data is deleted with its pod. Save the data first, as it begins again with an empty volume"
+    return target.finding(f"Give {name} a persistent volume", why, *claims, mounted, edit(target.obj, RECREATE))
+
+
+def _data_volumes(workload: Obj) -> tuple[list[str], Obj] | None:
+    """Return (the names of the volumes with data, the merge patch of the pod's spec that makes room for PVCs of these names).
+
+    None if no volume is mounted there yet and the image does not tell where the server keeps its data.
+    """
+    pod_spec = workload["spec"]["template"]["spec"]
+    volumes = pod_spec.get("volumes") or []
+    if empty_dirs := _with_data(pod_spec, [v["name"] for v in volumes if "emptyDir" in v]):
+        return empty_dirs, {"volumes": [v for v in volumes if v["name"] not in empty_dirs] or None}
+    main = main_container(workload)
+    directory, group = _data_directory(main.get("image") or "")
+    if not directory:
+        return None
+    # The root of a new volume may contain lost+found, and some servers start only in an empty directory.
+    mounts = [*(main.get("volumeMounts") or ()), {"name": "data", "mountPath": directory, "subPath": "data"}]
+    containers = [{**c, "volumeMounts": mounts} if c is main else c for c in pod_spec["containers"]]
+    patch: Obj = {"containers": containers, "volumes": volumes or None}
+    if group != ROOT and "fsGroup" not in (pod_spec.get("securityContext") or {}):
+        patch["securityContext"] = {"fsGroup": group}
+    return ["data"], patch
+
+
+def _data_directory(image: str) -> tuple[str, int]:
+    """Return where a known image keeps its data, and the group that must be able to write there; "" for other images."""
+    name = full_name(image)
+    found = (
+        (match, directory, group) for pattern, directory, group in DIRECTORIES if (match := re.match(pattern, name))
+    )
+    return next(((match.expand(directory), group) for match, directory, group in found), ("", ROOT))
+
+
+def _with_data(pod_spec: Obj, volumes: Sequence[str]) -> list[str]:
+    """Return the volumes at paths that look like data; if there are none, those that are not clearly temporary."""
+    mounts = [m for c in pod_spec.get("containers") or () for m in c.get("volumeMounts") or ()]
+    paths = {v: [m["mountPath"] for m in mounts if m.get("name") == v] for v in volumes}
+    lasting = [v for v in volumes if any(not TEMPORARY.search(path) for path in paths[v])]
+    return [v for v in lasting if any(DATA.search(path) for path in paths[v])] or lasting
+
+
+# -- all of them
+
+
+@dataclass(frozen=True, slots=True)
+class Proposer:
+    """What proposes one fix, or None if the workload does not need it.
+
+    rank    the order among fixes with the same effect, lowest first
+    kinds   of the workloads whose manifest it can change
+    steps   the only steps of drills whose effect it can change; empty: all
+    """
+
+    propose: Callable[[Target], Finding | None]
+    rank: int
+    kinds: tuple[str, ...] = ("StatefulSet",)
+    steps: frozenset[str] = frozenset()
+
+
+ANY_KIND, DEPLOYMENT = ("StatefulSet", "Deployment"), ("Deployment",)
+EVICTING = frozenset({"drain", "replace-nodes", "reclaim", "random"})
+PLACING = EVICTING | {"crash", "cut-network", "scale"}
+"""Where the members are matters when nodes or zones are lost, and when more members need a place."""
+
+PROPOSERS = {
+    "handover": Proposer(_handover, 0),
+    "recreate": Proposer(_recreate, 0, DEPLOYMENT),
+    "budget": Proposer(_budget, 1, ANY_KIND, EVICTING),
+    "spread": Proposer(_spread, 2, steps=PLACING),
+    "zones": Proposer(_zones, 3, steps=PLACING),
+    "readiness": Proposer(_readiness, 4, ANY_KIND),
+    "replicas": Proposer(_replicas, 5),
+    "parallel": Proposer(_parallel, 6),
+    "host-name": Proposer(_host_name, 7, DEPLOYMENT),
+    "storage": Proposer(_storage, 7, ANY_KIND),
+    "publish": Proposer(_publish, 8),
+    "partition": Proposer(_partition, 9),
+    "image-pull": Proposer(_image_pull, 10, ANY_KIND),
+    "startup": Proposer(_startup, 11, ANY_KIND),
+}
