@@ -161,7 +161,7 @@ def test_the_budget_keeps_two_members_from_waiting_for_their_nodes(etcd: Etcd, r
     (outcome,) = report.outcomes
     assert outcome.verdict == "fail" and 5 * 60e6 < outcome.longest_outage < 6 * 60e6
     assert "etcd-0 and etcd-1 down (volume on a node that is away)" in outcome.why
-    assert [f.fix.id for f in report.fix_evaluation.fixes] == ["budget"]
+    assert [f.proposal.id for f in report.fix_evaluation.fixes] == ["budget"]
 
 
 def test_a_member_returns_with_its_crashed_node(etcd: Etcd, rehearse: Rehearse) -> None:
