@@ -16,8 +16,7 @@ from quorate.simulator.server.serve import Background, WorldStoppedError
 from quorate.sources.manifests.reader import ManifestError
 from quorate.testing import ClientMissingError, Cluster, WaitTimeoutError, apply
 from quorate.testing.cluster import in_memory_world
-from quorate.testing.conditions import WaitCondition
-from quorate.testing.rollout import rolled_out
+from quorate.testing.conditions import WaitCondition, rolled_out
 
 POD = {
     "apiVersion": "v1",

@@ -10,7 +10,7 @@ from msgspec import structs
 from tests.watch.live_cluster import answer_to, cluster, node_of, objects_of, stateful_set
 
 from quorate.software.entry import adding, catalogue
-from quorate.system.child_process import ChildError, ChildProcess
+from quorate.system.processes import ChildError, ChildProcess
 from quorate.watch.questions.asking import WhatIf
 from quorate.watch.what_if import Question, QuestionError
 

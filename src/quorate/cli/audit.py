@@ -132,7 +132,7 @@ def audit(
     from quorate.audit.report.formats import audit_formats
     from quorate.audit.report.owners import writers_of
     from quorate.audit.report.report import Report
-    from quorate.system.output_file import OutputFile
+    from quorate.system.files import OutputFile
     from quorate.system.repository import folders_up_to_root
     from quorate.system.signals import exit_on_signals
 

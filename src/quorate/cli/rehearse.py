@@ -201,7 +201,7 @@ def rehearse(
     from quorate.model.workload import Judgement
     from quorate.rehearse.report.formats import drill_formats, rehearsal_formats
     from quorate.report.data import json_bytes
-    from quorate.system.output_file import OutputFile
+    from quorate.system.files import OutputFile
     from quorate.system.signals import exit_on_signals
 
     if print_schema:

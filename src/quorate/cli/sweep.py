@@ -139,7 +139,7 @@ def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], outpu
     from quorate.rehearse.sweep.plot import plot_file
     from quorate.rehearse.sweep.replay_command import STDIN_FILE, ReplayCommand
     from quorate.rehearse.sweep.report import sweep_formats
-    from quorate.system.output_file import OutputFile
+    from quorate.system.files import OutputFile
 
     refuse_if(
         plot is not None and plot.suffix not in PLOTS, f"--plot {plot}: the name must end with {' or '.join(PLOTS)}"

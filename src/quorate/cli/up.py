@@ -176,7 +176,7 @@ def up(words: tuple[str, ...], detach: bool, http: bool, webhook: Sequence[tuple
     """Serve a Kubernetes control plane with simulated nodes on loopback."""
     from quorate.simulator.server.running import DEFAULT_NAME, state_folder
     from quorate.simulator.server.up import Announcement, UpOptions, run_up
-    from quorate.system.detach import detach as in_background
+    from quorate.system.processes import detach as in_background
 
     options = UpOptions(command=words, tls=not http, service_urls=dict(webhook), **settings)
     if words and shutil.which(words[0]) is None:

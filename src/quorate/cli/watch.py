@@ -312,7 +312,7 @@ def silence(
 
     from quorate.kube.times import human_duration
     from quorate.sources.silences import silenced
-    from quorate.system.command import run_command
+    from quorate.system.processes import run_command
     from quorate.system.signals import interrupted_by_signals
 
     names, command = _split(list(target))

@@ -218,7 +218,7 @@ def init(
     from quorate.monitoring.slo.first_file import openslo_file, sloth_file
     from quorate.monitoring.slo.limits import target_problem, warnings_about
     from quorate.monitoring.slo.objective import Objective
-    from quorate.system.output_file import OutputFile
+    from quorate.system.files import OutputFile
     from quorate.system.signals import exit_on_signals
     from quorate.watch.first_objectives import candidates_in
 

@@ -12,10 +12,10 @@ without pytest.
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from quorate.testing.applying import apply
     from quorate.testing.clients import ClientMissingError
     from quorate.testing.cluster import Cluster, KubectlError
     from quorate.testing.conditions import WaitTimeoutError
+    from quorate.testing.world import apply
 
     ClientMissing, KubectlFailed, NotYet = ClientMissingError, KubectlError, WaitTimeoutError
 
@@ -24,7 +24,7 @@ _MODULES = {
     "KubectlError": "cluster",
     "ClientMissingError": "clients",
     "WaitTimeoutError": "conditions",
-    "apply": "applying",
+    "apply": "world",
 }
 _OLD_NAMES = {"ClientMissing": "ClientMissingError", "KubectlFailed": "KubectlError", "NotYet": "WaitTimeoutError"}
 

@@ -27,10 +27,7 @@ from quorate.simulator.server.serve import Background, ServingOptions
 from quorate.simulator.server.snapshots import pack, read_snapshot, restore_world, take_snapshot, write_snapshot
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.testing import clients, conditions
-from quorate.testing.applying import Manifests, apply
-from quorate.testing.copying_client import CopyingClient
-from quorate.testing.faults import Faults
-from quorate.testing.thread_proxy import ThreadProxy
+from quorate.testing.world import CopyingClient, Faults, Manifests, ThreadProxy, apply
 
 
 class KubectlError(AssertionError):

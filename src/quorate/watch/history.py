@@ -9,7 +9,7 @@ from pathlib import Path
 
 from quorate.errors import QuorateError
 from quorate.kube.clock import Instant
-from quorate.system.file_lock import try_lock
+from quorate.system.files import try_lock
 
 VERSION = 1
 SCHEMA = """

@@ -10,8 +10,8 @@ from quorate.kube.clock import MINUTE
 from quorate.monitoring.kinds.configmap import CHANGE, RECORD
 from quorate.rehearse.alerts.sampling import Sampler, Samples, Scrape
 from quorate.simulator.world import World
-from quorate.testing.applying import apply
 from quorate.testing.cluster import in_memory_world
+from quorate.testing.world import apply
 
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
 SETS, DRIVERS = "statefulsets.apps", "csidrivers.storage.k8s.io"

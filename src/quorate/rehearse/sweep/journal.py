@@ -8,7 +8,7 @@ from typing import IO, Any
 import orjson
 
 from quorate.errors import QuorateError
-from quorate.system.file_lock import try_lock
+from quorate.system.files import try_lock
 
 
 class JournalError(QuorateError):

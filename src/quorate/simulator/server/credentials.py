@@ -18,7 +18,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from quorate.simulator.server.persistence import DataError
-from quorate.system.atomic_file import replace_file
+from quorate.system.files import replace_file
 
 # The cluster's certificate authority. Each start creates a new one; clients trust it through the kubeconfig.
 #

@@ -14,7 +14,7 @@ from yaml.nodes import MappingNode, Node, ScalarNode, SequenceNode
 
 from quorate.errors import QuorateError
 from quorate.kube import go_yaml
-from quorate.system.atomic_file import replace_file
+from quorate.system.files import replace_file
 
 EXTENSION = "quorate"
 """Name of the extension that marks the contexts that `quorate up` has written."""

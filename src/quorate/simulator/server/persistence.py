@@ -16,8 +16,7 @@ from zlib import crc32
 import orjson
 
 from quorate.errors import QuorateError
-from quorate.system.atomic_file import move_into_place
-from quorate.system.file_lock import try_lock
+from quorate.system.files import move_into_place, try_lock
 
 # The SQLite file of a world: created atomically, and verified without changing it.
 #

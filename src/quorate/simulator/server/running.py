@@ -18,7 +18,7 @@ from pathlib import Path
 
 from quorate.errors import QuorateError
 from quorate.simulator.server.kubeconfig import KubeconfigError, current_world, foreign_names, remove_world
-from quorate.system.file_lock import try_lock
+from quorate.system.files import try_lock
 
 DEFAULT_NAME = "quorate"
 STOP_TIMEOUT = 30.0

@@ -14,7 +14,7 @@ from quorate.errors import QuorateError
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
-from quorate.system.atomic_file import replace_file
+from quorate.system.files import replace_file
 
 # The file format of a world snapshot: a line with the format's version, then gzipped JSON lines: a header and every object.
 #

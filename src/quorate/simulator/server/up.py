@@ -24,7 +24,7 @@ from quorate.simulator.server.running import RunningWorld, registered
 from quorate.simulator.server.serve import SecureServing, ServingOptions, serve
 from quorate.simulator.server.snapshots import read_snapshot, restore_world
 from quorate.simulator.world import World, WorldConfig, create_world
-from quorate.system.command import run_command
+from quorate.system.processes import run_command
 
 if TYPE_CHECKING:
     from quorate.simulator.server.dns_server import DnsServer

@@ -20,7 +20,7 @@ from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time
 from quorate.sources.cluster.connection import ClusterError, describe_failure, tls_context
 from quorate.sources.cluster.credentials import EXPIRY_MARGIN, Credential, Credentials
-from quorate.system.atomic_file import replace_file
+from quorate.system.files import replace_file
 from quorate.system.http_client import pool_manager
 
 # Load kubeconfigs as kubectl does: files are merged, the first entry of a name counts, and paths are relative to their file.

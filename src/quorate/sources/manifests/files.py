@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from quorate.errors import QuorateError
-from quorate.system.atomic_file import move_into_place
+from quorate.system.files import move_into_place
 
 ENCODINGS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", b"": "utf-8"}
 """By byte-order mark."""

@@ -8,7 +8,7 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.software.entry import added
-from quorate.system.child_process import ChildError, ChildProcess
+from quorate.system.processes import ChildError, ChildProcess
 from quorate.watch.what_if import Answer, Question, QuestionError
 
 RESOURCES = (

@@ -1,4 +1,4 @@
-"""Each command has a complete --help."""
+"""The program: each command has a complete --help, and imports only what it uses."""
 
 import json
 import platform
@@ -15,6 +15,8 @@ from click.testing import CliRunner
 
 from quorate import __version__
 from quorate.cli.main import app
+
+# Each command has a complete --help.
 
 ROOT = Path(__file__).parents[2]
 
@@ -138,3 +140,51 @@ def test_commands_need_no_module_that_only_unix_has() -> None:
     )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False, cwd=ROOT)
     assert done.returncode == 0, done.stderr
+
+
+# To import takes most of the time of a short command, so what it does not use stays unloaded.
+
+NEVER = {
+    "asyncio",
+    "cryptography",
+    "aiohttp",
+    "jwt",
+    "pydantic",
+    "regex",
+    "rich",
+    "ssl",
+    "subprocess",
+    "urllib3",
+    "zoneinfo",
+}
+
+
+def imported_by(*arguments: str) -> set[str]:
+    code = "import sys; from quorate.cli.main import main\ntry: main()\nfinally: print(*sys.modules, file=sys.stderr)"
+    done = subprocess.run([sys.executable, "-c", code, *arguments], capture_output=True, text=True, cwd=ROOT)
+    assert done.returncode in (0, 1) and done.stdout, done.stderr
+    return set(done.stderr.split())
+
+
+def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() -> None:
+    unused = {
+        "quorate.simulator.apiserver",
+        "quorate.sources.cluster.reader",
+        "quorate.sources.kubectl_text",
+        "statistics",
+    }
+    assert not (NEVER | unused) & imported_by("diagnose", "--dump", "examples/broken-rollback.tar.xz")
+
+
+def test_a_rehearsal_loads_neither_http_nor_the_controllers_of_absent_kinds() -> None:
+    unused = {
+        "multiprocessing",
+        "quorate.simulator.apiserver.handler",
+        "quorate.simulator.apiserver.custom.object_validation",
+        "quorate.diagnose",
+        "quorate.simulator.controllers.cronjob",
+        "quorate.simulator.controllers.job.decide",
+        "quorate.monitoring.metrics",
+    }
+    imported = imported_by("rehearse", "examples/etcd.yaml", "--drill", "pod-delete", "--no-fixes")
+    assert not (NEVER | unused) & imported

@@ -1,6 +1,8 @@
-"""Files that a command writes beside its output. An old file stays until the new one is complete."""
+"""Files that are replaced whole or not at all, and locks on files."""
 
 import os
+import sys
+import tempfile
 from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
@@ -8,6 +10,52 @@ from types import TracebackType
 from typing import IO
 
 from quorate.errors import UsageError
+
+
+def replace_file(path: Path, content: bytes) -> None:
+    """Write `content` to `path`, readable by its owner alone. A symbolic link stays one. Raises OSError."""
+    path = path.resolve()
+    descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)  # mode 0600
+    temporary = Path(name)
+    try:
+        with os.fdopen(descriptor, "wb") as out:
+            out.write(content)
+        move_into_place(temporary, path)
+    except BaseException:
+        temporary.unlink(missing_ok=True)
+        raise
+
+
+def move_into_place(temporary: Path, path: Path) -> None:
+    """Rename a complete file in the same folder to `path`, and wait until both are on disk. Raises OSError."""
+    _sync(temporary, os.O_RDWR)
+    os.replace(temporary, path)
+    if os.name == "posix":  # Windows cannot open a folder
+        _sync(path.parent, os.O_RDONLY)
+
+
+def _sync(path: Path, mode: int) -> None:
+    descriptor = os.open(path, mode)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def try_lock(descriptor: int) -> bool:
+    """Lock an open file until it is closed. Return False if another process holds the lock."""
+    try:
+        if sys.platform == "win32":
+            import msvcrt
+
+            msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
+        else:
+            import fcntl
+
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except OSError:
+        return False
+    return True
 
 
 class OutputFile:

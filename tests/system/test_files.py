@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.system.atomic_file import replace_file
+from quorate.system.files import replace_file
 
 
 def test_a_file_is_replaced_and_a_link_stays(tmp_path: Path) -> None:
