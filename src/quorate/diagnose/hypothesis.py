@@ -49,9 +49,11 @@ class BlastRadius:
         if self.may_be_more and self.pods_counted:
             parts = [f"{self.ready} of the {self.desired} seen ready, and it may have more members"]
         word = quorum_word(self.quorum or 0, self.desired)
-        if self.has_quorum:
-            parts.append("one member is enough" if self.quorum == 1 else f"{word} of {self.quorum} holds")
-        elif self.quorum is not None and self.quorum > 1:
+        if self.quorum is None or self.quorum == 1:
+            pass  # The count says all. That one member may be enough does not mean that the ready one is the primary.
+        elif self.has_quorum:
+            parts.append(f"{word} of {self.quorum} holds")
+        else:
             since = f" since {time_text(self.quorum_lost_at)}" if self.quorum_lost_at is not None else ""
             parts = [f"no {word}{since}: {self.ready} of {self.desired} members serve, {self.quorum} are needed"]
         if self.claims_at_risk:

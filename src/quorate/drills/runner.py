@@ -12,10 +12,11 @@ from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.stateful_sets import partition_of
 from quorate.kube.times import parse_duration
 from quorate.model.redaction import redact
 from quorate.model.wording import join_words
-from quorate.model.workload import Workload, claims_of
+from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import HUNG
 from quorate.simulator.world import World
 
@@ -353,7 +354,7 @@ class DrillRunner:
         if self.workload.kind == "Deployment":
             return bool(stateful_set["status"].get("updatedReplicas", 0) == stateful_set["spec"]["replicas"])
         revision = stateful_set["status"].get("updateRevision")
-        updated = self.workload.ordinals[Workload(stateful_set).partition :]
+        updated = self.workload.ordinals[partition_of(stateful_set) :]
         return all(
             revision_hash(p) == revision for o, p in self.application.pods(self.workload).items() if o in updated
         )

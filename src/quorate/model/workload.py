@@ -14,6 +14,7 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.kube.names import strings_in
 from quorate.kube.pod import config_references, is_finished
 from quorate.kube.selectors import matches
+from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
 from quorate.kube.times import parse_duration
 from quorate.model.leaders import NO_LEADERS, Leaders
 from quorate.software.configuration import SET_NAME, configuration_of, names_server
@@ -137,8 +138,7 @@ class Workload:
 
     @cached_property
     def replicas(self) -> int:
-        replicas = self.obj["spec"].get("replicas")
-        return 1 if replicas is None else int(replicas)
+        return len(ordinals(self.obj))
 
     @cached_property
     def size(self) -> int:
@@ -148,8 +148,7 @@ class Workload:
 
     @cached_property
     def ordinals(self) -> range:
-        first = (self.obj["spec"].get("ordinals") or {}).get("start") or 0
-        return range(first, first + self.size)
+        return ordinals(self.obj)[: self.size]
 
     def pod_name(self, ordinal: int) -> str:
         """The name of a member. The pods of a Deployment have other names each time, so theirs are "pg", or "pg pod 1"."""
@@ -183,12 +182,12 @@ class Workload:
     @property
     def on_delete(self) -> bool:
         """updateStrategy OnDelete: pods get a new revision only after they are deleted manually."""
-        return (self.obj["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
+        return is_on_delete(self.obj)
 
     @property
     def partition(self) -> int:
         """How many of the lowest members an update leaves at the old revision."""
-        return ((self.obj["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}).get("partition") or 0
+        return partition_of(self.obj)
 
     @property
     def updated_ordinals(self) -> tuple[int, ...]:

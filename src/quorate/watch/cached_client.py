@@ -3,9 +3,9 @@
 import time
 from collections.abc import Callable
 
-from quorate.diagnose.controllers import LEASES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.model.leaders import LEASES
 from quorate.sources.cluster.client import ClusterClient, Lines
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.reflector import Reflector

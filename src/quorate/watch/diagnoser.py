@@ -6,17 +6,14 @@ import traceback
 from collections.abc import Callable, Sequence
 from itertools import islice
 
-from quorate.diagnose.diagnosing import diagnose_cluster
-from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
-from quorate.diagnose.target import TargetError
+from quorate.diagnose.api import Diagnosis, DiagnosisRequest, DiagnosisResult, TargetError, diagnose_cluster
 from quorate.kube import Obj
+from quorate.model.workload import RESOURCES
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient
 from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.cluster.reflector import Reflector
 from quorate.watch.cached_client import CachedClient
 from quorate.watch.diagnosis_queue import AT_ONCE, ROUND, DiagnosisQueue, is_troubled, target_of
-from quorate.watch.groups import OWNERS
 from quorate.watch.monitor import Step
 from quorate.watch.narrowing import CROWDED, narrowed_to, stands_alone
 from quorate.watch.workload import Workload
@@ -110,8 +107,8 @@ class Diagnoser:
             began = time.monotonic()
             with self._queue_lock:
                 waiting = [*self._unexplained.values()]
-            alike = (w for w in waiting if w.namespace == waiting[0].namespace and w.kind in OWNERS)
-            batch = [*islice(alike, AT_ONCE)] if waiting and waiting[0].kind in OWNERS else waiting[:1]
+            alike = (w for w in waiting if w.namespace == waiting[0].namespace and w.kind in RESOURCES)
+            batch = [*islice(alike, AT_ONCE)] if waiting and waiting[0].kind in RESOURCES else waiting[:1]
             results = {workload.id: diagnosis for workload, diagnosis in self._results(batch, client)}
             with self._queue_lock:
                 for workload in batch:  # It may have recovered meanwhile.

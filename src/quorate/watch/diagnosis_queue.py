@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.diagnose.target import Target
-from quorate.watch.groups import OWNERS
+from quorate.diagnose.api import Target
+from quorate.model.workload import RESOURCES
 from quorate.watch.workload import Workload
 
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 60.0
@@ -21,7 +21,7 @@ def is_troubled(workload: Workload) -> bool:
 
 def target_of(workload: Workload) -> Target | None:
     """Return what to diagnose. For an operator's workload that is a pod, one in trouble if there is one."""
-    if workload.kind in OWNERS:
+    if workload.kind in RESOURCES:
         return Target(workload.kind, workload.name, workload.namespace)
     present = [member for member in workload.members if member.state != "missing"]
     pod = min(present, key=lambda member: member.state == "ready", default=None)
@@ -63,8 +63,8 @@ class DiagnosisQueue:
         if not due:
             return []
         first = due[0].workload
-        alike = [p for p in due if p.workload.namespace == first.namespace and p.workload.kind in OWNERS]
-        taken = alike[: AT_ONCE if troubled else HEALTHY_AT_ONCE] if first.kind in OWNERS else due[:1]
+        alike = [p for p in due if p.workload.namespace == first.namespace and p.workload.kind in RESOURCES]
+        taken = alike[: AT_ONCE if troubled else HEALTHY_AT_ONCE] if first.kind in RESOURCES else due[:1]
         for place in taken:
             place.last, place.pause = now, min(2 * place.pause, LONGEST_PAUSE)
             place.due = now + (place.pause if troubled else ROUND)

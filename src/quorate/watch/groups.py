@@ -8,12 +8,13 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.events import instant
 from quorate.model.pod_owner import ordinal_of, owner_of
+from quorate.model.workload import RESOURCES, claims_of
 from quorate.watch.workload import workload_id
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
-OWNERS = {"StatefulSet": SETS, "Deployment": DEPLOYMENTS}
 INDEX = "workload"
 REMEMBERED = 15 * MINUTE
 """How long a pod of an operator counts as missing. Only the operator knows whether it is to come back."""
@@ -69,16 +70,10 @@ def parts_of(id: str) -> tuple[str, str, str]:
     return kind[0] if kind else "StatefulSet", namespace, name
 
 
-def own_claims(pod_spec: Obj) -> list[str]:
-    """Return the claims that outlive the pod."""
-    volumes = pod_spec.get("volumes") or ()
-    return [v["persistentVolumeClaim"]["claimName"] for v in volumes if v.get("persistentVolumeClaim")]
-
-
 def workloads_of_pod(pod: Obj) -> Iterable[str]:
     """Return the id of its workload, if it has one. It is the function of the index `INDEX`."""
     meta, owner = pod["metadata"], owner_of(pod)
-    has_claims = bool(own_claims(pod["spec"]))
+    has_claims = bool(claims_of(pod))
     if owner.is_custom:
         is_member = has_claims and ordinal_of(meta["name"]) is not None
     else:
@@ -92,7 +87,7 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
     pods = tuple(objects.indexed("pods", INDEX, id))
     # A namespace that is deleted loses its pods before their owners.
     ends = is_terminating(objects.get("namespaces", "", namespace) or {"metadata": {}})
-    if kind not in OWNERS:
+    if kind not in RESOURCES:
         found = Group(kind, namespace, name, None, 0, pods)
         return (found if pods else None) if ends else _of_operator(objects, found, gone, now)
     if owner is None:
@@ -101,10 +96,10 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
     takes_pods = "foregroundDeletion" in (owner["metadata"].get("finalizers") or ())
     wanted = 0 if ends or (is_terminating(owner) and (takes_pods or not pods)) else spec.get("replicas", 1)
     if kind == "Deployment":
-        if not own_claims((spec.get("template") or {}).get("spec") or {}):
+        if not claims_of(spec.get("template") or {}):
             return None
         return Group(kind, namespace, name, owner, wanted, tuple(pod for pod in pods if not is_finished(pod)))
-    start, present = (spec.get("ordinals") or {}).get("start", 0), {pod["metadata"]["name"] for pod in pods}
+    start, present = ordinals(owner).start, {pod["metadata"]["name"] for pod in pods}
     # Somebody may ask for a million replicas by mistake.
     names = (f"{name}-{ordinal}" for ordinal in range(start, start + min(wanted, len(pods) + 100)))
     surplus = sum(is_ready(pod) and not start <= _ordinal(pod) < start + wanted for pod in pods)
@@ -140,5 +135,5 @@ def _may_be_removed(pod: Obj, is_present: bool, now: Instant) -> bool:
 
 
 def _has_claims(objects: Indexer, pod: Obj) -> bool:
-    claims = (objects.get(CLAIMS, pod["metadata"]["namespace"], name) for name in own_claims(pod["spec"]))
+    claims = (objects.get(CLAIMS, pod["metadata"]["namespace"], name) for name in claims_of(pod))
     return any(claim is not None and not claim["metadata"].get("deletionTimestamp") for claim in claims)

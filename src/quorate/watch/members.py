@@ -4,8 +4,10 @@ from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
+from quorate.kube.stateful_sets import partition_of
 from quorate.model.pod_owner import ordinal_of
-from quorate.watch.groups import CLAIMS, Group, own_claims
+from quorate.model.workload import claims_of
+from quorate.watch.groups import CLAIMS, Group
 from quorate.watch.overview import Node
 from quorate.watch.workload import Member, MemberState, Revisions, Volume
 
@@ -34,9 +36,8 @@ def members_of(objects: Indexer, group: Group) -> tuple[Member, ...]:
 def revisions_of(group: Group) -> Revisions:
     if group.kind != "StatefulSet" or group.owner is None:
         return Revisions()
-    status, strategy = group.owner.get("status") or {}, group.owner["spec"].get("updateStrategy") or {}
-    partition = (strategy.get("rollingUpdate") or {}).get("partition") or 0
-    return Revisions(status.get("currentRevision", ""), status.get("updateRevision", ""), partition)
+    status = group.owner.get("status") or {}
+    return Revisions(status.get("currentRevision", ""), status.get("updateRevision", ""), partition_of(group.owner))
 
 
 def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
@@ -53,7 +54,7 @@ def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
         node_of(node).zone if node is not None else "",
         labels.get("controller-revision-hash") or labels.get("pod-template-hash") or "",
         sum(container.get("restartCount", 0) for container in containers),
-        tuple(_volume(objects, group, name) for name in own_claims(spec)),
+        tuple(_volume(objects, group, name) for name in claims_of(pod)),
     )
 
 

@@ -6,20 +6,21 @@ Work is done only for workloads that a change concerns or whose time has come, s
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.unfinished_change import LABEL
+from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import SelectorIndex, selector
+from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
+from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
 from quorate.watch.entries import entries_between
-from quorate.watch.groups import CLAIMS, DEPLOYMENTS, OWNERS, SETS, Group, parts_of, workloads_of_pod
+from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, parts_of, workloads_of_pod
 from quorate.watch.members import node_of
 from quorate.watch.outages import Outage, Outages
 from quorate.watch.overview import Entry, Node
@@ -29,8 +30,6 @@ from quorate.watch.tracker import SLOW_TICK, Tracker
 from quorate.watch.workload import Alert, DisruptionBudget, Workload, workload_id
 
 RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services", "namespaces")
-RECORD = "quorate-change-"
-"""Prefix of the ConfigMap that `quorate rollout` and `quorate resize` keep while they run."""
 
 Change = tuple[str, Obj | None, Obj | None]
 """(resource, old object, new object)."""
@@ -177,8 +176,8 @@ class Monitor:
     def _change_of(self, id: str) -> str:
         """Return the kind of the change that is recorded for a workload; "" if there is none."""
         kind, namespace, name = parts_of(id)
-        record = self.objects.get("configmaps", namespace, RECORD + name) if kind == "StatefulSet" else None
-        return str((record["metadata"].get("labels") or {}).get(LABEL) or "") if record is not None else ""
+        record = self.objects.get("configmaps", namespace, RECORD_PREFIX + name) if kind == "StatefulSet" else None
+        return str((record["metadata"].get("labels") or {}).get(RECORD_LABEL) or "") if record is not None else ""
 
     def _concerned(self, resource: str, old: Obj | None, new: Obj | None, now: Instant) -> Iterator[str]:
         obj = new or old
@@ -200,8 +199,8 @@ class Monitor:
         elif resource == "services" and (old is None or new is None) and not self._is_first:
             sets = self.objects.list(SETS, namespace)
             yield from (f"{namespace}/{s['metadata']['name']}" for s in sets if s["spec"].get("serviceName") == name)
-        elif resource == "configmaps" and name.startswith(RECORD):
-            id = workload_id("StatefulSet", namespace, name.removeprefix(RECORD))
+        elif resource == "configmaps" and name.startswith(RECORD_PREFIX):
+            id = workload_id("StatefulSet", namespace, name.removeprefix(RECORD_PREFIX))
             if id in self._trackers and new is not None and (kind := self._change_of(id)):
                 self._trackers[id].service.plan(f"quorate {kind} runs", now)
                 self._trackers[id].restarted.clear()
@@ -255,7 +254,7 @@ class Monitor:
             tracker.take_config_maps(self.config_maps.get(id, ()))
             self._trackers[id] = tracker
             if (kind := self._change_of(id)) and (
-                record := self.objects.get("configmaps", group.namespace, RECORD + group.name)
+                record := self.objects.get("configmaps", group.namespace, RECORD_PREFIX + group.name)
             ):
                 tracker.service.plan(f"quorate {kind} runs", instant(record["metadata"].get("creationTimestamp")) or 0)
         self._observe(tracker, group, now, since)

@@ -6,7 +6,7 @@ So a workload is first diagnosed without the other workloads, and only if the ca
 import re
 from collections.abc import Callable, Iterable
 
-from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.model.events import about_of
 

@@ -1,6 +1,6 @@
 """A diagnosis, shortened to what the page and a notification show."""
 
-from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.api import Diagnosis
 from quorate.kube.clock import Instant
 from quorate.model.command import KubeconfigOptions, quorate
 from quorate.model.kubectl import commands_for

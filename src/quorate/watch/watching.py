@@ -10,7 +10,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
 from quorate.kube.indexer import key_of

@@ -5,15 +5,34 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from quorate.drills import steps as conditions
-from quorate.drills import steps as members
-from quorate.drills import steps as nodes
-from quorate.drills import steps as waits
-from quorate.drills import steps as workload
+from quorate.drills import steps
 from quorate.drills.drill import Step
 from quorate.drills.drill_file import drill_named
-from quorate.watch.alert_tests import made_up, steps
+from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.series import Series
+from quorate.watch.alert_tests.steps import (
+    brief_outages,
+    crash_loop,
+    create_other_set,
+    create_set,
+    delete_service,
+    delete_set,
+    exhaust_quota,
+    fail_attachment,
+    fail_reclaim,
+    forbid_evictions,
+    grow_deployment,
+    hold_back_update,
+    inject,
+    lose_claims_volume,
+    patch_deployment,
+    patch_spec,
+    resize,
+    rewrite_spec,
+    update_deployment,
+    update_to,
+    wait_until_ready,
+)
 
 HEALTHY, ROLLOUT, ONE_UNREADY = "healthy", "rolling-update", "member-unready"
 
@@ -44,7 +63,7 @@ def _do(function: Callable[..., None], **arguments: Any) -> Step:
 
 
 def _sleep(duration: str) -> Step:
-    return _do(waits.sleep, duration=duration)
+    return _do(steps.sleep, duration=duration)
 
 
 def _of_rehearsal(name: str, *, is_good: bool = False) -> AlertDrill:
@@ -64,146 +83,136 @@ def _trouble(name: str, about: str, *own: Step, lasts: str, **options: Any) -> A
 @lru_cache(maxsize=1)
 def alert_drills() -> tuple[AlertDrill, ...]:
     """Return all drills, the good changes first."""
-    ready = _do(steps.wait_until_ready, within="30m")
+    ready = _do(wait_until_ready, within="30m")
     return (
         _good(HEALTHY, "Nothing happens."),
         _of_rehearsal(ROLLOUT, is_good=True),
         _good(
             "slow-first-start",
             "The set is created, and each member takes three minutes to start.",
-            _do(conditions.slow_start, takes="3m"),
-            _do(steps.create_set),
+            _do(steps.slow_start, takes="3m"),
+            _do(create_set),
             ready,
-            before=(_do(steps.delete_set),),
+            before=(_do(delete_set),),
             stops_serving=True,
         ),
         _good(
             "growth",
             "The set grows to more than twice its size, and each new member takes a minute more to start.",
-            _do(conditions.slow_start, takes="1m"),
-            _do(steps.resize, times=2, plus=1),
+            _do(steps.slow_start, takes="1m"),
+            _do(resize, times=2, plus=1),
             ready,
         ),
         _good(
             "scale-to-zero",
             "The set is scaled to 0, and back after half an hour.",
-            _do(steps.resize, times=0),
+            _do(resize, times=0),
             _sleep("30m"),
-            _do(steps.resize, times=1),
+            _do(resize, times=1),
             ready,
             stops_serving=True,
         ),
         _good(
             "drain",
             "The leader's node is drained, and is back after five minutes.",
-            _do(nodes.drain, nodes="leader"),
+            _do(steps.drain, nodes="leader"),
             _sleep("5m"),
-            _do(nodes.uncordon),
-            _do(waits.wait_until_healthy),
+            _do(steps.uncordon),
+            _do(steps.wait_until_healthy),
         ),
-        _good("deployment-update", "The Deployment is updated.", _do(steps.update_deployment)),
+        _good("deployment-update", "The Deployment is updated.", _do(update_deployment)),
         _of_rehearsal("node-crash"),
         _of_rehearsal("zone-loss"),
-        _trouble("quorum-loss", "The nodes of two members are without power", _do(nodes.crash, nodes=2), lasts="30m"),
-        _trouble("full-outage", "All members crash at every start", _do(steps.crash_loop, of="all"), lasts="1h"),
+        _trouble("quorum-loss", "The nodes of two members are without power", _do(steps.crash, nodes=2), lasts="30m"),
+        _trouble("full-outage", "All members crash at every start", _do(crash_loop, of="all"), lasts="1h"),
         _trouble(
             "slow-burn",
             "All members stall for a minute, ten times and 105 minutes apart; then all is well",
-            _do(steps.brief_outages, times=9, pause="104m"),
-            _do(steps.brief_outages, times=1, pause="0s"),
+            _do(brief_outages, times=9, pause="104m"),
+            _do(brief_outages, times=1, pause="0s"),
             lasts="10m",
         ),
         _trouble(
-            "crash-loop",
-            "One member runs out of memory at every start",
-            _do(steps.crash_loop, of="follower"),
-            lasts="40m",
+            "crash-loop", "One member runs out of memory at every start", _do(crash_loop, of="follower"), lasts="40m"
         ),
-        _trouble(ONE_UNREADY, "One member runs, but is not ready", _do(conditions.break_), lasts="40m"),
+        _trouble(ONE_UNREADY, "One member runs, but is not ready", _do(steps.break_), lasts="40m"),
         _trouble(
             "bad-image",
             "An update has an image that cannot be pulled",
-            _do(steps.update_to, fault="ImagePullBackOff"),
+            _do(update_to, fault="ImagePullBackOff"),
             lasts="70m",
         ),
         _trouble(
             "blocked-revert",
             "An update never becomes ready, and its pod blocks the revert",
-            _do(steps.update_to, fault="NeverReady"),
+            _do(update_to, fault="NeverReady"),
             _sleep("5m"),
-            _do(steps.update_to, fault=None),
+            _do(update_to, fault=None),
             lasts="30m",
         ),
-        _trouble("partition-forgotten", "A partition holds back an update", _do(steps.hold_back_update), lasts="26h"),
+        _trouble("partition-forgotten", "A partition holds back an update", _do(hold_back_update), lasts="26h"),
         _trouble(
             "on-delete-forgotten",
             "An update with the strategy OnDelete reaches no pod",
-            _do(steps.patch_spec, updateStrategy={"type": "OnDelete", "rollingUpdate": None}),
-            _do(workload.update),
+            _do(patch_spec, updateStrategy={"type": "OnDelete", "rollingUpdate": None}),
+            _do(steps.update),
             lasts="26h",
         ),
         _trouble(
             "quota-refusal",
             "The set and the Deployment grow, and a quota refuses their pods",
-            _do(steps.exhaust_quota),
-            _do(steps.resize, times=1, plus=1),
-            _do(steps.grow_deployment),
+            _do(exhaust_quota),
+            _do(resize, times=1, plus=1),
+            _do(grow_deployment),
             lasts="35m",
         ),
         _trouble(
             "spec-rewritten",
             "Two clients change the spec back and forth for half an hour; then it rests",
-            _do(steps.rewrite_spec, times=60),
+            _do(rewrite_spec, times=60),
             lasts="5m",
         ),
         _trouble(
             "no-controller",
             "The controller manager has no leader, while the set and the Deployment are updated",
-            _do(steps.inject, fault="lease-lost"),
+            _do(inject, fault="lease-lost"),
             _sleep("20s"),
-            _do(workload.update),
-            _do(steps.update_deployment),
+            _do(steps.update),
+            _do(update_deployment),
             lasts="20m",
             renews_leases=True,
         ),
-        _trouble("service-deleted", "The headless Service is missing", _do(steps.delete_service), lasts="20m"),
+        _trouble("service-deleted", "The headless Service is missing", _do(delete_service), lasts="20m"),
         _trouble(
-            "set-deleted",
-            "The set is missing",
-            _do(steps.create_other_set),
-            _do(steps.delete_set),
-            lasts="45m",
-            stops_serving=True,
+            "set-deleted", "The set is missing", _do(create_other_set), _do(delete_set), lasts="45m", stops_serving=True
         ),
-        _trouble("tight-budget", "A disruption budget allows no eviction", _do(steps.forbid_evictions), lasts="70m"),
-        _trouble(
-            "claim-lost", "The PersistentVolume of a claim is missing", _do(steps.lose_claims_volume), lasts="20m"
-        ),
+        _trouble("tight-budget", "A disruption budget allows no eviction", _do(forbid_evictions), lasts="70m"),
+        _trouble("claim-lost", "The PersistentVolume of a claim is missing", _do(lose_claims_volume), lasts="20m"),
         _trouble(
             "claim-pending",
             "The provisioner fails, while a member needs a new volume",
-            _do(steps.inject, fault="provisioner-failing"),
-            _do(members.lose_volume, of="follower"),
+            _do(inject, fault="provisioner-failing"),
+            _do(steps.lose_volume, of="follower"),
             lasts="70m",
         ),
         _trouble(
             "volume-not-attached",
             "A member has moved, and its volume cannot be attached",
-            _do(steps.fail_attachment),
+            _do(fail_attachment),
             lasts="30m",
         ),
-        _trouble("volume-failed", "A released volume cannot be deleted", _do(steps.fail_reclaim), lasts="20m"),
+        _trouble("volume-failed", "A released volume cannot be deleted", _do(fail_reclaim), lasts="20m"),
         _trouble(
             "deployment-stuck",
             "An update of the Deployment has an image that cannot be pulled",
-            _do(steps.update_deployment, fault="ImagePullBackOff"),
+            _do(update_deployment, fault="ImagePullBackOff"),
             lasts="40m",
         ),
         _trouble(
             "deployment-paused",
             "A paused Deployment holds back an update",
-            _do(steps.patch_deployment, spec={"paused": True}),
-            _do(steps.update_deployment),
+            _do(patch_deployment, spec={"paused": True}),
+            _do(update_deployment),
             lasts="26h",
         ),
         _trouble("leader-churn", "etcd elects a leader every two minutes", lasts="30m", make_up=made_up.elect_often),

@@ -1,9 +1,9 @@
 """What the policy remembers of a subject. It is stored as JSON, so that a restart repeats nothing."""
 
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Literal
 
-import orjson
+import msgspec
 
 from quorate.kube.clock import Duration, Instant
 from quorate.watch.notify.situation import FiringAlert
@@ -93,17 +93,4 @@ def has_lasted(since: Instant | None, duration: Duration, now: Instant) -> bool:
 
 def load_incident(stored: bytes) -> Incident:
     """Raises ValueError for what another version has stored."""
-    try:
-        return Incident(**{route: thread and _thread(thread) for route, thread in orjson.loads(stored).items()})
-    except (TypeError, KeyError, AttributeError) as error:
-        raise ValueError(f"not an incident: {error}") from None
-
-
-def _thread(fields: dict[str, Any]) -> Thread:
-    alerts = tuple(FiringAlert(**_with_tuples(alert)) for alert in fields["alerts"])
-    report = fields["report"] and Report(**_with_tuples(fields["report"]))
-    return Thread(**{**fields, "alerts": alerts, "report": report})
-
-
-def _with_tuples(fields: dict[str, Any]) -> dict[str, Any]:
-    return {name: tuple(value) if isinstance(value, list) else value for name, value in fields.items()}
+    return msgspec.json.decode(stored, type=Incident)

@@ -13,8 +13,7 @@ from pathlib import Path
 
 import orjson
 
-from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
-from quorate.diagnose.target import TargetError
+from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, TargetError
 from quorate.kube.clock import SECOND, Instant, monotonic_microseconds, wall_microseconds
 from quorate.sources.cluster.connection import ClusterError
 from quorate.watch.notify.delivering import Sender

@@ -1,22 +1,24 @@
 """The subject that a received alert belongs to, and how a subject is diagnosed."""
 
-import contextlib
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
-from quorate.diagnose.playbook import Playbook
-from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
-from quorate.diagnose.target import Target, TargetError
-from quorate.diagnose.telemetry import Alert, signs_of_alerts
+from quorate.diagnose.api import (
+    CLUSTER_SCOPED,
+    Alert,
+    DiagnosisRequest,
+    DiagnosisResult,
+    Target,
+    object_of,
+    request_for,
+)
 from quorate.kube.clock import Instant
 from quorate.watch.problem import problem_of
 from quorate.watch.workload import Problem, Workload, workload_id
 
 FOREIGN = "::"
 """Ends the name of another cluster at the start of a subject: "staging::prod/db"."""
-CLUSTER_SCOPED = ("Node", "PersistentVolume")
 _RANDOM = "[bcdfghjklmnpqrstvwxz2456789]"
 """The letters of generated names."""
 _OWNER_BY_NAME = {
@@ -61,7 +63,7 @@ def subject_of(labels: Mapping[str, str], owners: Owners, cluster: str) -> str:
 
 def _subject(labels: Mapping[str, str], owners: Owners) -> str:
     alert = Alert(labels["alertname"], labels, None)
-    namespace, target = alert.namespace or "", _target(alert)
+    namespace, target = alert.namespace or "", object_of(alert)
     if (objective := objective_of(labels)) and (target is None or target.kind != "StatefulSet"):
         return owners.get(("SLO", "", objective), f"SLO/{objective}")
     if target is None:
@@ -74,17 +76,6 @@ def _subject(labels: Mapping[str, str], owners: Owners) -> str:
         if match := re.fullmatch(pattern, target.name):
             return workload_id(kind, namespace, match[1])
     return workload_id(target.kind, namespace, target.name)
-
-
-def _target(alert: Alert) -> Target | None:
-    """Return the object of an alert. The pod and the Service of an exporter are on each of its series, and are none."""
-    own = ("kube-state-metrics", "node-exporter", "kubelet")
-    labels = {
-        name: value
-        for name, value in alert.labels.items()
-        if name not in ("pod", "service") or "Pod" in alert.name or not any(word in value for word in own)
-    }
-    return target_of(Alert(alert.name, labels, None), None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,27 +91,8 @@ class Inquiry:
 
 
 def request_of(inquiry: Inquiry) -> DiagnosisRequest | None:
-    """Return what `quorate diagnose --alert` would do; without a playbook the symptoms choose one. None if nothing can be done."""
-    alerts, w = inquiry.alerts, inquiry.workload
-    signs = tuple(signs_of_alerts(alerts))
-    target = Target(w.kind, w.name, w.namespace) if w else next(filter(None, map(_target, alerts)), None)
-    if target is not None:
-        if target.kind in CLUSTER_SCOPED:
-            target = Target(target.kind, target.name)
-        return DiagnosisRequest(((target, _playbook(alerts)),), target.namespace, signs=signs)
-    try:
-        found = targets_of_alerts(alerts)
-    except TargetError:
-        return None
-    return DiagnosisRequest(found.targets, found.namespace, signs=signs, everywhere=found.everywhere)
-
-
-def _playbook(alerts: Sequence[Alert]) -> Playbook | None:
-    for alert in alerts:
-        with contextlib.suppress(TargetError):
-            if book := playbook_for(alert):
-                return book
-    return None
+    w = inquiry.workload
+    return request_for(inquiry.alerts, Target(w.kind, w.name, w.namespace) if w else None)
 
 
 def finding_of(result: DiagnosisResult, inquiry: Inquiry, context: str) -> Problem | None:

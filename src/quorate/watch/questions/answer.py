@@ -3,12 +3,14 @@
 from collections import Counter
 from collections.abc import Iterator
 
+from quorate.kube.budgets import BUDGETS
 from quorate.model.evidence import Evidence
+from quorate.model.manifests import name_of
 from quorate.model.wording import join_words, short_duration
 from quorate.simulator.cluster_copy import copy_cluster
 from quorate.watch.questions.copies import ASSUMED_START, COPY, moves_roles, reduced
 from quorate.watch.questions.effects import effect_of
-from quorate.watch.questions.owners import BUDGETS, LiveCluster, key_of, name_of
+from quorate.watch.questions.owners import LiveCluster, key_of
 from quorate.watch.questions.play import PLAYED, Play, Record
 from quorate.watch.questions.release import with_remedies
 from quorate.watch.questions.selection import Selection, priority_of, select

@@ -4,30 +4,22 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from quorate.kube import Obj
-from quorate.kube.budgets import Budget, has_failed_sync, is_observed
+from quorate.kube.budgets import BUDGETS, Budget, has_failed_sync, is_observed
 from quorate.kube.claims import CSI_DRIVERS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.owners import controller_reference
 from quorate.kube.pod import amounts, condition, is_ready, pod_requests
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
+from quorate.model.manifests import name_of
 from quorate.model.pod_owner import POD_NAME, REPLICATED
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.driver import csi_driver
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.world_config import WorldConfig
-from quorate.watch.questions.owners import (
-    BUDGETS,
-    REVISION,
-    SETS,
-    LiveCluster,
-    Owner,
-    key_of,
-    name_of,
-    node_of,
-    object_labels,
-)
+from quorate.watch.groups import SETS
+from quorate.watch.questions.owners import REVISION, LiveCluster, Owner, key_of, node_of, object_labels
 from quorate.watch.questions.pods import OWNER, copy_of_pod, quantities, template_of, uid_of
 from quorate.watch.questions.selection import Selection, priority_of
 from quorate.watch.questions.volumes import CLAIMS, SIZE, VOLUMES, Volumes

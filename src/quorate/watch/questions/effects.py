@@ -6,9 +6,10 @@ from typing import Literal
 from quorate.kube import Obj
 from quorate.kube.clock import Duration
 from quorate.kube.pod import is_terminating
+from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.wording import join_words, short_duration
-from quorate.watch.questions.owners import name_of, node_of
+from quorate.watch.questions.owners import node_of
 from quorate.watch.questions.play import PLAYED, Play, Record
 from quorate.watch.questions.software import cautions
 from quorate.watch.questions.targets import Target

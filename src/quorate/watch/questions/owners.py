@@ -6,21 +6,23 @@ from functools import cached_property
 from statistics import median_low
 
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
-from quorate.kube.times import parse_time
+from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.model.application import Application
+from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED, owner_of
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
+from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.needs import application_alone, stand_in
 from quorate.watch.workload import workload_id
 
 PodKey = tuple[str, str]
 """(namespace, name)."""
 
-SETS, DEPLOYMENTS, BUDGETS = "statefulsets.apps", "deployments.apps", "poddisruptionbudgets.policy"
 REVISION = "controller-revision-hash"
 WITH_THEIR_NODE = ("DaemonSet", "Node")
 """The owners of pods that a drain leaves alone, and that no other node takes."""
@@ -61,8 +63,7 @@ class Owner:
     @cached_property
     def wanted(self) -> int:
         if self.obj is not None:
-            replicas = self.obj["spec"].get("replicas")
-            return 1 if replicas is None else int(replicas)
+            return len(ordinals(self.obj))
         return sum(not is_terminating(pod) for pod in self.pods) if self.kind in REPLICATED else len(self.pods)
 
     @cached_property
@@ -70,8 +71,7 @@ class Owner:
         """The wanted pods of a StatefulSet, by name."""
         if self.obj is None or not self.is_set:
             return {}
-        start = (self.obj["spec"].get("ordinals") or {}).get("start") or 0
-        return {f"{self.name}-{i}": i for i in range(start, start + self.wanted)}
+        return {pod_name(self.name, i): i for i in ordinals(self.obj)}
 
     @cached_property
     def application(self) -> Application:
@@ -135,7 +135,7 @@ class LiveCluster:
             if (state.get("waiting") or {}).get("reason") == "CrashLoopBackOff":
                 return True
             if (status.get("restartCount") or 0) >= CRASH_LOOP_RESTARTS:
-                started = _instant((state.get("running") or {}).get("startedAt"))
+                started = instant((state.get("running") or {}).get("startedAt"))
                 if started is not None and self.now - started < CRASH_LOOP_RUN:
                     return True
         return False
@@ -145,14 +145,8 @@ def next_revision(owner: Owner, name: str) -> str:
     """Return the revision that a StatefulSet gives a new pod of this name; "" if it is not known."""
     if owner.obj is None or name not in owner.ordinals:
         return ""
-    strategy, status = owner.obj["spec"].get("updateStrategy") or {}, owner.obj.get("status") or {}
-    position = owner.ordinals[name] - next(iter(owner.ordinals.values()))
-    is_held = position < ((strategy.get("rollingUpdate") or {}).get("partition") or 0)
-    return str(status.get("currentRevision" if is_held else "updateRevision") or "")
-
-
-def name_of(obj: Obj) -> str:
-    return str(obj["metadata"]["name"])
+    is_held = owner.ordinals[name] in ordinals(owner.obj)[: partition_of(owner.obj)]
+    return str((owner.obj.get("status") or {}).get("currentRevision" if is_held else "updateRevision") or "")
 
 
 def key_of(obj: Obj) -> PodKey:
@@ -182,14 +176,7 @@ def _containers(pod: Obj) -> Sequence[Obj]:
 
 
 def _start_time(pod: Obj) -> Iterator[Duration]:
-    start, end = (_instant((condition(pod, t) or {}).get("lastTransitionTime")) for t in ("PodScheduled", "Ready"))
+    start, end = (instant((condition(pod, t) or {}).get("lastTransitionTime")) for t in ("PodScheduled", "Ready"))
     restarted = any(status.get("restartCount") for status in _containers(pod))
     if start is not None and end is not None and 0 <= end - start <= LONGEST_START and not restarted:
         yield end - start
-
-
-def _instant(text: str | None) -> Instant | None:
-    try:
-        return parse_time(text) if text else None
-    except ValueError:
-        return None

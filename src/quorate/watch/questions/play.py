@@ -9,11 +9,12 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
 from quorate.watch.questions.copies import label_of, start_of
-from quorate.watch.questions.owners import LiveCluster, Owner, key_of, name_of, node_of, object_labels
+from quorate.watch.questions.owners import LiveCluster, Owner, key_of, node_of, object_labels
 from quorate.watch.questions.pods import NEVER_READY, OWNER, template_of, uid_of
 from quorate.watch.questions.selection import Selection, priority_of
 from quorate.watch.questions.targets import Target

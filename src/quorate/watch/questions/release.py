@@ -5,10 +5,11 @@ from dataclasses import replace
 
 from quorate.kube import Obj
 from quorate.kube.taints import OUT_OF_SERVICE, tolerated
+from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.wording import join_words
 from quorate.watch.questions.effects import stuck_pods
-from quorate.watch.questions.owners import LiveCluster, key_of, name_of, node_of
+from quorate.watch.questions.owners import LiveCluster, key_of, node_of
 from quorate.watch.questions.play import Play, Record
 from quorate.watch.questions.selection import Selection
 from quorate.watch.questions.targets import Target

@@ -5,19 +5,11 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from quorate.kube import Obj
+from quorate.kube.budgets import BUDGETS
 from quorate.kube.pod import host_ports, is_terminating
 from quorate.kube.selectors import selector
 from quorate.model.workload import claims_of
-from quorate.watch.questions.owners import (
-    BUDGETS,
-    WITH_THEIR_NODE,
-    LiveCluster,
-    Owner,
-    PodKey,
-    key_of,
-    node_of,
-    object_labels,
-)
+from quorate.watch.questions.owners import WITH_THEIR_NODE, LiveCluster, Owner, PodKey, key_of, node_of, object_labels
 from quorate.watch.questions.targets import Target
 from quorate.watch.questions.volumes import Volumes
 

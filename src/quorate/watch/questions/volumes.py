@@ -6,9 +6,10 @@ from quorate.kube import Obj
 from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.names import ZONE
 from quorate.kube.selectors import node_selector_matches
+from quorate.model.manifests import name_of
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
-from quorate.watch.questions.owners import LiveCluster, key_of, name_of, node_of, object_labels
+from quorate.watch.questions.owners import LiveCluster, key_of, node_of, object_labels
 from quorate.watch.questions.pods import uid_of
 
 CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
