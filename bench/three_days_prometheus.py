@@ -37,7 +37,7 @@ from quorate.rehearse.alerts.sampling import INTERVAL, Sampler, Samples, Scrape
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 from quorate.sources.silences import SetKey
-from quorate.watch.planned_silences import PlannedSilences
+from quorate.watch.alerts import PlannedSilences
 
 BUDGET = "quorate:slo_budget_left:ratio"
 DELAY = INTERVAL + 30 * SECOND

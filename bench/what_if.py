@@ -10,7 +10,7 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.names import ZONE
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.watch.questions.asking import RESOURCES, WhatIf
-from quorate.watch.what_if import Question
+from quorate.watch.questions.question import Question
 
 SETS, DEPLOYMENTS, NODES = 1000, 200, 100
 QUESTIONS = (

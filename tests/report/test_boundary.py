@@ -38,14 +38,12 @@ from quorate.report.data import json_bytes
 from quorate.report.formats import Formats
 from quorate.sources.dump.reader import Dump
 from quorate.sources.manifests.reader import read_manifests
-from quorate.watch.notify.formats import mail_headers, slack_message, text_of
-from quorate.watch.notify.incident import Message, Thread
-from quorate.watch.notify.incident import Report as Notified
-from quorate.watch.notify.notification import notification_of
-from quorate.watch.notify.situation import FiringAlert, Situation
-from quorate.watch.problem import problem_of
+from quorate.watch.notify.messages import mail_headers, notification_of, slack_message, text_of
+from quorate.watch.notify.policy import FiringAlert, Message, Situation, Thread
+from quorate.watch.notify.policy import Report as Notified
 from quorate.watch.report import state_formats
-from quorate.watch.workload import Workload
+from quorate.watch.state import Workload
+from quorate.watch.tracker import problem_of
 
 ROOT = Path(__file__).parents[2]
 FOLDER = ROOT / "tests" / "diagnose"

@@ -8,7 +8,7 @@ from quorate.model.evidence import Evidence
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.watch.questions.answer import answer as ask
 from quorate.watch.questions.asking import RESOURCES
-from quorate.watch.what_if import Answer, Event, Question
+from quorate.watch.questions.question import Answer, Event, Question
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 

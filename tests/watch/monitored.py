@@ -7,8 +7,7 @@ from quorate.monitoring.slo.objective import Objective
 from quorate.simulator.apiserver.store import Change
 from quorate.watch import monitor
 from quorate.watch.monitor import Monitor
-from quorate.watch.overview import Entry
-from quorate.watch.workload import Workload
+from quorate.watch.state import Entry, Workload
 
 
 class Monitored:

@@ -14,8 +14,7 @@ from quorate.monitoring.alerting import rules
 from quorate.monitoring.promql import duration
 from quorate.monitoring.slo.objective import DAY, Availability, Objective
 from quorate.simulator.world_config import WorldConfig
-from quorate.watch.own_alerts import BURN, RULES
-from quorate.watch.planned_silences import AFTERWARDS, PlannedSilences
+from quorate.watch.alerts import AFTERWARDS, BURN, RULES, PlannedSilences
 
 SETS, DB = "statefulsets.apps", f"{NAMESPACE}/db"
 READY = "sim.quorate.dev/ready"

@@ -22,10 +22,10 @@ from quorate.testing.cluster import Cluster
 from quorate.watch import diagnoser, watching
 from quorate.watch.history import History, HistoryError
 from quorate.watch.questions.answer import answer as ask
-from quorate.watch.questions.reading import read_cluster
+from quorate.watch.questions.asking import read_cluster
+from quorate.watch.questions.question import Question
+from quorate.watch.state import Workload
 from quorate.watch.watching import Watcher, WatchOptions
-from quorate.watch.what_if import Question
-from quorate.watch.workload import Workload
 
 ETCD = Path(__file__).parents[2] / "examples" / "etcd.yaml"
 

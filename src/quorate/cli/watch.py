@@ -390,8 +390,7 @@ def _own_query(text: str) -> tuple[str, str]:
 @output_option("table", "json", "yaml")
 def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[str, str]], output: str) -> int:
     """Measure the indicators M1 to M15 against their targets."""
-    from quorate.watch.indicators.measuring import measure_cluster, measure_prometheus
-    from quorate.watch.indicators.report import measurements_formats
+    from quorate.watch.indicators import measure_cluster, measure_prometheus, measurements_formats
 
     kube.check_namespace()
     namespace, ids = kube.namespace or "", [id for id, _ in query]
@@ -425,9 +424,8 @@ def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[
 )
 def send_test_message(destinations: Sequence[str]) -> int:
     """Send a test message to destinations of --notify. It needs no cluster."""
-    from quorate.watch.notify.delivering import send_trial
+    from quorate.watch.notify.delivery import DeliveryError, PartlyDeliveredError, send_trial
     from quorate.watch.notify.destinations import parse_destination
-    from quorate.watch.notify.notifications import DeliveryError, PartlyDeliveredError
 
     try:
         parsed = [parse_destination(text) for text in destinations]
@@ -467,10 +465,9 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
 def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
     from quorate.watch.questions.answer import answer as ask
-    from quorate.watch.questions.reading import read_cluster, read_dump
-    from quorate.watch.questions.targets import event_named
-    from quorate.watch.questions.text import answer_formats
-    from quorate.watch.what_if import Question
+    from quorate.watch.questions.asking import read_cluster, read_dump
+    from quorate.watch.questions.cluster import event_named
+    from quorate.watch.questions.question import Question, answer_formats
 
     source.check()
     question, namespace = Question(event_named(event), target), source.namespace or ""

@@ -1,22 +1,184 @@
 """Diagnoses watched workloads in threads of its own, as `quorate diagnose` would, but from the watcher's copy of the objects."""
 
+import re
 import threading
 import time
 import traceback
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 from itertools import islice
 
-from quorate.diagnose.api import Diagnosis, DiagnosisRequest, DiagnosisResult, TargetError, diagnose_cluster
+from quorate.diagnose.api import Diagnosis, DiagnosisRequest, DiagnosisResult, Target, TargetError, diagnose_cluster
 from quorate.kube import Obj
+from quorate.kube.clock import Instant
+from quorate.model.events import about_of
+from quorate.model.leaders import LEASES
 from quorate.model.workload import RESOURCES
-from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient
-from quorate.sources.cluster.connection import ClusterError
+from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient, Lines
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import Reflector
-from quorate.watch.cached_client import CachedClient
-from quorate.watch.diagnosis_queue import AT_ONCE, ROUND, DiagnosisQueue, is_troubled, target_of
 from quorate.watch.monitor import Step
-from quorate.watch.narrowing import CROWDED, narrowed_to, stands_alone
-from quorate.watch.workload import Workload
+from quorate.watch.state import Workload
+
+# Which workloads are diagnosed next. Times are seconds of a real clock: they limit the load on the API server.
+
+FIRST_PAUSE, LONGEST_PAUSE = 1.0, 60.0
+"""Between two diagnoses of a workload in trouble: after a change, and when nothing has changed for long."""
+AFTER_CHANGE, ROUND = 3.0, 300.0
+"""When a workload that looks healthy is diagnosed: after a change, and otherwise."""
+AT_ONCE, HEALTHY_AT_ONCE = 10, 25
+
+
+def is_troubled(workload: Workload) -> bool:
+    volumes = (volume for member in workload.members for volume in member.volumes)
+    return workload.state not in ("healthy", "stopped") or any(volume.phase != "Bound" for volume in volumes)
+
+
+def target_of(workload: Workload) -> Target | None:
+    """Return what to diagnose. For an operator's workload that is a pod, one in trouble if there is one."""
+    if workload.kind in RESOURCES:
+        return Target(workload.kind, workload.name, workload.namespace)
+    present = [member for member in workload.members if member.state != "missing"]
+    pod = min(present, key=lambda member: member.state == "ready", default=None)
+    return Target("Pod", pod.pod, workload.namespace) if pod is not None else None
+
+
+@dataclass(slots=True)
+class _Place:
+    workload: Workload
+    due: float
+    pause: float = FIRST_PAUSE
+    last: float = -LONGEST_PAUSE
+
+
+class DiagnosisQueue:
+    def __init__(self) -> None:
+        self._places: dict[str, _Place] = {}
+
+    def update(self, changed: Sequence[Workload], removed: Sequence[str], touched: set[str], now: float) -> None:
+        for id in removed:
+            self._places.pop(id, None)
+        for workload in changed:
+            place = self._places.setdefault(workload.id, _Place(workload, now))
+            if is_troubled(workload) and not is_troubled(place.workload):
+                place.due = now
+            place.workload = workload
+        for place in filter(None, map(self._places.get, touched)):
+            wanted = max(now, place.last + FIRST_PAUSE) if is_troubled(place.workload) else now + AFTER_CHANGE
+            place.due, place.pause = min(place.due, wanted), FIRST_PAUSE
+
+    def take(self, now: float, *, healthy: bool) -> list[Workload]:
+        """Return workloads of one namespace that are due: troubled ones, and if there are none and `healthy`, others."""
+        due = [place for place in self._places.values() if place.due <= now]
+        troubled = [place for place in due if is_troubled(place.workload)]
+        # What nobody has explained yet comes first.
+        due = sorted(
+            troubled or (due if healthy else []), key=lambda p: (p.workload.problem is not None, p.last, p.due)
+        )
+        if not due:
+            return []
+        first = due[0].workload
+        alike = [p for p in due if p.workload.namespace == first.namespace and p.workload.kind in RESOURCES]
+        taken = alike[: AT_ONCE if troubled else HEALTHY_AT_ONCE] if first.kind in RESOURCES else due[:1]
+        for place in taken:
+            place.last, place.pause = now, min(2 * place.pause, LONGEST_PAUSE)
+            place.due = now + (place.pause if troubled else ROUND)
+        return [place.workload for place in taken]
+
+    def is_behind(self) -> bool:
+        """Whether a workload in trouble has never been diagnosed."""
+        return any(place.last < 0 and is_troubled(place.workload) for place in self._places.values())
+
+
+# Diagnoses in a crowded namespace. A diagnosis looks at all neighbours, which takes seconds among thousands of pods.
+#
+# So a workload is first diagnosed without the other workloads, and only if the cause does not lie within it, with them.
+
+CROWDED = 200
+"""Pods in a namespace from which on this pays."""
+SURE = 0.7
+_OF_WORKLOADS = frozenset(
+    {"pods", "statefulsets.apps", "deployments.apps", "replicasets.apps", "controllerrevisions.apps"}
+)
+
+
+def narrowed_to(names: Iterable[str]) -> Callable[[str, list[Obj]], list[Obj]]:
+    """Return a filter of (resource, objects) that leaves out other workloads than these, with their pods and events."""
+    is_own = re.compile(rf"(?:^|-)(?:{'|'.join(map(re.escape, names))})(?:-|$)").search
+
+    def is_needed(event: Obj) -> bool:
+        about = about_of(event)
+        is_warning = event.get("type") == "Warning" and about.get("kind") != "Pod"
+        return is_warning or about.get("kind") == "Node" or is_own(about.get("name") or "") is not None
+
+    def narrow(resource: str, objects: list[Obj]) -> list[Obj]:
+        if resource == "events":
+            return [*filter(is_needed, objects)]
+        return [obj for obj in objects if is_own(obj["metadata"]["name"])] if resource in _OF_WORKLOADS else objects
+
+    return narrow
+
+
+def stands_alone(diagnosis: Diagnosis) -> bool:
+    """Whether a diagnosis without the neighbours can be believed: it blames none of them, whose pods it has not seen."""
+    problems = [finding for finding in diagnosis.findings if finding.severity == "problem"]
+    if not problems:
+        return diagnosis.verdict != "unknown"
+    blamed = (
+        subject for finding in problems for subject in (finding.caused_by, finding.suspect) if subject is not None
+    )
+    return problems[0].confidence >= SURE and all(subject.kind == "Node" for subject in blamed)
+
+
+# A client for diagnoses that repeat: it takes lists from a reflector, and keeps the others for a few seconds.
+
+FRESH, REFUSED = 5.0, 300.0
+"""Seconds for which a list is used again, and for which a refused one is not requested again."""
+
+
+class CachedClient(ClusterClient):
+    """For one thread. Only requests that reach the server count against the limit. Without `reads_logs` all logs are empty."""
+
+    def __init__(self, cluster: ClusterClient, reflector: Reflector) -> None:
+        super().__init__(cluster.connection, cluster.source, cluster.namespace, cluster.context)
+        self.reads_logs, self.fresh = True, FRESH
+        self.narrow: Callable[[str, list[Obj]], list[Obj]] | None = None
+        """Filters the reflector's lists of single namespaces."""
+        self._reflector, self._now = reflector, 0
+        self._lists: dict[tuple[str, str], tuple[float, list[Obj] | RequestError]] = {}
+
+    @property
+    def now(self) -> Instant:
+        """That of the beginning: on a fast clock, a Lease that was read a moment ago would else look expired."""
+        return self._now
+
+    def begin(self) -> None:
+        super().begin()
+        self._now, now = self._reflector.now(), time.monotonic()
+        self._lists = {
+            key: (at, result)
+            for key, (at, result) in self._lists.items()
+            if now - at < (REFUSED if isinstance(result, RequestError) else 0 if key[0] == LEASES else self.fresh)
+        }
+
+    def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:
+        return super().log(namespace, pod, container, previous) if self.reads_logs else []
+
+    def list(self, resource: str, namespace: str = "") -> list[Obj]:
+        if (mirrored := self._reflector.listed(resource, namespace)) is not None:
+            return self.narrow(resource, mirrored) if self.narrow is not None and namespace else mirrored
+        if (resource, namespace) not in self._lists:
+            try:
+                self._lists[resource, namespace] = time.monotonic(), super().list(resource, namespace)
+            except RequestError as error:
+                if error.message not in ("forbidden", "not served"):
+                    raise
+                self._lists[resource, namespace] = time.monotonic(), RequestError(error.message)
+        result = self._lists[resource, namespace][1]
+        if isinstance(result, RequestError):
+            raise RequestError(result.message)
+        return result
+
 
 IDLE = 0.1
 REST = 9

@@ -9,7 +9,7 @@ from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability
 from quorate.software.recognition import UNKNOWN
-from quorate.watch.needs import application_alone, needs_of
+from quorate.watch.groups import application_alone, needs_of
 
 
 def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:

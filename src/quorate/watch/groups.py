@@ -7,12 +7,16 @@ from itertools import takewhile
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
+from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import ordinals, partition_of
+from quorate.model.application import Application
 from quorate.model.events import instant
 from quorate.model.pod_owner import ordinal_of, owner_of
-from quorate.model.workload import RESOURCES, claims_of
-from quorate.watch.workload import workload_id
+from quorate.model.replication import members_needed
+from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
+from quorate.monitoring.slo.objective import Needs
+from quorate.watch.state import Member, MemberState, Node, Revisions, Volume, workload_id
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
 INDEX = "workload"
@@ -137,3 +141,108 @@ def _may_be_removed(pod: Obj, is_present: bool, now: Instant) -> bool:
 def _has_claims(objects: Indexer, pod: Obj) -> bool:
     claims = (objects.get(CLAIMS, pod["metadata"]["namespace"], name) for name in claims_of(pod))
     return any(claim is not None and not claim["metadata"].get("deletionTimestamp") for claim in claims)
+
+
+# The application that a watched workload is. Each counts for itself, and Secrets are not looked at.
+
+
+def application_alone(obj: Obj, config_maps: Iterable[Obj] = (), pods: Iterable[Obj] = ()) -> Application:
+    """Return the application of a StatefulSet or Deployment. One of the pods stands for a template that was not read."""
+    obj = with_template(obj, pods)
+    return Application([Workload(obj, config_maps_of(obj, config_maps))])
+
+
+def stand_in(kind: str, namespace: str, name: str, replicas: int) -> Obj:
+    """Return an object for an owner that was not read, such as an operator. Only a Deployment's pods have no stable names."""
+    kind = "Deployment" if kind == "Deployment" else "StatefulSet"
+    return {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"replicas": replicas}}
+
+
+def config_maps_of(obj: Obj, config_maps: Iterable[Obj]) -> tuple[Obj, ...]:
+    """Return those that the workload's pods use."""
+    used = {(namespace_of(obj), name) for name in Workload(obj).config_map_names}
+    return tuple(c for c in config_maps if (namespace_of(c), c["metadata"].get("name")) in used)
+
+
+def needs_of(application: Application) -> Needs:
+    """Return which of the two indicators of an objective fits it; with fewer than two members, which will when it grows."""
+    members = application.replicas if application.replicas > 1 else 3
+    return "one" if members_needed(application.workloads[0], members) == 1 else "majority"
+
+
+# The members of a workload as the page shows them.
+
+
+def node_of(node: Obj) -> Node:
+    zone = (node["metadata"].get("labels") or {}).get(ZONE, "")
+    return Node(node["metadata"]["name"], zone, is_ready(node), bool((node.get("spec") or {}).get("unschedulable")))
+
+
+def members_of(objects: Indexer, group: Group) -> tuple[Member, ...]:
+    """Return the members by ordinal, the missing ones too."""
+    present = (_member(objects, group, pod) for pod in group.pods)
+    templates = (group.owner or {}).get("spec", {}).get("volumeClaimTemplates") or ()
+    missing = (
+        Member(
+            name,
+            ordinal_of(name),
+            "missing",
+            volumes=tuple(_volume(objects, group, f"{t['metadata'].get('name', '')}-{name}") for t in templates),
+        )
+        for name in group.missing
+    )
+    return tuple(sorted((*present, *missing), key=lambda member: (member.ordinal or 0, member.pod)))
+
+
+def revisions_of(group: Group) -> Revisions:
+    if group.kind != "StatefulSet" or group.owner is None:
+        return Revisions()
+    status = group.owner.get("status") or {}
+    return Revisions(status.get("currentRevision", ""), status.get("updateRevision", ""), partition_of(group.owner))
+
+
+def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
+    meta, spec, status = pod["metadata"], pod["spec"], pod.get("status") or {}
+    labels, node = meta.get("labels") or {}, objects.get("nodes", "", spec.get("nodeName") or "")
+    containers = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
+    state = _state(pod)
+    return Member(
+        meta["name"],
+        None if group.kind == "Deployment" else ordinal_of(meta["name"]),
+        state,
+        "" if state == "ready" else _reason(pod, node, containers),
+        spec.get("nodeName") or "",
+        node_of(node).zone if node is not None else "",
+        labels.get("controller-revision-hash") or labels.get("pod-template-hash") or "",
+        sum(container.get("restartCount", 0) for container in containers),
+        tuple(_volume(objects, group, name) for name in claims_of(pod)),
+    )
+
+
+def _state(pod: Obj) -> MemberState:
+    if is_terminating(pod):
+        return "terminating"
+    if is_ready(pod):
+        return "ready"
+    return "pending" if phase(pod) in ("Pending", "") else "not-ready"
+
+
+def _reason(pod: Obj, node: Obj | None, containers: list[Obj]) -> str:
+    if node is not None and not is_ready(node):
+        return "NodeNotReady"  # What its containers last reported is out of date.
+    scheduled = condition(pod, "PodScheduled")
+    if scheduled is not None and scheduled["status"] != "True":
+        return str(scheduled.get("reason") or "")
+    states = (state for container in containers for state in (container.get("state") or {}).values())
+    reasons = (state.get("reason") for state in states if state.get("reason") != "Completed")
+    return str((pod.get("status") or {}).get("reason") or next(filter(None, reasons), ""))
+
+
+def _volume(objects: Indexer, group: Group, name: str) -> Volume:
+    claim = objects.get(CLAIMS, group.namespace, name)
+    if claim is None:
+        return Volume(name, "Missing")
+    status = claim.get("status") or {}
+    sizes = status.get("capacity") or (claim["spec"].get("resources") or {}).get("requests") or {}
+    state = "Terminating" if claim["metadata"].get("deletionTimestamp") else status.get("phase") or "Pending"
+    return Volume(name, state, str(sizes.get("storage", "")))

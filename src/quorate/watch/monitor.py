@@ -19,15 +19,11 @@ from quorate.model.events import instant
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
-from quorate.watch.entries import entries_between
-from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, parts_of, workloads_of_pod
-from quorate.watch.members import node_of
-from quorate.watch.outages import Outage, Outages
-from quorate.watch.overview import Entry, Node
-from quorate.watch.own_alerts import ATTACHMENTS, volume_of_attachment
-from quorate.watch.service import Service, ready_changed_at
-from quorate.watch.tracker import SLOW_TICK, Tracker
-from quorate.watch.workload import Alert, DisruptionBudget, Workload, workload_id
+from quorate.watch.alerts import ATTACHMENTS, volume_of_attachment
+from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, node_of, parts_of, workloads_of_pod
+from quorate.watch.service import Outage, Outages, Service, ready_changed_at
+from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload, workload_id
+from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between
 
 RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services", "namespaces")
 

@@ -18,8 +18,8 @@ from aiohttp import web
 
 from quorate.report.data import json_bytes
 from quorate.system.http_server import TEXT, RequestError, Route, RouteRequest, RouteServer
-from quorate.watch.overview import Overview
-from quorate.watch.what_if import Answer, Event, Question, QuestionError
+from quorate.watch.questions.question import Answer, Event, Question, QuestionError
+from quorate.watch.state import Overview
 
 HEARTBEAT = 1.0
 """Seconds after which an event is sent although nothing has changed. It carries the cluster's clock."""

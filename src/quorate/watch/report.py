@@ -10,8 +10,7 @@ from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.report.document import Block, Document, Gap, Paragraph, Section, Text, code, labelled, plain, status, table
 from quorate.report.formats import Formats
-from quorate.watch.overview import Entry
-from quorate.watch.workload import State, Workload
+from quorate.watch.state import Entry, State, Workload
 
 WRONG = ("down", "problem", "degraded")
 COLUMNS = ("WORKLOAD", "STATE", "READY", "NEEDED", "MEMBERS", "DISRUPTION BUDGET", "ERROR BUDGET")

@@ -9,15 +9,49 @@ from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
 from quorate.model.application import Application
+from quorate.model.command import KubeconfigOptions, quorate
+from quorate.model.kubectl import commands_for
 from quorate.model.replication import members_needed
 from quorate.monitoring.slo.objective import Availability, Objective
-from quorate.watch import own_alerts
-from quorate.watch.groups import Group, parts_of
-from quorate.watch.members import members_of, revisions_of
-from quorate.watch.needs import application_alone, needs_of, stand_in
-from quorate.watch.problem import problem_of
+from quorate.watch import alerts as own_alerts
+from quorate.watch.groups import Group, application_alone, members_of, needs_of, parts_of, revisions_of, stand_in
 from quorate.watch.service import Service
-from quorate.watch.workload import Alert, DisruptionBudget, Member, Problem, State, Workload
+from quorate.watch.state import Alert, DisruptionBudget, Entry, EntryKind, Member, Problem, State, Workload
+
+# A diagnosis, shortened to what the page and a notification show.
+
+MAX_EVIDENCE, MAX_OTHERS = 4, 3
+
+
+def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None) -> Problem | None:
+    """Return None if nothing is wrong. `since` is when the trouble was first seen, for a diagnosis that does not know its onset.
+
+    Its commands name the context: whoever copies them may have another cluster as the current one.
+    """
+    if diagnosis.verdict in ("healthy", "progressing"):
+        return None
+    began = diagnosis.onset or since or diagnosis.at
+    first, options = diagnosis.first, KubeconfigOptions(context)
+    again = quorate("diagnose", f"{diagnosis.kind.lower()}/{diagnosis.name}", n=diagnosis.namespace)
+    steps = (again, *(diagnosis.next_steps if first is None else first.advice.steps))
+    command, *commands = (str(each.for_cluster(options)) for each in commands_for(steps))
+    if first is None:
+        symptoms = tuple(symptom.message for symptom in diagnosis.symptoms[:MAX_EVIDENCE])
+        return Problem(began, diagnosis.headline, evidence=symptoms, commands=tuple(commands), diagnose=command)
+    others = (f.title for f in diagnosis.findings if f.severity == "problem" and f is not first and not f.explained_by)
+    return Problem(
+        began,
+        first.sentence,
+        first.cause,
+        first.title,
+        tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
+        first.advice.title,
+        tuple(commands),
+        first.advice.risk,
+        tuple(others)[:MAX_OTHERS],
+        command,
+    )
+
 
 TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
 """How often a workload is looked at while an alert may begin or end, and while only its budget recovers."""
@@ -181,3 +215,57 @@ class Tracker:
         if self._application is None or (images and self._application[0] != key):
             self._application = key, application_alone(obj, self.config_maps, group.pods)
         return self._application[1]
+
+
+# The lines of the timeline: what differs between two states of a workload.
+
+_STATES = {
+    "ready": "is ready",
+    "not-ready": "is not ready",
+    "pending": "is pending",
+    "terminating": "terminates",
+    "missing": "is gone",
+}
+
+
+def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterator[Entry]:
+    """Outages are not among them: these have their exact times, which `Monitor` knows."""
+
+    def entry(kind: EntryKind, text: str) -> Entry:
+        return Entry(now, new.id, kind, text)
+
+    if old is not None:
+        yield from (entry("member", text) for text in _members(old, new))
+    if new.planned != (old.planned if old else ""):
+        yield entry("planned", new.planned or "no planned change is under way any more")
+    cause = new.problem.cause if new.problem else ""
+    old_cause = old.problem.cause if old and old.problem else ""
+    if new.problem is not None and cause and cause != old_cause:
+        yield entry("problem", f"{new.problem.title}: {new.problem.headline}")
+    if old is not None and old.state in ("down", "problem", "degraded") and new.state == "healthy":
+        yield entry("recovered", f"healthy again: {new.ready} of {new.wanted} members are ready")
+    before = {(a.name, a.severity, a.silenced) for a in old.alerts} if old else set()
+    for alert in new.alerts:
+        if (alert.name, alert.severity, alert.silenced) not in before:
+            route = "silenced" if alert.silenced else "page" if alert.severity == "critical" else "ticket"
+            yield entry("alert", f"{alert.name} fires ({route}): {alert.summary}".removesuffix(": "))
+    for name in sorted({name for name, _, _ in before} - {alert.name for alert in new.alerts}):
+        yield entry("recovered", f"{name} no longer fires")
+
+
+def _members(old: Workload, new: Workload) -> Iterator[str]:
+    if new.wanted != old.wanted:
+        yield f"scaled from {old.wanted} to {new.wanted} members"
+    if old.revisions.update and new.revisions.update != old.revisions.update:
+        yield f"its template has changed: revision {new.revisions.update}"
+    before = {member.pod: member for member in old.members}
+    for member in new.members:
+        was = before.get(member.pod)
+        # A member that starts goes through several states; the first and the last tell enough.
+        if was is not None and (was.state == "ready") != (member.state == "ready"):
+            yield _sentence(member)
+
+
+def _sentence(member: Member) -> str:
+    where = f" on {member.node}" if member.node else ""
+    return f"{member.pod}{where} {_STATES[member.state]}" + (f": {member.reason}" if member.reason else "")

@@ -14,23 +14,66 @@ from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
 from quorate.kube.indexer import key_of
+from quorate.model.replication import depends_on_config_maps
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import Reflector
 from quorate.watch import monitor
-from quorate.watch.config_maps import ConfigMapReader
 from quorate.watch.diagnoser import Diagnoser
-from quorate.watch.groups import DEPLOYMENTS, SETS
-from quorate.watch.history import History, HistoryError
-from quorate.watch.live_overview import LiveOverview, StateWriter
+from quorate.watch.groups import DEPLOYMENTS, SETS, config_maps_of
+from quorate.watch.history import History, HistoryError, LiveOverview, StateWriter
 from quorate.watch.monitor import Change, Monitor, Step
-from quorate.watch.outages import Outage
-from quorate.watch.overview import Cluster, Entry
 from quorate.watch.questions.asking import RESOURCES as FOR_QUESTIONS
-from quorate.watch.service import ready_changed_at
-from quorate.watch.what_if import QuestionError
+from quorate.watch.questions.question import QuestionError
+from quorate.watch.service import Outage, ready_changed_at
+from quorate.watch.state import Cluster, Entry, workload_id
+
+# Reads the ConfigMaps that tell whether the members of a set vote. Of all others the watcher has the names only.
+
+PAUSE = 3.0
+"""In seconds: between two looks for new sets."""
+
+
+class ConfigMapReader:
+    """`results` gets (workload, its ConfigMaps). They are read when the spec of a set changes, as its pods do."""
+
+    def __init__(self, cluster: ClusterClient) -> None:
+        self._cluster = ClusterClient(cluster.connection, cluster.source, cluster.namespace, cluster.context)
+        self._changed: deque[Obj] = deque()
+        self._waiting: dict[str, dict[str, Obj]] = {}
+        self.results: deque[tuple[str, tuple[Obj, ...]]] = deque()
+
+    def on_change(self, old: Obj | None, new: Obj | None) -> None:
+        if new is not None and (old is None or old["spec"] != new["spec"]):
+            self._changed.append(new)
+
+    def run(self, stop: threading.Event) -> None:
+        while not stop.wait(PAUSE):
+            self.read(PAUSE)
+
+    def read(self, patience: float) -> None:
+        """Read one namespace after the other, for so many seconds. What fails is tried again, unless it is forbidden."""
+        for obj in filter(depends_on_config_maps, [self._changed.popleft() for _ in range(len(self._changed))]):
+            self._waiting.setdefault(obj["metadata"]["namespace"], {})[obj["metadata"]["name"]] = obj
+        end = time.monotonic() + patience
+        for namespace in [*self._waiting]:
+            if time.monotonic() < end:
+                with suppress(ClusterError, RequestError):
+                    listed = self._list(namespace)
+                    for name, obj in self._waiting.pop(namespace).items():
+                        self.results.append((workload_id("StatefulSet", namespace, name), config_maps_of(obj, listed)))
+
+    def _list(self, namespace: str) -> list[Obj]:
+        self._cluster.begin()
+        try:
+            return self._cluster.list("configmaps", namespace)
+        except RequestError as error:
+            if error.message != "forbidden":
+                raise
+            return []
+
 
 FOR_DIAGNOSES = (
     "events",

@@ -7,9 +7,9 @@ import pytest
 from quorate.monitoring.slo.rules import all_groups
 from quorate.watch.alert_tests import reasons
 from quorate.watch.alert_tests.built_in import Names, names_for, renamed
-from quorate.watch.alert_tests.expectations import our_expectations
 from quorate.watch.alert_tests.rule import AlertRule, alert_rules, definitions_of
 from quorate.watch.alert_tests.series import Piece, notation
+from quorate.watch.alert_tests.verdicts import our_expectations
 
 
 def rule_of(expr: str, *recordings: dict[str, Any], hold: str = "0s") -> AlertRule:

@@ -5,7 +5,7 @@ from typing import Any
 import orjson
 
 from quorate.kube.clock import EPOCH, Instant
-from quorate.watch.workload import Alert, DisruptionBudget, ErrorBudget, Member, Problem, Volume, Workload
+from quorate.watch.state import Alert, DisruptionBudget, ErrorBudget, Member, Problem, Volume, Workload
 
 ALERTS = {
     "quorum": ("QuorateQuorumLost", "critical"),

@@ -10,9 +10,7 @@ from tests.watch.notify.made_up import problem, workload
 
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
-from quorate.watch.notify.incident import Incident, load_incident
-from quorate.watch.notify.policy import decide
-from quorate.watch.notify.situation import Situation, firing_of
+from quorate.watch.notify.policy import Incident, Situation, decide, firing_of, load_incident
 from quorate.watch.notify.tracker import Tracker
 
 Story = Mapping[int, tuple[int, str]]

@@ -7,8 +7,20 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, EPOCH, HOUR, MINUTE, Instant
-from quorate.watch.overview import Cluster, Entry, Node, Point, Update
-from quorate.watch.workload import DisruptionBudget, ErrorBudget, Member, Problem, Revisions, Volume, Workload
+from quorate.watch.state import (
+    Cluster,
+    DisruptionBudget,
+    Entry,
+    ErrorBudget,
+    Member,
+    Node,
+    Point,
+    Problem,
+    Revisions,
+    Update,
+    Volume,
+    Workload,
+)
 
 NOW = EPOCH + 3 * HOUR + 16 * MINUTE
 NODES = tuple(Node(f"node-{i}", f"zone-{'abc'[i]}", True, False) for i in range(3))

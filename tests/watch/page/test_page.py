@@ -13,10 +13,9 @@ from tests.watch.page.watched import VERDICT, watched
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.testing.cluster import Cluster
-from quorate.watch.overview import Entry
 from quorate.watch.page_routes import PageServer
-from quorate.watch.what_if import Answer, Effect, Question, QuestionError
-from quorate.watch.workload import Alert, Problem
+from quorate.watch.questions.question import Answer, Effect, Question, QuestionError
+from quorate.watch.state import Alert, Entry, Problem
 
 pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"

@@ -13,9 +13,9 @@ from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 
 from quorate.system import http_server
 from quorate.system.listening import ListenError
-from quorate.watch.overview import Entry
 from quorate.watch.page_routes import MAX_QUESTION_BYTES, PageServer
-from quorate.watch.what_if import Answer, Question, QuestionError
+from quorate.watch.questions.question import Answer, Question, QuestionError
+from quorate.watch.state import Entry
 
 TOKEN = "a b+c"
 BEARER = {"Authorization": f"Bearer {TOKEN}"}

@@ -1,13 +1,231 @@
 """Decide which messages a subject causes now. All times are the cluster's. docs/notify.md has the rules in words."""
 
 import hashlib
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from typing import Literal
+
+import msgspec
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.watch.notify.changes import changes_since, has_new_cause, has_other_members, new_alerts, report_of
-from quorate.watch.notify.incident import Incident, Message, MessageKind, Report, Route, Thread, has_lasted, is_open
-from quorate.watch.notify.situation import FiringAlert, Situation
+from quorate.watch.state import Alert, AlertSeverity, Problem, Workload
+
+# What is known now of one subject: a workload, or whatever else an alert is about.
+
+QUORUM_LOST = "QuorateQuorumLost"
+SEVERITIES = ("critical", "warning", "info")
+
+
+@dataclass(frozen=True, slots=True)
+class FiringAlert:
+    """An alert, however many sources and pods it fires for. `is_burn`: it is about an error budget, so it outlasts its outage."""
+
+    name: str
+    severity: AlertSeverity
+    since: Instant
+    summary: str = ""
+    sources: tuple[str, ...] = ("quorate",)
+    silenced: bool = False
+    is_burn: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Situation:
+    """The input of the policy.
+
+    subject        the id of a workload, or a name of the same form: "prod/Deployment/web", "Node/node-2"
+    workload       None if the subject is not watched
+    is_diagnosing  whether a diagnosis of the present state is still to come
+    is_uncertain   whether alerts may be missing only because the watcher has just started
+    ending         why alerts have ended, if not by resolving
+    """
+
+    subject: str
+    alerts: tuple[FiringAlert, ...] = ()
+    workload: Workload | None = None
+    finding: Problem | None = None
+    is_diagnosing: bool = False
+    is_uncertain: bool = False
+    ending: str = ""
+
+    @property
+    def is_down(self) -> bool:
+        if self.workload is None:
+            return any(alert.name == QUORUM_LOST for alert in self.alerts)
+        return self.workload.state == "down"
+
+    @property
+    def is_unknown(self) -> bool:
+        """Whether the workloads have not been read since the start."""
+        return self.is_uncertain and self.workload is None
+
+    @property
+    def with_members(self) -> Workload | None:
+        """The workload, unless it only stands for the cluster itself."""
+        return self.workload if self.workload and self.workload.namespace else None
+
+    @property
+    def cause(self) -> str:
+        return self.finding.cause if self.finding else ""
+
+
+def firing_of(alert: Alert, is_of_objective: bool = False) -> FiringAlert:
+    is_burn = is_of_objective or "budgetburn" in alert.name.lower()
+    return FiringAlert(alert.name, alert.severity, alert.since, alert.summary, (alert.source,), alert.silenced, is_burn)
+
+
+def merged(alerts: Iterable[FiringAlert]) -> tuple[FiringAlert, ...]:
+    """Return one alert for each name and severity, the worst first. A silence of one source holds for the other, too."""
+    found: dict[tuple[int, str], FiringAlert] = {}
+    for alert in alerts:
+        first = found.setdefault(key := (SEVERITIES.index(alert.severity), alert.name), alert)
+        if first is not alert:
+            found[key] = replace(
+                first,
+                since=min(first.since, alert.since),
+                sources=tuple(sorted({*first.sources, *alert.sources})),
+                silenced=first.silenced or alert.silenced,
+                is_burn=first.is_burn or alert.is_burn,
+            )
+    return tuple(found[key] for key in sorted(found))
+
+
+# What the policy remembers of a subject. It is stored as JSON, so that a restart repeats nothing.
+
+Route = Literal["page", "ticket"]
+MessageKind = Literal["firing", "update", "resolved"]
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The state that the last message gave. `causes` and `alerts` are those of all messages: they are no news again."""
+
+    at: Instant
+    number: int
+    is_down: bool
+    ready: int | None
+    title: str
+    causes: tuple[str, ...]
+    alerts: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Thread:
+    """The messages of an incident on one route.
+
+    since          when the trouble began
+    alerts         all that have fired on this route
+    report         None until it is announced
+    repeats        how many threads of this route came shortly before it
+    outages        how often service was lost
+    down_since     None while the subject serves
+    serving_since  when the last outage ended
+    calm_since     since when the subject serves and only burn alerts fire
+    quiet_since    since when no alert of this route fires
+    was_paged      of a ticket: a page has taken over its id
+    """
+
+    id: str
+    route: Route
+    since: Instant
+    opened_at: Instant
+    alerts: tuple[FiringAlert, ...] = ()
+    report: Report | None = None
+    repeats: int = 0
+    outages: int = 0
+    down_since: Instant | None = None
+    serving_since: Instant | None = None
+    calm_since: Instant | None = None
+    quiet_since: Instant | None = None
+    ended_at: Instant | None = None
+    was_paged: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Incident:
+    """The latest thread of each route. One that has ended is kept for some hours, to recognise flapping."""
+
+    page: Thread | None = None
+    ticket: Thread | None = None
+
+    @property
+    def is_open(self) -> bool:
+        return is_open(self.page) or is_open(self.ticket)
+
+    @property
+    def is_page_waiting(self) -> bool:
+        return self.page is not None and self.page.report is None
+
+
+@dataclass(frozen=True, slots=True)
+class Message:
+    """A decision to notify. `thread` is the state after it; `changes` are those since the message before."""
+
+    kind: MessageKind
+    thread: Thread
+    changes: tuple[str, ...] = ()
+
+
+def is_open(thread: Thread | None) -> bool:
+    return thread is not None and thread.ended_at is None
+
+
+def has_lasted(since: Instant | None, duration: Duration, now: Instant) -> bool:
+    # The clock goes back when a simulated cluster is started again; nothing must wait for it to return.
+    return since is not None and abs(now - since) >= duration
+
+
+def load_incident(stored: bytes) -> Incident:
+    """Raises ValueError for what another version has stored."""
+    return msgspec.json.decode(stored, type=Incident)
+
+
+# What has changed since the last message of a thread.
+
+
+def report_of(thread: Thread, situation: Situation, now: Instant) -> Report:
+    """Return what the thread's readers know after one more message."""
+    last = thread.report or Report(now, 0, False, None, "", (), ())
+    causes = tuple(dict.fromkeys(filter(None, (*last.causes, situation.cause))))
+    title = situation.finding.title if situation.finding and situation.cause else last.title
+    ready = situation.workload.ready if situation.workload else None
+    alerts = tuple(alert.name for alert in thread.alerts)
+    return Report(now, last.number + 1, situation.is_down, ready, title, causes, alerts)
+
+
+def new_alerts(thread: Thread, last: Report) -> list[str]:
+    return [alert.name for alert in thread.alerts if alert.name not in last.alerts]
+
+
+def has_new_cause(situation: Situation, last: Report) -> bool:
+    return bool(situation.cause) and situation.cause not in last.causes
+
+
+def has_other_members(situation: Situation, last: Report) -> bool:
+    return situation.workload is not None and last.ready not in (None, situation.workload.ready)
+
+
+def changes_since(last: Report, thread: Thread, situation: Situation) -> tuple[str, ...]:
+    """Return a sentence for each change, the most important first."""
+    changes = []
+    workload, finding = situation.workload, situation.finding
+    if situation.is_down and not last.is_down:
+        lost = "The quorum is lost" if workload is None or workload.needed > 1 else "No member is ready"
+        changes.append(f"{lost}{' again' if thread.outages > 1 else ''}.")
+    elif last.is_down and not situation.is_down and workload is not None:
+        back = "The quorum is back." if workload.needed > 1 else "It serves again."
+        changes.append(back if workload.wanted else "It was scaled to 0.")
+    if workload is not None and has_other_members(situation, last):
+        changes.append(f"{workload.ready} of {workload.wanted} members are ready, {last.ready} before.")
+    if finding is not None and finding.cause and finding.title != last.title:
+        changes.append(
+            f"The cause is now: {finding.title} (before: {last.title})."
+            if last.title
+            else f"The cause is found: {finding.title}."
+        )
+    changes += [f"{name} has fired." for name in new_alerts(thread, last)]
+    return tuple(changes)
+
 
 DIAGNOSIS_WAIT = 5 * SECOND
 """How long a page waits for its cause."""

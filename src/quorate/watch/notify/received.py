@@ -10,7 +10,7 @@ import orjson
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import instant
 from quorate.model.redaction import redact
-from quorate.watch.workload import AlertSeverity
+from quorate.watch.state import AlertSeverity
 
 EXPIRY = {"critical": 13 * HOUR, "warning": 25 * HOUR, "info": 25 * HOUR}
 """An alert that is not repeated for so long has ended. Alertmanager repeats after 4 hours, that of kube-prometheus after 12."""

@@ -14,8 +14,8 @@ from quorate.diagnose.api import (
     request_for,
 )
 from quorate.kube.clock import Instant
-from quorate.watch.problem import problem_of
-from quorate.watch.workload import Problem, Workload, workload_id
+from quorate.watch.state import Problem, Workload, workload_id
+from quorate.watch.tracker import problem_of
 
 FOREIGN = "::"
 """Ends the name of another cluster at the start of a subject: "staging::prod/db"."""

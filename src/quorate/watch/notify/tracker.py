@@ -6,13 +6,11 @@ from dataclasses import dataclass, replace
 from quorate.diagnose import api as diagnose
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.watch.notify.incident import Incident, has_lasted, is_open
-from quorate.watch.notify.notification import notification_of
-from quorate.watch.notify.policy import decide
+from quorate.watch.notify.messages import notification_of
+from quorate.watch.notify.policy import Incident, Situation, decide, firing_of, has_lasted, is_open, merged
 from quorate.watch.notify.received import ReceivedAlert
-from quorate.watch.notify.situation import Situation, firing_of, merged
 from quorate.watch.notify.subjects import FOREIGN, Inquiry, objective_of
-from quorate.watch.workload import Alert, Problem, Workload
+from quorate.watch.state import Alert, Problem, Workload
 
 SWEEP = 10 * SECOND
 """How often subjects are decided if nothing changes; a page that waits for its diagnosis at every step."""

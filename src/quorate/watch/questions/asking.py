@@ -1,15 +1,21 @@
 """Questions about a failure, for a program that has to stay responsive: each is played in a child process."""
 
 import pickle
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from pathlib import Path
 
 import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.replication import depends_on_config_maps
 from quorate.software.entry import added
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.reader import ClusterReader
+from quorate.sources.dump import reader as dump
 from quorate.system.processes import ChildError, ChildProcess
-from quorate.watch.what_if import Answer, Question, QuestionError
+from quorate.watch.questions.question import Answer, Question, QuestionError
 
 RESOURCES = (
     *("pods", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims", "poddisruptionbudgets.policy"),
@@ -50,3 +56,35 @@ class WhatIf:
     def close(self) -> None:
         """End the question that is being played."""
         self._child.close()
+
+
+# Reads what a question needs from a cluster or a dump.
+
+
+def read_cluster(cluster: ClusterClient, namespace: str = "") -> Evidence:
+    """Read all namespaces, as all pods compete for the nodes; if that is forbidden, this one or the context's.
+
+    Raises ClusterError, also if pods or nodes cannot be read.
+    """
+    cluster.begin()
+    reader = ClusterReader(cluster)
+    if reader.read([ListRequest("pods")]).unread:
+        reader = ClusterReader(cluster, namespace or cluster.namespace)
+    evidence = reader.read(ListRequest(r, required=r in ("pods", "nodes")) for r in RESOURCES)
+    for name in sorted(
+        {s["metadata"]["namespace"] for s in evidence.list("statefulsets.apps") if depends_on_config_maps(s)}
+    ):
+        cluster.begin()
+        evidence = reader.read([ListRequest("configmaps", namespace=name)])
+    return evidence
+
+
+def read_dump(paths: Sequence[Path]) -> Evidence:
+    """Raises QuestionError if the dump has no nodes or no pods, and DumpError."""
+    evidence = dump.read(paths)
+    for resource in ("nodes", "pods"):
+        if not evidence.list(resource):
+            raise QuestionError(
+                f"the dump has no {resource}: make one with kubectl get nodes,pv,pvc,pods,sts,deploy,pdb -A -o json"
+            )
+    return evidence

@@ -9,7 +9,7 @@ import orjson
 from quorate.model.evidence import Evidence
 from quorate.software.entry import adding
 from quorate.watch.questions.answer import answer
-from quorate.watch.what_if import Answer, QuestionError
+from quorate.watch.questions.question import Answer, QuestionError
 
 
 def main() -> None:

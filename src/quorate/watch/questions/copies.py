@@ -1,28 +1,378 @@
-"""The objects of the copy. Left alone, nothing gets worse in it: no update goes on, and no pod needs a Secret or an image."""
+"""The copy in which a question is simulated. Left alone, nothing gets worse in it: no update goes on, no pod needs a Secret."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, has_failed_sync, is_observed
-from quorate.kube.claims import CSI_DRIVERS
-from quorate.kube.clock import SECOND, Duration
+from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.names import ZONE
 from quorate.kube.owners import controller_reference
-from quorate.kube.pod import amounts, condition, is_ready, pod_requests
-from quorate.kube.times import time_text
+from quorate.kube.pod import amounts, condition, host_ports, is_ready, is_terminating, phase, pod_requests
+from quorate.kube.selectors import node_selector_matches, selector
+from quorate.kube.times import duration_text, time_text
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import POD_NAME, REPLICATED
 from quorate.model.workload import claims_of
-from quorate.simulator.nodes.csi.driver import csi_driver
-from quorate.simulator.nodes.simulated.annotations import DOWN
+from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT, csi_driver, stable_uid
+from quorate.simulator.nodes.simulated import sync
+from quorate.simulator.nodes.simulated.annotations import DOWN, PREFIX, behaviour
 from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch.groups import SETS
-from quorate.watch.questions.owners import REVISION, LiveCluster, Owner, key_of, node_of, object_labels
-from quorate.watch.questions.pods import OWNER, copy_of_pod, quantities, template_of, uid_of
-from quorate.watch.questions.selection import Selection, priority_of
-from quorate.watch.questions.volumes import CLAIMS, SIZE, VOLUMES, Volumes
+from quorate.watch.questions.cluster import (
+    REVISION,
+    WITH_THEIR_NODE,
+    LiveCluster,
+    Owner,
+    PodKey,
+    Target,
+    key_of,
+    node_of,
+    object_labels,
+)
+
+# Pods as the copy has them: all that decides where they run, and nothing that they would need to start.
+
+OWNER = "quorate.dev/copy-of"
+"""The label by which the owners in the copy select their pods."""
+NEVER_READY = {PREFIX + "ready": "false"}
+PLACING = ("nodeSelector", "affinity", "tolerations", "topologySpreadConstraints", "priority", "preemptionPolicy")
+CONTAINER, IMAGE = "main", "copy"
+
+
+def uid_of(*names: str) -> str:
+    return stable_uid("/".join(names))
+
+
+def quantities(amounts: dict[str, int]) -> dict[str, str]:
+    return {name: f"{amount}m" if name == "cpu" else str(amount) for name, amount in amounts.items()}
+
+
+def reduced_spec(spec: Obj) -> Obj:
+    """Return a pod's spec with one container that requests as much as all did, and with no other volumes than claims."""
+    requests = quantities({name: amount for name, amount in pod_requests(spec).items() if amount})
+    limits = {name: amount for name, amount in requests.items() if "/" in name or name.startswith("hugepages-")}
+    container: Obj = {"name": CONTAINER, "image": IMAGE, "resources": {"requests": requests, "limits": limits}}
+    if ports := sorted({(protocol, port) for _, protocol, port in host_ports(spec)}):
+        container["ports"] = [{"containerPort": port, "hostPort": port, "protocol": p} for p, port in ports]
+    grace = spec.get("terminationGracePeriodSeconds")
+    return {
+        **{field: _without_label_keys(spec[field]) for field in PLACING if spec.get(field)},
+        "containers": [container],
+        "restartPolicy": "Always",
+        "schedulerName": "default-scheduler",
+        "terminationGracePeriodSeconds": 30 if grace is None else grace,
+        "volumes": [v for v in spec.get("volumes") or () if v.get("persistentVolumeClaim")],
+    }
+
+
+def template_of(pod: Obj, owner: str, start: Duration) -> Obj:
+    """Return the template of the pods that take this one's place, and are ready after `start`."""
+    annotations = {**_stopping(pod), PREFIX + "ready-after": duration_text(start)}
+    meta = {"labels": {**object_labels(pod), OWNER: owner}, "annotations": annotations}
+    return {"metadata": meta, "spec": reduced_spec(pod["spec"])}
+
+
+def copy_of_pod(pod: Obj, serves: bool, now: Instant) -> Obj:
+    """Return the pod, without an owner. One that does not serve never will; one without a node gets none."""
+    namespace, name = key_of(pod)
+    since = pod["metadata"].get("creationTimestamp") or time_text(now)
+    annotations = {**_stopping(pod), **({} if serves else NEVER_READY)}
+    meta = {
+        "name": name,
+        "namespace": namespace,
+        "uid": uid_of("pod", namespace, name),
+        "creationTimestamp": since,
+        "labels": object_labels(pod),
+        "annotations": annotations,
+    }
+    spec = reduced_spec(pod["spec"])
+    if is_terminating(pod):
+        meta["deletionTimestamp"] = pod["metadata"]["deletionTimestamp"]
+        meta["deletionGracePeriodSeconds"] = pod["metadata"].get("deletionGracePeriodSeconds") or 1
+    if not node_of(pod):
+        return {"metadata": meta, "spec": {**spec, "schedulerName": "none"}, "status": {"phase": "Pending"}}
+    spec["nodeName"] = node_of(pod)
+    if phase(pod) == "Pending":  # it stays so, because budgets do not protect such a pod
+        annotations[FAULT] = "CreateContainerConfigError"
+        return {"metadata": meta, "spec": spec, "status": {"phase": "Pending", "startTime": time_text(now)}}
+    return {"metadata": meta, "spec": spec, "status": _running(serves, min(since, time_text(now)))}
+
+
+def _running(ready: bool, since: str) -> Obj:
+    container = {
+        "name": CONTAINER,
+        "image": IMAGE,
+        "ready": ready,
+        "started": True,
+        "restartCount": 0,
+        "state": {"running": {"startedAt": since}},
+    }
+    conditions = [{"type": "Ready", "status": str(ready), "lastTransitionTime": since}]
+    return {
+        "phase": "Running",
+        "startTime": since,
+        "podIP": "10.0.0.1",
+        "conditions": conditions,
+        "containerStatuses": [container],
+    }
+
+
+def _stopping(pod: Obj) -> dict[str, str]:
+    """Return the annotation for the time that the pod is known to need to stop."""
+    sleeps = [sync.duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
+    time = max(sleeps, default=0) + behaviour({"metadata": pod.get("metadata") or {}}).stop_after
+    return {PREFIX + "stop-after": duration_text(time)} if time else {}
+
+
+def _without_label_keys(value: Any) -> Any:
+    """Remove matchLabelKeys. A running pod has them in its selectors already, and a new pod must not have both."""
+    if isinstance(value, dict):
+        return {k: _without_label_keys(v) for k, v in value.items() if k not in ("matchLabelKeys", "mismatchLabelKeys")}
+    return [_without_label_keys(item) for item in value] if isinstance(value, list) else value
+
+
+# Claims and volumes as the copy has them: bound, and usable on the same nodes as the real ones.
+
+CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
+DISKS = frozenset(
+    {"awsElasticBlockStore", "azureDisk", "cinder", "fc", "gcePersistentDisk", "iscsi", "rbd", "vsphereVolume"}
+)
+"""Volumes without a CSI driver that are attached to one node."""
+ZONE_LABELS = (ZONE, "failure-domain.beta.kubernetes.io/zone")
+SIZE = {"storage": "1Gi"}
+
+
+class Volumes:
+    """The volumes of a live cluster. One that was not read is taken for a disk in the zone of its pod."""
+
+    def __init__(self, cluster: LiveCluster) -> None:
+        self._nodes = cluster.nodes
+        self._fitting: dict[str, list[str]] = {}
+        self._claims = {key_of(claim): claim for claim in cluster.evidence.list(CLAIMS)}
+        self._volumes = {name_of(volume): volume for volume in cluster.evidence.list(VOLUMES) if volume.get("spec")}
+        self._drivers = {name_of(driver): driver for driver in cluster.evidence.list(CSI_DRIVERS)}
+
+    def are_known(self, pod: Obj) -> bool:
+        return not node_of(pod) or all(self._volume(pod, claim) is not None for claim in claims_of(pod))
+
+    def can_use(self, pod: Obj, dead: Container[str]) -> bool:
+        """Whether a node that is not dead can use all volumes of the pod."""
+        selectors = [found for claim in claims_of(pod) if (found := self._node_selector(pod, claim))]
+        key = str(selectors)
+        if key not in self._fitting:
+            self._fitting[key] = [
+                n for n, node in self._nodes.items() if all(node_selector_matches(s, node) for s in selectors)
+            ]
+        return any(name not in dead for name in self._fitting[key])
+
+    def copies(self, pod: Obj, claim: str, with_attachment: bool) -> tuple[Obj, Obj]:
+        """Return (claim, volume). Without `with_attachment` the volume is free as soon as its pod is gone."""
+        namespace, real = key_of(pod)[0], self._volume(pod, claim)
+        uid = uid_of("claim", namespace, claim)
+        modes = (real or {}).get("spec", {}).get("accessModes") or ["ReadWriteOnce"]
+        driver = DISK_DRIVER if with_attachment and self._is_attached(real) else DRIVER
+        spec = {
+            "accessModes": modes,
+            "capacity": SIZE,
+            "volumeMode": "Filesystem",
+            "persistentVolumeReclaimPolicy": "Retain",
+            "csi": {"driver": driver, "volumeHandle": uid},
+            "claimRef": {
+                "apiVersion": "v1",
+                "kind": "PersistentVolumeClaim",
+                "namespace": namespace,
+                "name": claim,
+                "uid": uid,
+            },
+        }
+        if required := self._node_selector(pod, claim):
+            spec["nodeAffinity"] = {"required": required}
+        volume_meta = {"name": f"pvc-{uid}", "finalizers": ["kubernetes.io/pv-protection"]}
+        meta = {
+            "name": claim,
+            "namespace": namespace,
+            "uid": uid,
+            "annotations": {BIND_COMPLETED: "yes"},
+            "finalizers": ["kubernetes.io/pvc-protection"],
+        }
+        claim_spec = {
+            "accessModes": modes,
+            "resources": {"requests": SIZE},
+            "volumeMode": "Filesystem",
+            "volumeName": f"pvc-{uid}",
+        }
+        return (
+            {
+                "metadata": meta,
+                "spec": claim_spec,
+                "status": {"phase": "Bound", "accessModes": modes, "capacity": SIZE},
+            },
+            {"metadata": volume_meta, "spec": spec, "status": {"phase": "Bound"}},
+        )
+
+    def _volume(self, pod: Obj, claim: str) -> Obj | None:
+        found = self._claims.get((key_of(pod)[0], claim)) or {}
+        return self._volumes.get((found.get("spec") or {}).get("volumeName") or "")
+
+    def _node_selector(self, pod: Obj, claim: str) -> Obj | None:
+        volume = self._volume(pod, claim)
+        if volume is not None and (required := (volume["spec"].get("nodeAffinity") or {}).get("required")):
+            return dict(required)
+        labels = object_labels(volume or self._nodes.get(node_of(pod)) or {})
+        zone = next((labels[label] for label in ZONE_LABELS if label in labels), "")
+        terms = [
+            {"matchExpressions": [{"key": key, "operator": "In", "values": zone.split("__")}]} for key in ZONE_LABELS
+        ]
+        return {"nodeSelectorTerms": terms} if zone else None
+
+    def _is_attached(self, volume: Obj | None) -> bool:
+        if volume is None or not DISKS.isdisjoint(volume["spec"]):
+            return True
+        return driver_of(volume) != DRIVER and must_attach(volume, self._drivers.get(driver_of(volume)))
+
+
+# What has to be copied: the owners that the event hits, and the pods that decide where theirs may go. The rest only takes room.
+
+MAX_RELEASED = 60
+"""For how many workloads the out-of-service taint is tried."""
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """owners       those whose pods are replaced in the copy
+    neighbours   further pods, which are only there
+    budgets      each with the pods that it selects
+    stranded     owners whose pods only stay on their dead nodes, so that they need no copy
+    alike        one of their pods, which is a neighbour -> all of them that share its node and tolerations, and so its fate
+    """
+
+    owners: tuple[Owner, ...]
+    neighbours: tuple[Obj, ...]
+    budgets: tuple[tuple[Obj, list[Obj]], ...]
+    stranded: tuple[Owner, ...]
+    alike: dict[PodKey, list[Obj]]
+
+
+class _PodsByLabel:
+    def __init__(self, pods: Iterable[Obj]) -> None:
+        self._pods = list(pods)
+        self._index: dict[tuple[str, str], list[Obj]] = defaultdict(list)
+        for pod in self._pods:
+            for label in (("", key_of(pod)[0]), *object_labels(pod).items()):
+                self._index[label].append(pod)
+
+    def select(self, spec: Obj | None, namespace: str | None) -> list[Obj]:
+        """Return the pods that a LabelSelector matches; `namespace` None: in all."""
+        if spec is None:
+            return []
+        lists = [self._index.get(label, []) for label in (spec.get("matchLabels") or {}).items()]
+        lists += [
+            [pod for value in e.get("values") or () for pod in self._index.get((e["key"], value), ())]
+            for e in spec.get("matchExpressions") or ()
+            if e["operator"] == "In"
+        ]
+        lists.append(self._pods if namespace is None else self._index.get(("", namespace), []))
+        matches = selector(spec).matches
+        return [p for p in min(lists, key=len) if namespace in (None, key_of(p)[0]) and matches(object_labels(p))]
+
+
+def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: int | None = None) -> Selection:
+    """`preempting`: a priority that finds no room, so that the owners of all pods with a lower one are played, too."""
+    victims = [key for key, pod in cluster.pods.items() if preempting is not None and priority_of(pod) < preempting]
+    hit = sorted({*target.pods, *victims})
+    owners = {o.id: o for key in hit if (o := cluster.owner_of[key]).kind not in WITH_THEIR_NODE}
+    exposed = {cluster.owner_of[key].id for key in victims}
+    stranded = _stranded(cluster, target, volumes, [owner for id, owner in owners.items() if id not in exposed])
+    alike: dict[tuple[str, str], list[Obj]] = defaultdict(list)
+    for owner in stranded:
+        del owners[owner.id]
+        for pod in _stopped(cluster, target, owner):
+            alike[node_of(pod), str(pod["spec"].get("tolerations"))].append(pod)
+    if target.loses_power and not any(owner.is_stateful for owner in owners.values()):
+        # No member looks for room, so other pods matter only if they can preempt one.
+        members = (pod for owner in cluster.owners.values() if owner.is_stateful for pod in owner.pods)
+        lowest = min(map(priority_of, members), default=0)
+        owners = {id: owner for id, owner in owners.items() if id in exposed or priority_of(owner.pods[0]) > lowest}
+    played = {key_of(pod): pod for owner in owners.values() for pod in owner.pods}
+    everywhere = _PodsByLabel(cluster.pods.values())
+    budgets = []
+    if target.question.event == "node-drained" or preempting is not None:
+        for budget in cluster.evidence.list(BUDGETS):
+            pods = everywhere.select((budget.get("spec") or {}).get("selector"), key_of(budget)[0])
+            if any(key_of(pod) in played for pod in pods):
+                budgets.append((budget, pods))
+    others = [pod for key, pod in cluster.pods.items() if key not in played and node_of(pod)]
+    found = [
+        *_deciding(played, others),
+        *(pod for _, pods in budgets for pod in pods),
+        *(pods[0] for pods in alike.values()),
+    ]
+    neighbours = {key_of(pod): pod for pod in found if key_of(pod) not in played}
+    by_first = {key_of(pods[0]): pods for pods in alike.values()}
+    return Selection(tuple(owners.values()), tuple(neighbours.values()), tuple(budgets), tuple(stranded), by_first)
+
+
+def _stranded(cluster: LiveCluster, target: Target, volumes: Volumes, owners: list[Owner]) -> list[Owner]:
+    """Return those of the owners in which nothing can move: their pods keep their names, and none of them is on its way back."""
+    if not target.loses_power:
+        return []
+    still = [o for o in owners if (o.is_set or o.is_operator) and not any(is_terminating(pod) for pod in o.pods)]
+    dead = cluster.dead | target.nodes
+    movable = [o.id for o in still if any(volumes.can_use(pod, dead) for pod in _stopped(cluster, target, o))]
+    tried = set(movable[:MAX_RELEASED])
+    return [owner for owner in still if owner.id not in tried]
+
+
+def _stopped(cluster: LiveCluster, target: Target, owner: Owner) -> list[Obj]:
+    return [pod for pod in owner.pods if key_of(pod) in target.pods and cluster.serves(pod)]
+
+
+def priority_of(pod: Obj) -> int:
+    return int(pod["spec"].get("priority") or 0)
+
+
+def _deciding(played: dict[PodKey, Obj], others: list[Obj]) -> Iterator[Obj]:
+    """Yield the other pods that attract or repel the played ones, or have their host ports or claims."""
+    own, foreign = _PodsByLabel(played.values()), _PodsByLabel(others)
+    seen = set()
+    for (namespace, _), pod in played.items():
+        spread = [
+            c
+            for c in pod["spec"].get("topologySpreadConstraints") or ()
+            if c.get("whenUnsatisfiable") != "ScheduleAnyway"
+        ]
+        for term in (*_terms(pod, "podAffinity"), *_terms(pod, "podAntiAffinity"), *spread):
+            if (identity := (namespace, str(term))) not in seen:
+                seen.add(identity)
+                yield from foreign.select(term.get("labelSelector"), _scope(term, namespace))
+    ports = {port for pod in played.values() for _, _, port in host_ports(pod["spec"])}
+    claims = {(namespace, claim) for (namespace, _), pod in played.items() for claim in claims_of(pod)}
+    for pod in others:
+        namespace = key_of(pod)[0]
+        if (
+            any(own.select(t.get("labelSelector"), _scope(t, namespace)) for t in _terms(pod, "podAntiAffinity"))
+            or (ports and any(port in ports for _, _, port in host_ports(pod["spec"])))
+            or any((namespace, claim) in claims for claim in claims_of(pod))
+        ):
+            yield pod
+
+
+def _terms(pod: Obj, kind: str) -> list[Obj]:
+    return ((pod["spec"].get("affinity") or {}).get(kind) or {}).get(REQUIRED) or []
+
+
+def _scope(term: Obj, namespace: str) -> str | None:
+    return None if term.get("namespaces") or term.get("namespaceSelector") is not None else namespace
+
+
+# The objects of the copy. Left alone, nothing gets worse in it: no update goes on, and no pod needs a Secret or an image.
 
 Entry = tuple[str, Obj]
 """(resource, object)."""

@@ -13,11 +13,17 @@ from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
-from quorate.watch.questions.copies import label_of, start_of
-from quorate.watch.questions.owners import LiveCluster, Owner, key_of, node_of, object_labels
-from quorate.watch.questions.pods import NEVER_READY, OWNER, template_of, uid_of
-from quorate.watch.questions.selection import Selection, priority_of
-from quorate.watch.questions.targets import Target
+from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of, node_of, object_labels
+from quorate.watch.questions.copies import (
+    NEVER_READY,
+    OWNER,
+    Selection,
+    label_of,
+    priority_of,
+    start_of,
+    template_of,
+    uid_of,
+)
 
 PLAYED: Duration = 20 * MINUTE
 """Enough for pods to leave a dead zone: its nodes are tainted one every 10 s, and their pods evicted 5 minutes later."""

@@ -1,4 +1,4 @@
-"""The alerts that need no Prometheus. They have the names, severities and waits of the rules for it."""
+"""The alerts that need no Prometheus, with the names, severities and waits of the rules for it; and which sets to silence."""
 
 from collections.abc import Iterable, Iterator
 
@@ -10,9 +10,12 @@ from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Objective, windows
+from quorate.sources.silences import SetKey, tail_after_restarts
 from quorate.watch.groups import CLAIMS, Group
 from quorate.watch.service import Service, ready_changed_at
-from quorate.watch.workload import Alert, AlertSeverity, Member, Problem, Workload
+from quorate.watch.state import Alert, AlertSeverity, Member, Problem, Workload
+
+# The alerts that need no Prometheus. They have the names, severities and waits of the rules for it.
 
 ATTACHMENTS = "volumeattachments.storage.k8s.io"
 BURN, BLIND = "QuorateErrorBudgetBurn", "QuorateWatchBlind"
@@ -112,3 +115,39 @@ def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
     found = Problem(now, summary, commands=("kubectl get --raw '/readyz?verbose'",))
     alerts = (Alert(BLIND, "critical", now, summary),)
     return Workload("cluster", "Cluster", "", name, "problem", 0, 0, 0, since=now, problem=found, alerts=alerts)
+
+
+# Which sets the watcher silences in Alertmanager: those in which it sees a planned change.
+
+AFTERWARDS = "a planned restart has spent error budget"
+LAG = MINUTE
+"""A scrape and an evaluation: so long an alert fires after the last member is back."""
+SETTLING = "a planned change has just ended"
+
+
+class PlannedSilences:
+    """The burn alerts of a planned outage outlast the change. So the silence does, too, until something else goes wrong."""
+
+    def __init__(self) -> None:
+        self._until: dict[SetKey, Instant] = {}
+
+    def wanted(self, workloads: Iterable[Workload], now: Instant) -> dict[SetKey, str]:
+        """Return the sets to silence, each with the reason."""
+        found, until = {}, {}
+        for workload in workloads:
+            key = workload.namespace, workload.name
+            is_paged = any(
+                a.name == BURN and a.source == "quorate" and a.severity == "critical" and not a.silenced
+                for a in workload.alerts
+            )
+            if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
+                continue
+            tail = tail_after_restarts(workload.wanted)
+            is_well = workload.state == "healthy"
+            is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)
+            if workload.planned or (is_well and is_burning):
+                found[key], until[key] = workload.planned or AFTERWARDS, now + (tail or LAG)
+            elif is_well and now < self._until.get(key, 0):
+                found[key], until[key] = AFTERWARDS if tail else SETTLING, self._until[key]
+        self._until = until
+        return found

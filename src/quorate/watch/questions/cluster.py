@@ -1,24 +1,30 @@
-"""The pods of a live cluster by their owner, and which of them work."""
+"""The live cluster of a question: its pods by owner, which of them work, and the nodes or the pod that the question names."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from statistics import median_low
+from typing import get_args
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
+from quorate.kube.suggestions import nearest
 from quorate.model.application import Application
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED, owner_of
+from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
-from quorate.watch.groups import DEPLOYMENTS, SETS
-from quorate.watch.needs import application_alone, stand_in
-from quorate.watch.workload import workload_id
+from quorate.watch.groups import DEPLOYMENTS, SETS, application_alone, stand_in
+from quorate.watch.questions.question import Event, Question, QuestionError
+from quorate.watch.state import workload_id
+
+# The pods of a live cluster by their owner, and which of them work.
 
 PodKey = tuple[str, str]
 """(namespace, name)."""
@@ -180,3 +186,74 @@ def _start_time(pod: Obj) -> Iterator[Duration]:
     restarted = any(status.get("restartCount") for status in _containers(pod))
     if start is not None and end is not None and 0 <= end - start <= LONGEST_START and not restarted:
         yield end - start
+
+
+# The nodes or the pod that a question names.
+
+EVENTS: tuple[Event, ...] = get_args(Event)
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """`question` has the target's full name. `pods` are those on the nodes, or the one that is deleted."""
+
+    question: Question
+    nodes: frozenset[str]
+    pods: frozenset[PodKey]
+
+    @property
+    def loses_power(self) -> bool:
+        return self.question.event in ("node-dies", "zone-dies")
+
+
+def event_named(name: str) -> Event:
+    """Raises QuestionError."""
+    for event in EVENTS:
+        if event == name:
+            return event
+    raise QuestionError(f'there is no event "{name}": choose from {", ".join(EVENTS)}')
+
+
+def target_of(question: Question, cluster: LiveCluster, namespace: str = "") -> Target:
+    """Raises QuestionError, with similar names, if there is no such thing. A pod needs no namespace if its name is unique."""
+    event_named(question.event)
+    namespaces = {owner.namespace for owner in cluster.owners.values()}
+    if namespace and namespace not in namespaces:
+        raise _unknown("namespace with workloads", namespace, namespaces)
+    if not cluster.nodes:
+        raise QuestionError("no nodes were read, and a copy needs them (kubectl auth can-i list nodes)")
+    name = question.target
+    if question.event == "pod-deleted":
+        name = name if "pod" in namespaces else name.removeprefix("pod/")  # as kubectl prints it
+        key = _pod(f"{namespace}/{name}" if namespace and "/" not in name else name, cluster)
+        return Target(Question(question.event, "/".join(key)), frozenset(), frozenset({key}))
+    if question.event == "zone-dies":
+        zones = {node: zone for node, obj in cluster.nodes.items() if (zone := object_labels(obj).get(ZONE))}
+        if not zones:
+            raise QuestionError(f"there are no zones: no node has the label {ZONE}")
+        nodes = frozenset(node for node, zone in zones.items() if zone == name)
+        if not nodes:
+            raise _unknown("zone", name, set(zones.values()))
+    elif (name := name.removeprefix("node/")) in cluster.nodes:
+        nodes = frozenset({name})
+    else:
+        raise _unknown("node", name, cluster.nodes)
+    pods = frozenset(key for key, pod in cluster.pods.items() if node_of(pod) in nodes)
+    return Target(Question(question.event, name), nodes, pods)
+
+
+def _pod(name: str, cluster: LiveCluster) -> PodKey:
+    found = [key for key in cluster.pods if name in ("/".join(key), key[1])]
+    if len(found) > 1:
+        raise QuestionError(f"several pods are named {name}: choose from {join_words(sorted(map('/'.join, found)))}")
+    if not found:
+        raise _unknown("running pod", name, ["/".join(key) for key in cluster.pods])
+    return found[0]
+
+
+def _unknown(what: str, name: str, known: Collection[str]) -> QuestionError:
+    if similar := nearest(name, known):
+        return QuestionError(f'there is no {what} "{name}": did you mean {" or ".join(similar)}?')
+    return QuestionError(
+        f'there is no {what} "{name}"' + (f": choose from {join_words(sorted(known))}" if known else "")
+    )

@@ -9,9 +9,9 @@ from tests.watch.notify.made_up import problem, workload
 
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH
-from quorate.watch.notify.formats import mail_headers, slack_message, text_of
+from quorate.watch.notify.messages import mail_headers, slack_message, text_of
 from quorate.watch.notify.tracker import Tracker
-from quorate.watch.workload import Workload
+from quorate.watch.state import Workload
 
 
 def pages(*workloads: Workload, cluster: str = "east", url: str = "http://page") -> list[Obj]:

@@ -27,7 +27,7 @@ from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
 from quorate.simulator.nodes.simulated.annotations import is_down
 from quorate.simulator.world import World
 from quorate.watch.questions.answer import answer as ask
-from quorate.watch.what_if import Answer, Effect, Event, Question, QuestionError
+from quorate.watch.questions.question import Answer, Effect, Event, Question, QuestionError
 
 STEP = 5 * SECOND
 CRASH = {"sim.quorate.dev/fault": "CrashLoopBackOff"}

@@ -1,13 +1,16 @@
-"""What is known of one stateful workload at one time. The page gets these classes as JSON, field by field.
+"""What is known of a watched cluster and its stateful workloads. The page gets these classes as JSON, field by field."""
 
-They hold instants, never ages, so that a workload in which nothing happens stays equal.
-"""
-
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Literal
+from typing import Literal, Protocol
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.monitoring.slo.objective import Needs
+
+# What is known of one stateful workload at one time. The page gets these classes as JSON, field by field.
+#
+# They hold instants, never ages, so that a workload in which nothing happens stays equal.
 
 State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]
 """The worst first. down: too few members are ready to serve. problem: it serves, and the diagnosis has found a cause or an alert
@@ -145,3 +148,92 @@ class Workload:
 
 def workload_id(kind: str, namespace: str, name: str) -> str:
     return f"{namespace}/{name}" if kind == "StatefulSet" else f"{namespace}/{kind}/{name}"
+
+
+# What the page reads: the present state of a watched cluster, and its history.
+
+EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered", "watch"]
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A line of the timeline. `workload` is an id; "" for the kind "watch": the watching began, or the cluster did not respond."""
+
+    at: Instant
+    workload: str
+    kind: EntryKind
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Node:
+    name: str
+    zone: str
+    ready: bool
+    cordoned: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Cluster:
+    """The cluster as a whole.
+
+    namespace     the only one that is watched; "" for all
+    now           by the cluster's clock, which may be simulated
+    kept_since    how far back the timeline reaches
+    stale_since   since when the workloads cannot be read, so that what is shown is old; None while they can
+    warnings      what cannot be read or sent, a line each
+    tested        the result of `quorate watch test` in one line; "" if none was given
+    test_failed   whether that test has failed
+    """
+
+    name: str
+    namespace: str
+    now: Instant
+    kept_since: Instant
+    stale_since: Instant | None = None
+    warnings: tuple[str, ...] = ()
+    tested: str = ""
+    test_failed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Update:
+    """What has changed after a version. If `complete`, `workloads` are all there are. `nodes` is None if they are the same."""
+
+    version: int
+    complete: bool
+    cluster: Cluster
+    workloads: tuple[Workload, ...]
+    removed: tuple[str, ...] = ()
+    nodes: tuple[Node, ...] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Point:
+    """From `at` until the next point. `left` is the share of the error budget that was left at `at`."""
+
+    at: Instant
+    ready: int
+    wanted: int
+    needed: int
+    left: float | None
+
+
+class Overview(Protocol):
+    """Every thread may call it."""
+
+    def update(self, after: int, timeout: float) -> Update:
+        """Return the changes after a version, or everything for 0. Waits up to `timeout` seconds for one."""
+        ...
+
+    def timeline(self, before: Instant | None, workload: str, limit: int) -> Sequence[Entry]:
+        """Return entries, the newest first; "" for all workloads. Entries of one instant are never split, so there may be more."""
+        ...
+
+    def workloads_at(self, at: Instant) -> Sequence[Obj]:
+        """Return the workloads as they were then, as JSON has them."""
+        ...
+
+    def points(self, workload: str) -> Sequence[Point]:
+        """Return the history of a workload, the oldest first."""
+        ...

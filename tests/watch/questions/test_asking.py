@@ -12,7 +12,7 @@ from tests.watch.live_cluster import answer_to, cluster, node_of, objects_of, st
 from quorate.software.entry import adding, catalogue
 from quorate.system.processes import ChildError, ChildProcess
 from quorate.watch.questions.asking import WhatIf
-from quorate.watch.what_if import Question, QuestionError
+from quorate.watch.questions.question import Question, QuestionError
 
 
 def test_the_child_answers_as_this_process_does() -> None:

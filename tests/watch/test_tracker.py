@@ -11,8 +11,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch import tracker
-from quorate.watch.own_alerts import BURN
-from quorate.watch.planned_silences import PlannedSilences
+from quorate.watch.alerts import BURN, PlannedSilences
 
 STANDS_BY = {"log": "entering standby mode"}
 

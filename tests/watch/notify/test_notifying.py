@@ -27,11 +27,10 @@ from quorate.kube.clock import EPOCH, HOUR, MINUTE, SECOND
 from quorate.kube.indexer import Indexer
 from quorate.model.evidence import Evidence
 from quorate.simulator.server.credentials import CertificateAuthority
-from quorate.watch.notify import delivering, notifying
+from quorate.watch.notify import delivery, notifying
+from quorate.watch.notify.delivery import DeliveryError, Outbox, post
 from quorate.watch.notify.destinations import parse_destination
-from quorate.watch.notify.notifications import DeliveryError, post
 from quorate.watch.notify.notifying import Notifier
-from quorate.watch.notify.outbox import Outbox
 
 DOWN = workload(1, "quorum because:oom")
 
@@ -77,9 +76,9 @@ class Taking(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def stack(monkeypatch: pytest.MonkeyPatch) -> Iterator[ExitStack]:
-    monkeypatch.setattr(delivering, "FIRST_BACKOFF", 0.01)
+    monkeypatch.setattr(delivery, "FIRST_BACKOFF", 0.01)
     monkeypatch.setattr(notifying, "STALLED", HOUR)  # on a busy machine, too, only the tests move the clock
-    monkeypatch.setattr("quorate.watch.notify.notifications.TIMEOUT", 300)
+    monkeypatch.setattr("quorate.watch.notify.delivery.TIMEOUT", 300)
     with ExitStack() as stack:
         yield stack
 
@@ -207,7 +206,7 @@ def test_destinations_that_hang_or_fail_hold_up_no_other(stack: ExitStack, tmp_p
 
 
 def test_a_full_queue_drops_tickets_first(stack: ExitStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(delivering, "MAX_WAITING", 2)
+    monkeypatch.setattr(delivery, "MAX_WAITING", 2)
     hook = serve(stack)
     hook.status = 429
     notifier = started(stack, tmp_path, hook.url)
