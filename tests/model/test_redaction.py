@@ -65,6 +65,7 @@ Cookie: a=b; session=MARK
 server --password MARK --port 1
 server --db-password=MARK
 ["server", "--token", "MARK"]
+args: [--password, MARK]
 mysql -u root -pMARK shop
 mysqladmin ping -p'MARK'
 redis-cli -h cache -a MARK ping
@@ -177,6 +178,18 @@ def test_data() -> None:
 def test_a_command_in_data_cannot_write_the_mask() -> None:
     kept, masked = sanitize_data({"commands": ["kubectl get pods", "kubectl set env sts/db PASSWORD=a"]})["commands"]
     assert kept == "kubectl get pods" and masked.splitlines()[1:] == ["# kubectl set env sts/db PASSWORD=***"]
+
+
+def test_the_argument_after_a_flag() -> None:
+    assert sanitize_data(["--password", "a", "--port", "1", "--token=b", "c"]) == [
+        "--password",
+        "***",
+        "--port",
+        "1",
+        "--token=***",
+        "c",
+    ]
+    assert redact("args:\n- --password\n- a\n- b") == "args:\n- --password\n- ***\n- b"
 
 
 PIECES = st.sampled_from(

@@ -52,6 +52,8 @@ SECRET = "zq9"
 MARK = f"$(marker);\x1b]0;t\x07\u202e<img>[a](//b) x://u:{SECRET * 9}@h password={SECRET * 3} "
 """The URL is long, so that some places that shorten a text would cut it before the @."""
 IDENTIFIER = re.compile(r"[\w./:@%+=-]*")
+SECRET_NAME = re.compile(r"(?i)(?:password|_pass|token|api_key)$")
+"""Variables and keys of ConfigMaps whose whole value is a secret."""
 NOT_TEXT = re.compile(r"\d{4}-\d\d-\d\dT.*|[\d.]+(?:[a-zA-Z%]i?)?")
 """Times and quantities, for which an API server takes no other text."""
 QUOTED = re.compile(r"""\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|"[^"$`]*"|^ *#.*""", re.M)
@@ -63,6 +65,10 @@ def planted(value: Any, everywhere: bool, key: str = "", parent: str = "") -> An
         found = {k: planted(item, everywhere, k, key) for k, item in value.items()}
         if value.get("kind") == "Namespace" and "metadata" in value:
             found["metadata"]["name"] = planted(value["metadata"]["name"], everywhere, "namespace")
+        if "value" in value and SECRET_NAME.search(str(value.get("name"))):
+            found["value"] = SECRET * 3
+        if key == "data":
+            found |= {name: SECRET * 3 for name in value if SECRET_NAME.search(name)}
         return found
     if isinstance(value, list):
         return [planted(item, everywhere, key, parent) for item in value]

@@ -13,7 +13,6 @@ from quorate.checks.resources import PODS
 from quorate.checks.rollouts import container_field, restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Comparison, Simulation, Trial, drill_runner, last_member, restarts
-from quorate.diagnose.case import plural
 from quorate.drills import steps
 from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
@@ -26,7 +25,7 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknown, refuted
 from quorate.model.fix import Edit, Fix, Patch, apply_actions, edit, edit_container, edit_pod_spec
 from quorate.model.pod_state import exit_of
-from quorate.model.wording import join_words, short_duration
+from quorate.model.wording import join_words, plural, short_duration
 from quorate.model.workload import SETTINGS, is_rehearsed, title_of
 from quorate.simulator.nodes.simulated import sync
 from quorate.simulator.runtime.plan import Obj

@@ -3,11 +3,12 @@
 import re
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.creation_failures import CreationFailure
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import Fix
+from quorate.model.wording import plural
 
 LONGEST_RETRY: Duration = 1000 * SECOND
 """The longest pause of a controller between two tries that fail."""

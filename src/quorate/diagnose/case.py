@@ -379,11 +379,6 @@ def names(pods: Sequence[PodState], max_: int = 3) -> str:
     return " and ".join([", ".join(names_[:-1]), names_[-1]]) if len(names_) > 1 else "".join(names_)
 
 
-def plural(count: int, noun: str) -> str:
-    """Return "1 pod" or "2 pods"."""
-    return f"{count} {noun}{'' if count == 1 else 's'}"
-
-
 PLURAL = {"is": "are", "was": "were", "has": "have", "does": "do", "crashes": "crash"}
 
 

@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.case import Case, names, plural, verb
+from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import network_down_on
 from quorate.diagnose.connections.calls import configured_calls
 from quorate.diagnose.connections.complaints import logs_were_read
@@ -27,6 +27,7 @@ from quorate.model.fix import Fix, Step
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
 from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.wording import plural
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.placement import affinity_terms, anti_terms, matches_affinity, matches_selector
 from quorate.diagnose.scheduler_messages import SchedulingFailure, parse
@@ -13,6 +13,7 @@ from quorate.kube.taints import untolerated
 from quorate.model.events import instant
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
+from quorate.model.wording import plural
 
 Obj = dict[str, Any]
 

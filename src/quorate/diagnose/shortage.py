@@ -4,7 +4,7 @@ import re
 from fractions import Fraction
 
 from quorate.diagnose.capacity import FreeCapacity, could_hold, format_quantity, most_free_node, requested
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.components import component_down
 from quorate.diagnose.crowding import grown_workload
 from quorate.diagnose.device_plugins import is_device, offers, plugin_of
@@ -20,6 +20,7 @@ from quorate.kube.pod import is_finished
 from quorate.model.command import VALUE, describe, get, kubectl, logs
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
 from quorate.model.pod_state import PodState
+from quorate.model.wording import plural
 
 
 def shortage(case: Case, cause: str, title: str, resource: str, reason: str = "") -> Hypothesis | None:

@@ -32,10 +32,10 @@ _CONTROL = lazy_regex(
 
 _NAME = lazy_regex(
     r"""(?<![\w.-])(?P<name>[\w.-]++)
-    (?:(?P<separator>\\*+["']?\]?[ \t]{0,9}(?:=>|:=|==?|:|%3[Dd])[ \t]*+)|(?:\\*+["'],)?[ \t]*+(?<![\w.-]))""",
+    (?:(?P<separator>\\*+["']?\]?[ \t]{0,9}(?:=>|:=|==?|:|%3[Dd])[ \t]*+)|(?:\\*+["']?,|\n\ *+-\ )?[ \t]*+(?<![\w.-]))""",
     re.X,
 )
-"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a ` and `"--a", `."""
+"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a `, `"--a", ` and the next item of a list in YAML."""
 _PASSWORD = lazy_regex(
     r"""(?i:pass(?:word|wd|phrase)s?(?:[_.-]?(?:\d+|hash|old|new|plain|value|confirmation|prod|admin|root))?
     |(?:[_.-]|db|pg|require|store|key|root|admin|user)(?<!proxy_)(?:pass|pwd|pw)|masterauth)$|[a-z](?:Pass|Pwd)$""",
@@ -190,7 +190,12 @@ def sanitize_data(value: Any, name: str = "") -> Any:
             )
             for key, item in value.items()
         }
-    return [sanitize_data(item, name) for item in value] if isinstance(value, list | tuple) else value
+    if isinstance(value, list | tuple):
+        flags = (
+            item if isinstance(item, str) and _is_flag(item) else name for item in (name, *value)
+        )  # ["--password", "a"]
+        return [sanitize_data(item, flag) for item, flag in zip(value, flags, strict=False)]
+    return value
 
 
 def is_secret(name: str, value: str) -> bool:
@@ -238,11 +243,15 @@ def _secrets(text: str) -> Iterator[tuple[int, int]]:
             yield from _value_span(value)
 
 
+def _is_flag(word: str) -> bool:
+    return word.startswith("-") and "=" not in word and word != "--secret"  # that one takes the name of a Secret
+
+
 def _has_value(name: re.Match[str]) -> bool:
     """Whether the name of a secret is followed by its value, and not by the rest of a sentence."""
     text, separator, end = name.string, name["separator"], name.end()
     if separator is None:
-        return name["name"].startswith("-") and name["name"] != "--secret" and not text.startswith("-", end)
+        return _is_flag(name["name"]) and not text.startswith("-", end)
     if separator.strip() == ":" and text[name.start() - 1 : name.start()] == "/":
         return False  # StatefulSet/vault-token: ...
     if separator.endswith(" ") and not text.startswith(("'", '"'), end):

@@ -182,17 +182,17 @@ def test_warnings_that_say_the_same_of_a_cluster_share_a_row() -> None:
 
 
 def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> None:
-    undecided = [
+    missing = [
         undecided(
             n, "pods: not in the dump", Fix("", (kubectl("auth", "can-i", "list", "pods", n=n),)), check=f"check-{i}"
         )
         for n in "ab"
         for i in range(9)
     ]
-    undecided += [
+    missing += [
         undecided("a", f"the operator of {owner} may take backups", check=CHECK)
         for owner in ("Kafka/bus", "Cluster/pg")
     ]
-    text = terminal_text(Report(result(undecided=tuple(undecided))), None)
+    text = terminal_text(Report(result(undecided=tuple(missing))), None)
     assert "9 checks, for namespace a and namespace b\n    kubectl get pods -A -o yaml" in text
     assert text.count("may take backups") == 1

@@ -7,13 +7,12 @@ from dataclasses import dataclass, field
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
-from quorate.diagnose.case import plural
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import Command, KubeconfigOptions
 from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
-from quorate.model.wording import join_words
+from quorate.model.wording import join_words, plural
 
 MAX_CHECKS = 8
 """More checks that could not tell for one reason are only counted."""

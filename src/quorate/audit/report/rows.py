@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.audit.report.report import Report
-from quorate.diagnose.case import plural
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.finding import Finding
+from quorate.model.wording import plural
 
 MAX_FIXES = 12
 """With more findings than these, text shows one fix for each check, and findings may share a row."""

@@ -33,7 +33,6 @@ from quorate.checks.storage.simulations import (
     with_nodes,
 )
 from quorate.checks.trial import Trial
-from quorate.diagnose.case import plural
 from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
 from quorate.drills.errors import RehearsalError
 from quorate.kube import quantity
@@ -49,7 +48,7 @@ from quorate.model.command import describe, get
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.measurements import VolumeStats
-from quorate.model.wording import join_words
+from quorate.model.wording import join_words, plural
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES

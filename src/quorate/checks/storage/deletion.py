@@ -23,7 +23,7 @@ from quorate.checks.storage.claims import (
 )
 from quorate.checks.storage.simulations import NAMESPACE, bound_claim, new_class, plain_claim, plain_set, started
 from quorate.checks.trial import Trial, built_in_drill, consequence
-from quorate.diagnose.case import plural, verb
+from quorate.diagnose.case import verb
 from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.drills.errors import RehearsalError
 from quorate.kube import quantity
@@ -39,7 +39,7 @@ from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, Manual, ObjectRef, edit
-from quorate.model.wording import join_words
+from quorate.model.wording import join_words, plural
 from quorate.simulator.runtime.plan import Obj
 
 # reclaim-deletes

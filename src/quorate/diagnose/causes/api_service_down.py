@@ -2,13 +2,14 @@
 
 from quorate.diagnose.api_services import api_service
 from quorate.diagnose.autoscaling import AUTOSCALERS
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.selectors import of_labels
 from quorate.model.command import describe, get, logs
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.wording import plural
 
 ID = "api-service-down"
 TITLE = "The server of an API group does not answer"

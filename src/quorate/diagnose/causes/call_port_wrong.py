@@ -1,6 +1,6 @@
 """A workload is configured to call a Service on a port that the Service does not have."""
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import Call, callers_of, calls_of
 from quorate.diagnose.connections.complaints import complaint_about, logs_were_read, passed_on
 from quorate.diagnose.connections.correction import correct_setting
@@ -14,6 +14,7 @@ from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.wording import plural
 
 ID = "call-port-wrong"
 TITLE = "It calls a Service on a port that the Service does not have"

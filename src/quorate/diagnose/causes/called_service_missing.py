@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import Call, calls_of, workloads_that_call
 from quorate.diagnose.connections.complaints import complaint_about, logs_were_read, passed_on
 from quorate.diagnose.connections.correction import correct_setting
@@ -18,6 +18,7 @@ from quorate.kube import Obj
 from quorate.model.command import get
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import ASIDE
+from quorate.model.wording import plural
 from quorate.software.configuration import image_name
 
 ID = "called-service-missing"

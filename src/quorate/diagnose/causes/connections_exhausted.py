@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.autoscaling import AUTOSCALERS, target_of
 from quorate.diagnose.called_server import called_server, label_of, possible_servers, runs, server_behind
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import Call, callers_of, calls_of
 from quorate.diagnose.connections.complaints import complaints_of
 from quorate.diagnose.connections.hints import repeated_error
@@ -20,6 +20,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import has_ended
+from quorate.model.wording import plural
 from quorate.software.log_phrases import GENERAL
 
 ID = "connections-exhausted"

@@ -1,6 +1,6 @@
 """The controller manager does not run or is not the leader, so no specs are processed, no pods replaced and no claims bound."""
 
-from quorate.diagnose.case import Case, plural, verb
+from quorate.diagnose.case import Case, verb
 from quorate.diagnose.components import component_down
 from quorate.diagnose.controllers import (
     MANAGER,
@@ -16,6 +16,7 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get, kubectl
 from quorate.model.fix import Fix
+from quorate.model.wording import plural
 
 ID = "controller-down"
 TITLE = "The controller manager is down or not the leader"

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.controllers import MANAGER, leader_of
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
@@ -11,6 +11,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix, Patch
+from quorate.model.wording import plural
 
 ID = "cronjob-not-started"
 TITLE = "Due runs of a CronJob do not start"

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.clock import MINUTE, SECOND
@@ -10,6 +10,7 @@ from quorate.kube.times import human_duration
 from quorate.model.command import get, logs
 from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch
+from quorate.model.wording import plural
 
 Obj = dict[str, Any]
 

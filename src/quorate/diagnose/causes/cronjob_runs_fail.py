@@ -1,6 +1,6 @@
 """The last runs of a CronJob have failed."""
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.cron_runs import CronRuns, outcome
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.steps import run_now
@@ -9,6 +9,7 @@ from quorate.kube.times import time_text
 from quorate.model.command import logs
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.wording import plural
 
 ID = "cronjob-runs-fail"
 TITLE = "The runs of a CronJob fail"

@@ -2,13 +2,14 @@
 
 import re
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.clock import DAY, Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.fix import Fix, Patch
+from quorate.model.wording import plural
 
 ID = "cronjob-suspended"
 TITLE = "A CronJob is suspended"

@@ -1,6 +1,6 @@
 """A Service of type LoadBalancer, or an Ingress, gets no address: its controller says why."""
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.components import component_down
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
@@ -12,6 +12,7 @@ from quorate.model.command import Command, describe, get, grep
 from quorate.model.events import instant
 from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
+from quorate.model.wording import plural
 
 ID = "load-balancer-failed"
 TITLE = "No load balancer can be set up"

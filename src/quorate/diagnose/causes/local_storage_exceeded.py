@@ -1,6 +1,6 @@
 """A pod writes more to its node's disk than its own limit allows, so the kubelet evicts it, and its successor after it."""
 
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
@@ -8,6 +8,7 @@ from quorate.kube.pod import condition
 from quorate.model.command import describe, placeholder
 from quorate.model.events import instant
 from quorate.model.fix import Fix, Step, patch_pod_spec, set_resources
+from quorate.model.wording import plural
 
 ID = "local-storage-exceeded"
 TITLE = "A pod writes more to the disk of its node than its limit allows"

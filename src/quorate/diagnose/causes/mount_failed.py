@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.components import pod_down_on, words_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
@@ -19,6 +19,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, get, grep
 from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
+from quorate.model.wording import plural
 
 ID = "mount-failed"
 TITLE = "The volume cannot be mounted"

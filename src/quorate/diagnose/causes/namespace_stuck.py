@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.diagnose.api_services import API_SERVICES, api_service
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.finalizers import advice_for, keeper_of, remaining_resources
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import MINUTE
@@ -13,6 +13,7 @@ from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep
 from quorate.model.events import Event, instant
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.wording import plural
 
 Obj = dict[str, Any]
 

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.group_probes import group_probe
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
@@ -17,6 +17,7 @@ from quorate.model.command import describe, logs
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import is_probed, log_of
 from quorate.model.unseen import is_from_text
+from quorate.model.wording import plural
 
 ID = "not-ready"
 TITLE = "A pod runs but does not become ready"

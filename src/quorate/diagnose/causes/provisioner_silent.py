@@ -1,6 +1,6 @@
 """The claim waits for a provisioner that reports nothing: it does not run, or does not handle this class."""
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.claims import (
     CLASSES,
     NO_PROVISIONER,
@@ -22,6 +22,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
 from quorate.model.fix import Fix
+from quorate.model.wording import plural
 
 ID = "provisioner-silent"
 TITLE = "The storage provisioner does nothing"

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.claims import (
     NO_PROVISIONER,
     assess,
@@ -16,6 +16,7 @@ from quorate.diagnose.log_advice import meaning_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix
+from quorate.model.wording import plural
 
 ID = "provisioning-failed"
 TITLE = "The volume cannot be created"

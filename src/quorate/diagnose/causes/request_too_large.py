@@ -2,13 +2,14 @@
 
 from collections.abc import Mapping
 
-from quorate.diagnose.case import Case, plural
+from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, set_annotations
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say
+from quorate.model.wording import plural
 
 ID = "request-too-large"
 TITLE = "Requests are larger than the Ingress allows"

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
@@ -12,6 +12,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_finished
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix
+from quorate.model.wording import plural
 
 ID = "sandbox-failed"
 TITLE = "The node cannot create the pod's network or sandbox"

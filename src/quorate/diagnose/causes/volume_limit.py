@@ -1,10 +1,11 @@
 """The nodes already have the maximum number of volumes attached."""
 
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.model.command import get
 from quorate.model.fix import Fix
+from quorate.model.wording import plural
 
 ID = "volume-limit"
 TITLE = "The nodes cannot attach more volumes"

@@ -6,7 +6,7 @@ from fractions import Fraction
 from functools import partial
 from typing import Any
 
-from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.revisions import (
     KINDS_WITH_REVISIONS,
     choose_revision,
@@ -31,6 +31,7 @@ from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
 from quorate.model.managed_fields import managed_fields_of
 from quorate.model.pod_state import PodState
+from quorate.model.wording import plural
 
 
 @dataclass(frozen=True, slots=True)
