@@ -35,7 +35,7 @@ _NAME = lazy_regex(
     (?:(?P<separator>\\*+["']?\]?[ \t]{0,9}(?:=>|:=|==?|:|%3[Dd])[ \t]*+)|(?:\\*+["']?,|\n\ *+-\ )?[ \t]*+(?<![\w.-]))""",
     re.X,
 )
-"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a `, `"--a", ` and the next item of a list in YAML."""
+"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a `, `"--a", `, or a list of YAML."""
 _PASSWORD = lazy_regex(
     r"""(?i:pass(?:word|wd|phrase)s?(?:[_.-]?(?:\d+|hash|old|new|plain|value|confirmation|prod|admin|root))?
     |(?:[_.-]|db|pg|require|store|key|root|admin|user)(?<!proxy_)(?:pass|pwd|pw)|masterauth)$|[a-z](?:Pass|Pwd)$""",
