@@ -4,7 +4,7 @@ import pytest
 
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import parse_time
-from quorate.model.evidence_time import cluster_time, dump_time
+from quorate.model.evidence_time import dump_time, latest_time, time_of_cluster
 
 NEWEST = parse_time("2026-03-01T12:00:00Z")
 OBJECTS = [{"kind": "Pod", "metadata": {"creationTimestamp": "2026-03-01T12:00:00Z"}}]
@@ -16,8 +16,8 @@ OBJECTS = [{"kind": "Pod", "metadata": {"creationTimestamp": "2026-03-01T12:00:0
     ids=["the server's", "a world whose clock is behind", "a world whose clock is ahead"],
 )
 def test_cluster_time(server_time: int, expected: int) -> None:
-    assert cluster_time(server_time, OBJECTS) == expected
-    assert cluster_time(server_time, []) == server_time
+    assert time_of_cluster(server_time, latest_time(OBJECTS)) == expected
+    assert time_of_cluster(server_time, latest_time([])) == server_time
 
 
 def test_dump_time() -> None:

@@ -287,3 +287,11 @@ def test_a_long_line_of_a_log_is_cut() -> None:
     logs, key = files.Logs(), ("prod", "db-0", "app", False)
     logs.add_text(key, "x" * (files.MAX_LINE + 5))
     assert logs.get(key) == ["x" * files.MAX_LINE + " [5 characters cut]"]
+
+
+@pytest.mark.parametrize(("first", "second"), [("{namespace: a}", "{namespace: a}"), ("&same {namespace: a}", "*same")])
+def test_the_items_of_a_yaml_list_may_refer_to_each_other(tmp_path: Path, first: str, second: str) -> None:
+    items = (f"- metadata:\n    name: p{i}\n    labels: {labels}\n" for i, labels in enumerate((first, second)))
+    (tmp_path / "list.yaml").write_text(f"apiVersion: v1\nitems:\n{''.join(items)}kind: PodList\n")
+    found = Dump([tmp_path]).objects
+    assert [(o["kind"], o["metadata"]["labels"]) for o in found] == [("Pod", {"namespace": "a"})] * 2

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -20,7 +20,6 @@ from quorate.model.command import KubeconfigOptions
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
-    from quorate.model.manifests import Manifest
 
 
 @dataclass(frozen=True)
@@ -48,16 +47,16 @@ class ManifestOptions(KubeOptions):
             f"--values, --set-values and --release belong to --chart{example}",
         )
 
-    def read_manifests(self) -> list[Manifest]:
+    def read_manifests(self) -> Evidence:
         """Raises ManifestError."""
         from quorate.model.manifests import Chart
-        from quorate.sources.manifests.reader import read_manifests
+        from quorate.sources.manifests.reader import read
 
         chart = None
         if self.chart:
             stdin = sys.stdin.buffer.read() if "-" in self.values else None  # helm needs it several times
             chart = Chart(self.chart, self.values, self.set_values, self.release or "", self.namespace or "", stdin)
-        return read_manifests(list(self.paths), list(self.kustomize), chart)
+        return read(self.paths, self.kustomize, chart, self.namespace or "")
 
 
 @dataclass(frozen=True)
@@ -85,14 +84,15 @@ class RehearsalInput(ManifestOptions):
                 words += [f"--{name.replace('_', '-')}", str(value)]
         return words
 
-    def read(self) -> Sequence[Manifest]:
+    def read(self) -> Evidence:
         """Raises ManifestError, ClusterError."""
-        manifests = self.read_manifests()
+        given = self.read_manifests()
         if not self.from_cluster:
-            return manifests
+            return given
         from quorate.sources.cluster.manifests import read_cluster
+        from quorate.sources.manifests.reader import evidence_of
 
-        return [*read_cluster(self.cluster, self.namespace), *manifests]
+        return evidence_of([*read_cluster(self.cluster, self.namespace), *given.documents], self.cluster.source)
 
 
 @dataclass(frozen=True)
@@ -158,19 +158,18 @@ class Source(ManifestOptions):
 
     def _input_of_manifests(self, version: str) -> Evidence:
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
-        from quorate.sources.manifests.reader import check_complete, evidence_of
+        from quorate.sources.manifests.reader import check_complete
 
         for path in self.paths:
             refuse_if(
                 re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists(),
                 f"{path}: no such file or folder. A cluster is read by namespace: {_command_path()} -n NAMESPACE",
             )
-        documents = self.read_manifests()
-        check_complete(documents)
-        source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
-        if all(d.skipped for d in documents):
-            raise UsageError(f"no Kubernetes object in {'standard input' if source == '-' else source}")
-        return replace(evidence_of(documents, source, self.namespace or ""), version=version)
+        given = self.read_manifests()
+        check_complete(given.documents)
+        if all(d.skipped for d in given.documents):
+            raise UsageError(f"no Kubernetes object in {'standard input' if given.source == '-' else given.source}")
+        return replace(given, version=version)
 
 
 def _command_path() -> str:

@@ -216,7 +216,7 @@ def rehearse(
             and f"{taken} is the value of --alerts; for the default rules write: quorate rehearse {taken} --alerts"
         )
     _check_outputs(given, page, trace, write_fixes, no_fixes)
-    known = known_drills(own_drills, given.read())
+    known = known_drills(own_drills, given.read().documents)
     if list_drills:
         drill_formats(known.drills).print(output if output in ("json", "yaml") else "table")
         return 0

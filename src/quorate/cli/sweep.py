@@ -179,7 +179,7 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     seeds = grid.seeds(options.seeds)
     combinations = grid.combinations([grid.choices(name, text) for name, text in options.parameters()])
     variants = {combination: options.variant(combination) for combination in combinations}
-    known = known_drills(options.own_drills, given.read())
+    known = known_drills(options.own_drills, given.read().documents)
     drills = chosen_drills(known, options.drill)
     shared = input_hash([m.obj for m in known.manifests], drills, options.quorum, options.software, *map(repr, added()))
     results: dict[Case, CaseResult] = {}

@@ -183,7 +183,7 @@ def test(
     with exit_on_signals(), progress() as tell:
         tell("reading")
         suite = running.read_suite(selection, is_built_in=is_built_in)
-        manifests = None if is_built_in else given.read()
+        manifests = None if is_built_in else given.read().documents
         untested = running.untested_rules(manifests or (), selection)
         result = running.play_suite(suite, manifests, workload, tell)
         tell("writing unit tests")

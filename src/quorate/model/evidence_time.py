@@ -50,13 +50,8 @@ def _stamps(obj: Obj) -> Iterator[Any]:
             yield item.get("time")
 
 
-def cluster_time(server_time: Instant, objects: Iterable[Obj]) -> Instant:
-    """Return the server's time, or the newest time in its objects if the two differ (a simulated world has its own clock)."""
-    return time_of_cluster(server_time, latest_time(objects))
-
-
 def time_of_cluster(server_time: Instant, latest: Instant) -> Instant:
-    """Like `cluster_time`, with the newest time in the objects."""
+    """Return the server's time, or the newest time in its objects if the two differ (a simulated world has its own clock)."""
     return server_time if latest - MINUTE <= server_time <= latest + HOUR or not latest else latest
 
 

@@ -110,16 +110,35 @@ def _next_document(text: str, at: int, logs: Logs) -> int:
 
 def _parse_yaml(data: bytes) -> Iterator[Any]:
     """Return all documents. Raises ParseError."""
-
     text = go_yaml.decode(data)
     for start, end in pairwise((0, *_starts_of_outputs(text), len(text))):
         try:
-            for document in go_yaml.documents(text[start:end]):
-                yield document.value
+            yield from _by_items(text[start:end]) or (document.value for document in go_yaml.documents(text[start:end]))
         except YamlError as error:
             before = text.count("\n", 0, start)
             at = f" at line {before + error.line}" if error.line else ""
             raise ParseError(f"not YAML{at}: {error}") from None
+
+
+_LIST = lazy_regex(r"^items:\n(?=- )", re.M)
+_ITEM, _AFTER_ITEMS = lazy_regex(r"^(?=- )", re.M), lazy_regex(r"^[^\s#-]|\Z", re.M)
+
+
+def _by_items(text: str) -> list[Obj]:
+    """Return the only document, if it is a list as kubectl prints it; else none.
+
+    It is parsed item by item: the parser's tree of a whole document takes forty times the size of its text.
+    """
+    start = _LIST.search(text)
+    end = start and _AFTER_ITEMS.search(text, start.end())
+    if start is None or end is None or "\n---" in text:
+        return []
+    try:
+        frame = go_yaml.load(text[: start.start()] + text[end.start() :]) or {}
+        items = [item for part in _ITEM.split(text[start.end() : end.start()])[1:] for item in go_yaml.load(part)]
+        return [{**frame, "items": items}]
+    except (YamlError, TypeError):  # an anchor in another item, or a mistake whose line only the whole text tells
+        return []
 
 
 def _starts_of_outputs(text: str) -> Iterator[int]:
