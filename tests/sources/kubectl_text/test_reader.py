@@ -17,7 +17,7 @@ from quorate.sources.kubectl_text.reader import read_text
 Obj = dict[str, Any]
 
 NOW = parse_time("2026-03-01T12:00:00Z")
-TEXTS = sorted((Path(__file__).parents[1] / "diagnose" / "pasted").glob("*.md"))
+TEXTS = sorted((Path(__file__).parents[2] / "diagnose" / "pasted").glob("*.md"))
 
 
 def read(text: str) -> Pasted:
@@ -154,7 +154,7 @@ def test_a_message_with_line_breaks() -> None:
 
 def test_the_text_of_a_screenshot() -> None:
     """It has lost the indentation, and its spaces."""
-    text = (Path(__file__).parents[2] / "examples" / "issue.md").read_text()
+    text = (Path(__file__).parents[3] / "examples" / "issue.md").read_text()
     flat = "\n".join(" ".join(line.split()) for line in text.splitlines())
     pods = {o["metadata"]["name"]: o for o in read(flat).objects if o["kind"] == "Pod"}
     assert pods.keys() == {"kafka-0", "kafka-1", "kafka-2"}

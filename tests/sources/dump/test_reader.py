@@ -13,7 +13,7 @@ from typing import Any
 import orjson
 import pytest
 from scenarios.record import FOLDER
-from tests.sources.dump_layouts import LAYOUTS, get_json, get_yaml, support_bundle, tar, zipped
+from tests.sources.dump.layouts import LAYOUTS, get_json, get_yaml, support_bundle, tar, zipped
 
 from quorate.model.unseen import UNNAMED_CONTAINER
 from quorate.sources.dump import files

@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 import pytest
 from tests.change.cluster import NAME, NAMESPACE, Writer, go_on, identities, send, start, view
-from tests.change.test_leader_last import QUICK, AfterDeleting, add, lead, led_by, raising, strategy
+from tests.change.test_leadership import QUICK, AfterDeleting, add, lead, led_by, raising, strategy
 from tests.change.test_resize import LARGER, WAL
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
