@@ -11,7 +11,7 @@ from quorate.audit.reading import NEEDS
 from quorate.audit.report.report import advice_text
 from quorate.checks.resources import BUDGETS, DUMP_COMMAND, RESOURCES, SERVICES, SETS
 from quorate.kube import go_yaml
-from quorate.sources.dump.reader import LISTED
+from quorate.model.evidence import LISTED
 
 OBJECTS = [database(), obj("v1", "Service", "db", spec={"clusterIP": "None"})]
 

@@ -31,6 +31,8 @@ About = tuple[str, str, str]
 RUNTIME_TIME = lazy_regex(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) ")
 """What `kubectl logs --timestamps` puts before a line."""
 FORBIDDEN, NOT_SERVED = "forbidden", "not served"
+LISTED_FILE, LISTED = "listed.yaml", "# listed: "
+"""A note beside the objects of a dump, and its beginning: the resources asked for, which empty lists do not tell."""
 CLUSTER_SCOPED = frozenset(
     {"volumesnapshotclasses.snapshot.storage.k8s.io", "volumesnapshotcontents.snapshot.storage.k8s.io"}
 )

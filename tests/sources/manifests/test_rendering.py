@@ -9,7 +9,13 @@ import pytest
 
 from quorate.model.manifests import Chart
 from quorate.sources.manifests.reader import ManifestError, read_manifests
-from quorate.sources.manifests.rendering import RenderError, build_kustomization, render_chart, values_of
+from quorate.sources.manifests.rendering import (
+    RenderError,
+    build_kustomization,
+    helm_arguments,
+    render_chart,
+    values_of,
+)
 
 # Charts are rendered by the helm in PATH, kustomizations by kubectl or kustomize.
 
@@ -92,7 +98,7 @@ def test_hooks_that_stay_after_an_installation(program: Program, kind: str, hook
     ],
 )
 def test_the_release_is_called_like_the_chart(path: str, release: str) -> None:
-    assert Chart(path).arguments == [release, path]
+    assert helm_arguments(Chart(path)) == [release, path]
 
 
 def test_without_helm_the_message_has_the_command_for_elsewhere(program: Program) -> None:

@@ -15,7 +15,7 @@ from typing import Any
 
 from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.clock import Instant
-from quorate.model.evidence import Evidence, collect
+from quorate.model.evidence import LISTED, LISTED_FILE, Evidence, collect
 from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
 from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary
 from quorate.model.wording import some
@@ -38,8 +38,6 @@ NO_OBJECTS = (
     "kubectl get all,events,pvc,pv,nodes,pdb,quota -A -o json > dump.json"
 )
 NOT_TOLD = "the text does not tell the state of an object; send the output of"
-LISTED_FILE, LISTED = "listed.yaml", "# listed: "
-"""A note beside the objects, and its beginning: the resources that kubectl was asked for, which empty lists do not tell."""
 PASTED_LINES = 1000
 """Lines of a pasted log that are read: people choose what they paste, and the error need not be at its end."""
 MIN_WORDS = 4
