@@ -12,7 +12,6 @@ from quorate.diagnose.connections.host_network import pod_at
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import pod_spec, secret_settings
 from quorate.diagnose.logged_problems import LoggedProblem, logged, logged_problems
-from quorate.diagnose.server_software import PORTS, has_data, runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
@@ -21,6 +20,7 @@ from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import LogMessage, log_of
 from quorate.software.log_phrases import built_in_files
+from quorate.software.servers import by_name, has_data, runs_one_of, usual_ports
 
 SERVER_RESOURCES = (WORKLOADS["StatefulSet"], WORKLOADS["Deployment"])
 
@@ -36,7 +36,7 @@ def called_server(case: Case, message: LogMessage) -> Call | None:
     running = [
         c for c in calls if any(runs(s, message.phrase.servers) for s in servers_of(case.evidence, c.service or {}))
     ]
-    running = running or [c for c in calls if c.port in {PORTS.get(name, 0) for name in message.phrase.servers}]
+    running = running or [c for c in calls if c.port in {usual_ports().get(name, 0) for name in message.phrase.servers}]
     services = {c.name for c in running or calls}
     # Where all share one configuration, orders has orders-mongodb.
     own = [c for c in running if _is_own(case.name, c.name, message.phrase.servers)]
@@ -45,21 +45,7 @@ def called_server(case: Case, message: LogMessage) -> Call | None:
 
 def _is_own(client: str, server: str, software: tuple[str, ...]) -> bool:
     """Whether a server is named as its client, but for the words that say what each of them is."""
-    kinds = {
-        *software,
-        "service",
-        "svc",
-        "server",
-        "api",
-        "app",
-        "db",
-        "database",
-        "mongo",
-        "mongodb",
-        "mysql",
-        "postgres",
-        "postgresql",
-    }
+    kinds = {*software, *by_name(), "service", "svc", "server", "api", "app", "db", "database"}
     subject, other = ({*name.lower().split("-")} - kinds for name in (client, server))
     return bool(subject) and subject == other
 

@@ -1,22 +1,10 @@
 """Readiness probes that ask for the health of a whole group: one member that is down takes all out of their Services."""
 
-import re
-
 from quorate.diagnose.case import Case
 from quorate.model.pod_state import PodState
+from quorate.software.configuration import says
+from quorate.software.entry import catalogue
 
-_OF_A_GROUP = (
-    (r"rpk cluster health", "/v1/status/ready of its admin API"),
-    (r"_cluster/health(?!\S*local=true).*(?:green|yellow)", "/_cluster/health?local=true"),
-    (r"endpoint (?:health|status).*--cluster", "etcdctl endpoint health without --cluster"),
-    (r"/minio/health/cluster", "/minio/health/ready"),
-    (r"check_alarms|health/checks/alarms|quorum.critical", "rabbitmq-diagnostics check_running"),
-    (
-        r"under-replicated-partitions|cluster_state:ok|\bceph (?:health|status)|\bcluster[ _-]health\b",
-        "whether its port is open",
-    ),
-)
-"""What such probes run or ask, and what tells of one member alone."""
 SHORT = 300
 """A longer script decides by itself when it asks the group, such as only at the first start."""
 
@@ -28,6 +16,5 @@ def group_probe(case: Case, pods: list[PodState]) -> tuple[str, str] | None:
     probe = pods[0].container_spec().get("readinessProbe") or {}
     words = (probe.get("exec") or {}).get("command") or [(probe.get("httpGet") or {}).get("path") or ""]
     command = " ".join(" ".join(map(str, words)).split())
-    return next(
-        ((command, own) for pattern, own in _OF_A_GROUP if len(command) < SHORT and re.search(pattern, command)), None
-    )
+    known = (one for entry in catalogue().values() for one in entry.health.group_probes)
+    return next(((command, one.instead) for one in known if len(command) < SHORT and says(command, one.read)), None)

@@ -3,8 +3,8 @@
 import re
 from typing import Any
 
-from quorate.diagnose.server_software import has_data
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.software.servers import has_data
 
 Obj = dict[str, Any]
 

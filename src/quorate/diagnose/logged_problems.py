@@ -11,7 +11,6 @@ from quorate.diagnose.crashes import describe_exit
 from quorate.diagnose.hidden_files import mount_at
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.recovered import server_came_back
-from quorate.diagnose.server_software import is_named_after, runs_one_of
 from quorate.diagnose.side_issues import (
     OBSERVERS,
     is_beside_the_point,
@@ -30,6 +29,7 @@ from quorate.model.unseen import UNNAMED_CONTAINER
 from quorate.model.wording import plural
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL
+from quorate.software.servers import is_named_after, runs_one_of
 
 MAX_PODS = 5
 """Logs of more pods say the same."""

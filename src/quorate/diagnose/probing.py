@@ -10,7 +10,6 @@ from quorate.diagnose.case import Case, time_to_failure
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.server_software import PORTS
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import Duration
 from quorate.kube.lazy_regex import lazy_regex
@@ -18,6 +17,7 @@ from quorate.model.events import Event
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
+from quorate.software.servers import WEB, at_port
 
 Obj = dict[str, Any]
 Which = Literal["readiness", "liveness", "startup"]
@@ -33,8 +33,6 @@ WANTS_TLS = lazy_regex(
 WANTS_PLAIN = lazy_regex(r"server gave HTTP response to HTTPS client|first record does not look like a TLS", re.I)
 NO_HTTP = lazy_regex(r"malformed HTTP (?:response|status code|version)")
 HUNG_UP = lazy_regex(r": (?:unexpected )?EOF$|connection reset by peer")
-SPEAK_HTTP = ("http", "https", "ws", "wss", "elasticsearch", "clickhouse")
-"""Servers whose usual port may well be one for HTTP."""
 NO_HEALTH = lazy_regex(r"does not implement the grpc health protocol|code = Unimplemented")
 NO_SUCH_SERVICE = lazy_regex(r"code = NotFound|SERVICE_UNKNOWN")
 UNCONNECTED = lazy_regex(r"failed to connect service", re.I)
@@ -230,7 +228,7 @@ def _speaks_no_http(container: Obj, port: object, message: str) -> str:
     if NO_HTTP.search(message):
         return "answers in another protocol"
     number = _number(container, port)
-    server = next((n for n, usual in PORTS.items() if usual == number and n not in SPEAK_HTTP), "")
+    server = next((name for name in at_port(number, unless_speaks="http") if name not in WEB), "")
     return f"speaks the protocol of {server}" if server and HUNG_UP.search(message) else ""
 
 

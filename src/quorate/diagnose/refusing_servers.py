@@ -14,16 +14,16 @@ from quorate.diagnose.logged_problems import (
     title_of,
 )
 from quorate.diagnose.probing import find_flaw, probe_of
-from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.start_work import unfinished_work
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.pod_state import PodState
+from quorate.software.configuration import says
+from quorate.software.entry import catalogue
+from quorate.software.servers import runs_one_of
 
 LOGINS, HANDSHAKES = ("login-denied", "auth-method"), ("certificate", "tls-mismatch")
-NO_LOGIN = lazy_regex(r"\bpg_isready\b|\b(?:mysqladmin|mariadb-admin)\b.*\bping\b", re.S)
-"""Probes that succeed although their login is refused, and so fill the log of a healthy server with refusals."""
 UNANSWERED = lazy_regex(r"connection refused|no route to host|timed out|timeout|deadline exceeded", re.I)
 """What a probe says that has not got as far as being refused."""
 LAST = 3
@@ -67,8 +67,9 @@ def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:
     if message.at is not None and pod.since is not None and message.at < pod.since:
         return None  # It still had clients then.
     asks = spec.get("readinessProbe") or {}
-    if "tcpSocket" in asks or NO_LOGIN.search(" ".join(map(str, (asks.get("exec") or {}).get("command") or ()))):
-        return None
+    command = " ".join(map(str, (asks.get("exec") or {}).get("command") or ()))
+    if "tcpSocket" in asks or any(says(command, entry.health.without_login) for entry in catalogue().values()):
+        return None  # Such probes fill the log of a healthy server with refusals.
     probe = probe_of(case, pod, "readiness")
     output = probe.event.message if probe is not None and probe.event is not None else ""
     if probe is not None and find_flaw(case, pod, probe) is not None:

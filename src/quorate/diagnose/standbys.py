@@ -10,6 +10,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.software.configuration import image_name
+from quorate.software.servers import images_where, is_named_after
 
 Obj = dict[str, Any]
 
@@ -34,10 +35,6 @@ _BY_DESIGN = lazy_regex(
     r"\b(?:standby|passive|leader|active)\b.*\b(?:by design|on purpose|intended|expected)\b|\bonly the (?:leader|active)\b",
     re.I,
 )
-_READY_STANDBY = lazy_regex(
-    r"postgres|patroni|spilo|mysql|mariadb|percona|redis|valkey|mongo|etcd|zookeeper|kafka|consul", re.I
-)
-"""Software whose standbys and followers are ready when they are well."""
 
 
 def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
@@ -45,7 +42,8 @@ def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
     workload = workload_of(evidence, pod)
     leaders = [p["metadata"]["name"] for p in pods_of(evidence, workload) if p is not pod and is_ready(p)]
     spec: Obj = next((c for c in pod["spec"].get("containers") or () if c["name"] == container), {})
-    if not leaders or _READY_STANDBY.search(image_name(spec)) or messages_of(evidence, pod, container):
+    would_be_ready = is_named_after(image_name(spec), images_where(lambda entry: entry.health.ready_as_replica))
+    if not leaders or would_be_ready or messages_of(evidence, pod, container):
         return False
     lines = [line for line in log_of(evidence, pod, container) if not line.is_frame]
     if any(line.level in ("fatal", "error") or _TROUBLE.search(line.text) for line in lines[-RECENT:]):

@@ -7,14 +7,18 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.software.servers import images_where
 
-BROKERS = ("rabbitmq", "activemq", "artemis", "nats", "pulsar", "kafka", "redpanda")
 CONSUMES = lazy_regex(r"consum|worker|queue|process|subscri|listen|dispatch|handler|relay")
+
+
+def _brokers() -> tuple[str, ...]:
+    return images_where(lambda entry: "messages" in entry.server.keeps)
 
 
 def stopped_consumer(broker: Case) -> Obj | None:
     """Return the only workload beside a broker that takes messages by its name, and that is scaled to 0."""
-    if not runs(broker.obj, BROKERS):
+    if not runs(broker.obj, _brokers()):
         return None
     found = [w for w in workloads(broker.evidence, broker.namespace) if not desired_pods(w) and _consumes(w)]
     return found[0] if len(found) == 1 else None
@@ -26,7 +30,11 @@ def full_broker(consumer: Case) -> Case | None:
         return None
     for workload in workloads(consumer.evidence, consumer.namespace):
         broker = Case(consumer.evidence, workload)
-        if runs(workload, BROKERS) and logged(broker, "full") is not None and stopped_consumer(broker) is consumer.obj:
+        if (
+            runs(workload, _brokers())
+            and logged(broker, "full") is not None
+            and stopped_consumer(broker) is consumer.obj
+        ):
             return broker
     return None
 

@@ -6,6 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.workload import is_rehearsed, namespace_of, pod_labels, title_of
+from quorate.software.servers import is_named_after, watcher_names
 
 
 def selector_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> Obj | None:
@@ -59,6 +60,6 @@ def main_container(stateful_set: Obj) -> Obj:
     spec = stateful_set["spec"]
     claims = [t["metadata"]["name"] for t in spec.get("volumeClaimTemplates") or ()]
     containers: list[Obj] = spec["template"]["spec"]["containers"]
-    servers = [c for c in containers if "sentinel" not in c["name"]] or containers
+    servers = [c for c in containers if not is_named_after(c["name"], watcher_names())] or containers
     has_data = (c for c in servers if any(m.get("name") in claims for m in c.get("volumeMounts") or ()))
     return next(has_data, servers[0])

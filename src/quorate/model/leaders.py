@@ -1,4 +1,4 @@
-"""Which members of a group lead, as labels, Patroni's lock or a Lease tell."""
+"""Which members of a group lead, as labels, a lock or a Lease tell."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -8,6 +8,7 @@ from itertools import chain
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.events import instant
+from quorate.software.entry import Catalogue, catalogue, per_catalogue
 
 LEADING = ("primary", "master", "leader", "standby_leader", "standby-leader")
 """What Patroni, Spilo, KubeDB and operators for Redis write into a label of the leader such as "role" or "spilo-role"."""
@@ -45,19 +46,25 @@ def lock_holders(listed: Callable[[str], Iterable[Obj]], now: Instant) -> Iterat
     `listed` returns the objects of a resource in the namespace of the pods.
     """
     for resource in ("endpoints", "configmaps"):
-        notes = (o["metadata"].get("annotations") or {} for o in listed(resource))
-        # Patroni's objects SCOPE-sync and SCOPE-failover name a leader too, but only the lock is renewed.
-        locks = (n for n in notes if n.get("leader") and n.get("ttl", "").isdecimal())
-        yield "by Patroni's lock", {n["leader"] for n in locks if _is_held(n.get("renewTime"), int(n["ttl"]), now)}
+        notes = [o["metadata"].get("annotations") or {} for o in listed(resource)]
+        for name, lock in ((e.name, e.failover.lock) for e in catalogue().values() if e.failover.lock):
+            locks = (n for n in notes if n.get(lock.holder) and n.get(lock.seconds, "").isdecimal())
+            holders = {n[lock.holder] for n in locks if _is_held(n.get(lock.renewed), int(n[lock.seconds]), now)}
+            yield f"by {name}'s lock", holders
     leases = (lease.get("spec") or {} for lease in listed(LEASES))
     held = (s for s in leases if _is_held(s.get("renewTime"), s.get("leaseDurationSeconds") or 0, now))
     # Holders are "db-1", "db-1_UUID" or "db-1.db.prod.svc:8080".
     yield "by a Lease", {re.split("[_.:]", s.get("holderIdentity") or "")[0] for s in held}
 
 
+@per_catalogue
+def _leader_labels(entries: Catalogue) -> set[tuple[str, str]]:
+    return {label for entry in entries.values() for label in entry.failover.leader_labels.items()}
+
+
 def has_leading_label(pod: Obj) -> bool:
     return any(
-        (key.lower().endswith("role") and value.lower() in LEADING) or (key, value) == ("vault-active", "true")
+        (key.lower().endswith("role") and value.lower() in LEADING) or (key, value) in _leader_labels()
         for key, value in (pod["metadata"].get("labels") or {}).items()
     )
 

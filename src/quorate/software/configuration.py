@@ -2,13 +2,13 @@
 
 import base64
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.software.entry import Catalogue, per_catalogue
 
 Obj = dict[str, Any]
 
@@ -104,12 +104,9 @@ NO_SERVERS = frozenset(
 )
 """Words in the names of images that accompany a server without being one."""
 
-DUMPS = lazy_regex(r"\b(?:pg_dump(?:all)?|mysqldump|mariadb-dump|mongodump)\b")
-STARTS_SERVER = lazy_regex(
-    r"(?:^|[;&|(\n]|\b(?:exec|then|do|else|-c|gosu\s+\S+|sudo(?:\s+-u\s+\S+)?))\s*[\"']?(?:[\w./-]*/)?"
-    r"(?:postgres|pg_ctl|mysqld|mysqld_safe|mariadbd|mariadbd-safe|mongod|[\w.-]*entrypoint\b[\w.-]*|(?:start|run)\b[\w.-]*)(?![\w-])"
-)
-"""A server, or the script of an image that starts it, as a command; not as the host in "pg_dump -h postgres"."""
+BEFORE_COMMAND = r"(?:^|[;&|(\n]|\b(?:exec|then|do|else|-c|gosu\s+\S+|sudo(?:\s+-u\s+\S+)?))\s*[\"']?(?:[\w./-]*/)?"
+"""What tells a command from the host in "pg_dump -h postgres"."""
+START_SCRIPT = r"[\w.-]*entrypoint\b[\w.-]*|(?:start|run)\b[\w.-]*"
 
 SET_NAME = "the name of the StatefulSet"
 """Where the text "StatefulSet fast of redis redis-exporter" stands."""
@@ -201,10 +198,29 @@ def configuration_of(stateful_set: Obj, objects: Sequence[Obj] = ()) -> Configur
     )
 
 
+def says(text: str, pattern: str) -> bool:
+    """Whether a text has a pattern of an entry. One that is not set never matches."""
+    return bool(pattern and re.search(pattern, text, re.IGNORECASE | re.MULTILINE))
+
+
+def one_of(words: Iterable[str]) -> str:
+    """Return a pattern for any of these words; without words, one that never matches."""
+    return f"(?:{'|'.join(map(re.escape, words)) or '(?!)'})"
+
+
+@per_catalogue
+def _dump_and_start(entries: Catalogue) -> tuple[str, str]:
+    """Return patterns for a command that dumps a database, and for one that starts a server."""
+    dumps = one_of(program for entry in entries.values() for program in entry.clients.dump_programs)
+    servers = one_of(program for entry in entries.values() for program in entry.server.programs)
+    return rf"\b{dumps}\b", rf"{BEFORE_COMMAND}(?:{servers}|{START_SCRIPT})(?![\w-])"
+
+
 def _only_dumps(container: Obj, files: Sequence[Text]) -> bool:
     """Whether it runs on the image of a database only to dump the data of another one."""
     command = _with_scripts(_command(container), files)
-    return DUMPS.search(command) is not None and STARTS_SERVER.search(command) is None
+    dump, start = _dump_and_start()
+    return re.search(dump, command) is not None and re.search(start, command) is None
 
 
 def _command(container: Obj) -> str:

@@ -6,7 +6,7 @@ tools/make_software_schema.py makes entry.schema.json and the table in docs/soft
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from functools import lru_cache
+from functools import lru_cache, wraps
 from pathlib import Path
 from typing import Annotated, Literal, TypeVar
 
@@ -21,6 +21,8 @@ R = TypeVar("R")
 Leadership = Literal["elected", "fixed", "shared", "separate"]
 Loss = Literal["stopped", "killed", "hung"]
 Tells = Literal["process", "joined", "member", "group", "leader"]
+CallFailure = Literal["refused", "unresolved", "timeout", "dns-timeout"]
+"""Nothing listens there; the name does not exist; no answer; no answer of the DNS server."""
 Needed = Literal["majority", "one", "all"]
 Pattern = Annotated[str, Meta(description="a regular expression")]
 """Searched for in the configuration, whatever its case. ^ and $ match at lines."""
@@ -79,6 +81,37 @@ def settings_in(time: Time) -> tuple[str, ...]:
     return listed(time.of) if isinstance(time, Wait) else ()
 
 
+class Server(Section):
+    """The product as a server. Of its variants only one entry has this: the diagnosis finds it by an image, a name or a port."""
+
+    names: tuple[Name, ...] = ()
+    """What images, Services, URLs and the `software` of log phrases call it, the most usual first."""
+    abbreviations: tuple[Name, ...] = ()
+    """In variables such as PGHOST."""
+    port: Port = 0
+    """The usual port for clients."""
+    schemes: dict[Name, Port] = field(default_factory=dict)
+    """Other schemes of its URLs, with their ports. One with a further `s` is the same with TLS."""
+    speaks: tuple[Literal["http", "udp"], ...] = ()
+    """`http`, `udp`: what it may speak at its port besides a protocol of its own over TCP."""
+    starttls: str = ""
+    """The argument of `openssl s_client -starttls`, if it speaks TLS only when asked."""
+    socket: Pattern = ""
+    """In a log: the Unix socket that a client tries without a host."""
+    peer_ports: tuple[Port, ...] = ()
+    """The ports on which members speak with each other."""
+    peer_ports_if: Pattern = ""
+    """In a setting without which they do not."""
+    programs: tuple[str, ...] = ()
+    """Commands that start it."""
+    database_variable: Pattern = ""
+    """The name of a variable that tells its image which database to create."""
+    keeps: tuple[Literal["passwords", "messages", "cluster ids"], ...] = ()
+    """`passwords` of its users, which settings set only on an empty volume; `messages` for consumers; `cluster ids` of others."""
+    metrics: dict[Name, str] = field(default_factory=dict)
+    """The first word of its metrics, and who exports them."""
+
+
 class Replication(Section):
     """Where the data is, and what a write needs."""
 
@@ -117,6 +150,17 @@ class Hook(Section):
     """Settings with which the script does not work, e.g. TLS."""
 
 
+class Lock(Section):
+    """The annotations of an Endpoints or a ConfigMap that serves as the leader's lock."""
+
+    holder: Text
+    """That with the name of the leader's pod."""
+    renewed: Text
+    """That with the time of the last renewal."""
+    seconds: Text
+    """That which says how long it holds."""
+
+
 class Failover(Section):
     """What happens when a member that leads is lost."""
 
@@ -145,6 +189,9 @@ class Failover(Section):
     """The members know each other by address: a new pod of the former leader is a stranger to them."""
     stale_leader: Time = 0
     """Seconds for which a leader that hung and goes on accepts writes that will be lost."""
+    leader_labels: dict[str, str] = field(default_factory=dict)
+    """Labels of the leader's pod. A label that ends in `role`, with a value such as `primary`, counts for all software."""
+    lock: Lock | None = None
 
 
 class ManualStep(Section):
@@ -160,6 +207,19 @@ class ManualStep(Section):
     """Settings that make it unnecessary."""
     avoid: str = ""
     """What makes it unnecessary, in words."""
+
+
+class Bootstrap(Section):
+    """How a person starts the group again when its logs say that no member may do so by itself."""
+
+    position: Capture
+    """In a log: the number of a member's last transaction, negative if it is unknown."""
+    newest: Text
+    """How else to find the member with the newest data, in words."""
+    start: Text
+    """How to start the group from it, in words."""
+    unreached: Pattern = ""
+    """In a log: a message that a member also gives if the others run, but it does not reach them."""
 
 
 class Members(Section):
@@ -192,6 +252,18 @@ class Members(Section):
     shrinks: bool = False
     """Members that stop cleanly leave the count of the quorum."""
     manual_steps: tuple[ManualStep, ...] = ()
+    bootstrap: Bootstrap | None = None
+
+
+class Save(Section):
+    """How a running server saves the data that it has only in memory. The first that fits counts."""
+
+    run: tuple[str, ...]
+    """The program and its arguments, in the container."""
+    check: tuple[str, ...]
+    """Likewise: shows whether that has succeeded."""
+    if_set: str = ""
+    """Only if the container has this variable."""
 
 
 class Storage(Section):
@@ -211,6 +283,7 @@ class Storage(Section):
     """A second server on the data of a running one `refuses` to start, or `writes` too, and data is lost."""
     host_data_unless: Pattern = ""
     """Without these settings its directory has the name of the host, so a new pod of a Deployment does not find the data."""
+    save: tuple[Save, ...] = ()
 
 
 class Clients(Section):
@@ -220,6 +293,18 @@ class Clients(Section):
     """What its absence means if the others go on: `its metrics have a gap`. Then no outage is a failure."""
     web_application: bool = False
     """A Deployment of it is rehearsed only if there is nothing else: its database matters more."""
+    programs: tuple[str, ...] = ()
+    """Commands that connect to it."""
+    dump_programs: tuple[str, ...] = ()
+    """Those that dump its data: a container that runs one, and starts no server, is no database."""
+    show_grants: str = ""
+    """A script for sh in the server's container that shows the rights of `{user}`."""
+    grant: str = ""
+    """What grants rights to `{user}`, in words."""
+    redirected: Pattern = ""
+    """In the log of a client, if the server sends its clients on to the addresses of its members."""
+    errors: dict[CallFailure, str] = field(default_factory=dict)
+    """What a simulated client logs: `refused`, `unresolved`, `timeout`, `dns-timeout`; with `{host}`, `{address}`, `{port}`."""
 
 
 class Probe(Section):
@@ -234,10 +319,38 @@ class Probe(Section):
     """Only with these settings."""
 
 
+class GroupProbe(Section):
+    """A readiness probe that asks for the health of all members: one that is down takes all out of their Services."""
+
+    read: Pattern
+    """In the command or path of the probe."""
+    instead: str = "whether its port is open"
+    """What tells of one member alone, in words."""
+
+
+class Waiting(Section):
+    """The diagnosis of a member that runs and is not ready, if nothing else tells why."""
+
+    title: Text
+    """The likely cause."""
+    why: Text
+    """When a member becomes ready."""
+    advice: Text
+    """What to do."""
+    check: tuple[str, ...]
+    """A program and its arguments that shows its state, in the pod."""
+
+
 class Health(Section):
     """How a member is asked whether it serves."""
 
     probes: tuple[Probe, ...] = ()
+    group_probes: tuple[GroupProbe, ...] = ()
+    without_login: Pattern = ""
+    """In the command of a probe that succeeds although its login is refused."""
+    ready_as_replica: bool = False
+    """Members that do not lead are ready, too, when they are well."""
+    waiting: Waiting | None = None
 
 
 class Entry(Section):
@@ -256,6 +369,7 @@ class Entry(Section):
     depends_on: tuple[EntryId, ...] = ()
     """Software that decides on its failovers or has its data. If the configuration names its host, both are judged together."""
     settings: dict[str, Setting] = field(default_factory=dict)
+    server: Server = Server()
     replication: Replication = Replication()
     failover: Failover = Failover()
     members: Members = Members()
@@ -276,6 +390,12 @@ class Software(Entry, frozen=True, kw_only=True):
     """An entry that was read."""
 
     id: str
+
+    @property
+    def images(self) -> tuple[str, ...]:
+        """The names of the images that are this software, or a variant of it, without any further sign."""
+        certain = (name for sign in self.recognise if not (sign.text or sign.ports) for name in sign.images)
+        return (*self.server.names, *certain)
 
 
 def software_of(id: str, entry: Entry, script: str) -> Software:
@@ -318,6 +438,12 @@ def built_in() -> Catalogue:
 def catalogue() -> Catalogue:
     """Return the entries in use: the built-in ones, with those of `adding` or `call_with`."""
     return _of_task.get() or (_of_process[-1] if _of_process else built_in())
+
+
+def per_catalogue(derive: Callable[[Catalogue], T]) -> Callable[[], T]:
+    """Turn a function of the entries into one without arguments, which derives its result once for the entries in use."""
+    cached = lru_cache(maxsize=2)(derive)
+    return wraps(derive)(lambda: cached(catalogue()))
 
 
 @contextmanager

@@ -2,23 +2,21 @@
 
 import json
 from collections.abc import Callable, Iterable
-from functools import lru_cache
 from string import Template
 
 from quorate.checks.storage.claims import EXPANDING, IN_SEVERAL_ZONES, ZONAL
-from quorate.software.entry import Catalogue, Software, catalogue
+from quorate.software.entry import Catalogue, Software, catalogue, per_catalogue
 
 POD = "object.spec.template.spec"
 
 
 def expanded(expression: str) -> str:
     """Return CEL on one line. Raises KeyError for a $name that does not exist."""
-    return " ".join(Template(expression).substitute(_terms(catalogue())).split())
+    return " ".join(Template(expression).substitute(_terms()).split())
 
 
-@lru_cache(maxsize=1)
-def _terms(_entries: Catalogue) -> dict[str, str]:
-    """Return the names with the entries in use, which are the key of the cache."""
+@per_catalogue
+def _terms(_: Catalogue) -> dict[str, str]:
     anti_affinity = f"{POD}.?affinity.?podAntiAffinity"
     without_data = _runs(lambda s: not s.storage.holds_data)
     either = _runs_one_of(_images(lambda s: not s.storage.holds_data) & _images(lambda s: s.storage.holds_data))

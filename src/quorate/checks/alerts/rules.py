@@ -13,6 +13,7 @@ from quorate.model.finding import Finding, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.monitoring.promql import Selector, selectors
 from quorate.rehearse.alerts.report import QUIET_SEVERITIES
+from quorate.software.entry import catalogue
 
 RULES = "prometheusrules.monitoring.coreos.com"
 HEALTH = lazy_regex(
@@ -26,8 +27,6 @@ PLATFORM = lazy_regex(r"(?:kube|kubelet|node|container|apiserver|machine|quorate
 """Metrics that the cluster has about itself."""
 TARGET_LABELS = ("job", "service", "pod", "app", "instance", "container", "statefulset", "release", "cluster")
 """Labels by which a rule says whose metrics it means."""
-ABBREVIATIONS = {"pg": "postgres", "cnpg": "postgres", "zk": "zookeeper", "es": "elasticsearch", "vm": "victoria"}
-"""Prefixes of exporters' metrics that are not the name of their software."""
 RUNBOOK = lazy_regex(r"(?i)run_?book|play_?book|doc|wiki|remed|action|resolution|troubleshoot|sop")
 """In the key of an annotation that says what to do."""
 AGGREGATION = lazy_regex(r"(?i)\b(?:sum|min|max|avg|count|group|absent|vector)\b")
@@ -165,7 +164,8 @@ class _Subject:
         targets = [(op, value) for label, op, value in selector.matchers if label in TARGET_LABELS and op[0] == "="]
         if any(self._is_named(op, value) for op, value in targets):
             return True
-        prefix = ABBREVIATIONS.get(metric.partition("_")[0], metric.partition("_")[0])
+        word = metric.partition("_")[0]
+        prefix = next((name for e in catalogue().values() if word in e.server.metrics for name in e.server.names), word)
         is_of_its_software = len(prefix) > 3 and any(w.startswith(prefix) or prefix.startswith(w) for w in self.words)
         return is_of_its_software or self._is_shipped_with(alert)
 

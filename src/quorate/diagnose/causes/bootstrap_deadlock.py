@@ -4,10 +4,10 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.side_issues import OF_MEMBERS
 from quorate.model.fix import Fix, Patch
 from quorate.model.logs.messages import messages_of
+from quorate.software.servers import runs_one_of
 
 ID = "bootstrap-deadlock"
 TITLE = "The first pod waits for peers that are created only after it is ready"

@@ -6,15 +6,14 @@ from quorate.diagnose.connections.complaints import complaint_about, logs_were_r
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.listening import declared_ports, is_headless, signs_of, specs_behind
-from quorate.diagnose.connections.missing import GENERAL
 from quorate.diagnose.connections.ports import ServicePort, ports_of, set_port
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.wording import plural
+from quorate.software.servers import WEB, at_port, runs_one_of
 
 ID = "call-port-wrong"
 TITLE = "It calls a Service on a port that the Service does not have"
@@ -126,7 +125,7 @@ def _is_right(case: Case, other: Call, call: Call) -> bool:
 def _server_with_port(case: Case, call: Call) -> str:
     """Return the Service that is meant if not the port is wrong but the host: only it has this port, which is that of its software."""
     calls = calls_of(case.evidence, case.obj)
-    software = [n for n, usual in PORTS.items() if usual == call.port and n not in GENERAL]
+    software = [name for name in at_port(call.port) if name not in WEB]
     found = [
         s["metadata"]["name"]
         for s in (case.evidence.list("services", call.namespace) if software else ())

@@ -17,6 +17,7 @@ from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Step, restart
 from quorate.model.operator_status import complaints
+from quorate.software.servers import at_port, by_name
 
 ID = "certificate-refused"
 TITLE = "A certificate is not accepted"
@@ -56,13 +57,6 @@ REASONS = (
     ),
 )
 
-STARTTLS: dict[str, tuple[str, ...]] = {
-    "PostgreSQL": ("-starttls", "postgres"),
-    "5432": ("-starttls", "postgres"),
-    "MySQL": ("-starttls", "mysql"),
-    "3306": ("-starttls", "mysql"),
-}
-"""By software or port: how a client begins to speak TLS with a server that first wants to be asked for it."""
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
 
 
@@ -80,7 +74,9 @@ def detect(case: Case) -> Hypothesis | None:
     )
     port = problem.named("port") or (str(call.port) if call is not None and call.port else "443")
     address = host if ":" in host else f"{host or placeholder('server')}:{port}"
-    starttls = STARTTLS.get(problem.message.phrase.software) or STARTTLS.get(port, ())
+    names = (problem.message.phrase.software.lower(), *at_port(int(port)))
+    protocol = next((by_name()[name].server.starttls for name in names if name in by_name()), "")
+    starttls = ("-starttls", protocol) if protocol else ()
     debug = kubectl("debug", problem.first.name, n=case.namespace, it=True, image="alpine/openssl")
     command: Step = debug.running("openssl", "s_client", *starttls, "-connect", address)
     server = server_behind(case, call)

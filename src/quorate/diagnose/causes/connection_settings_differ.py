@@ -25,6 +25,7 @@ from quorate.kube.times import time_text
 from quorate.model.command import get
 from quorate.model.fix import Fix, ObjectRef, Step
 from quorate.software.log_phrases import GENERAL
+from quorate.software.servers import usual_ports
 
 ID = "connection-settings-differ"
 TITLE = "Server and client are set to different TLS or login methods"
@@ -56,16 +57,6 @@ WORDS = {
     "auth-method": lazy_regex(r"auth\w*[._-]?(?:method|plugin|mech)|sasl|password_encryption|scram|mechanism", re.I),
 }
 """What settings of TLS and of login methods are called."""
-SCHEMES = {
-    "rediss": "redis",
-    "valkeys": "valkey",
-    "https": "http",
-    "amqps": "amqp",
-    "ldaps": "ldap",
-    "wss": "ws",
-    "mqtts": "mqtt",
-}
-"""Schemes of URLs with TLS, and those without."""
 FILES = lazy_regex(r"(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)s?(?:_file)?$", re.I)
 
 
@@ -143,7 +134,8 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
 
 def _scheme(client: Case, services: list[str], *, demanded: bool) -> tuple[Setting, str, str] | None:
     """Return the URL of the client with the wrong scheme, that scheme and the right one; None if there is none."""
-    pairs = [(plain, tls) if demanded else (tls, plain) for tls, plain in SCHEMES.items()]
+    schemes = [(plain, f"{plain}s") for plain in usual_ports() if f"{plain}s" in usual_ports()]
+    pairs = [(plain, tls) if demanded else (tls, plain) for plain, tls in schemes]
     for setting in settings_of(client.evidence, client.obj):
         for wrong, right in pairs:
             if setting.value.startswith(f"{wrong}://") and (not services or any(n in setting.value for n in services)):

@@ -13,7 +13,6 @@ from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import MANY, STILL, assess, logged, logged_problems, state_of_pods
 from quorate.diagnose.scalings import scaled_up
-from quorate.diagnose.server_software import is_named_after
 from quorate.diagnose.workload import desired_pods
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -22,6 +21,7 @@ from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import has_ended
 from quorate.model.wording import plural
 from quorate.software.log_phrases import GENERAL
+from quorate.software.servers import is_named_after
 
 ID = "connections-exhausted"
 TITLE = "A server has no connection left for it"

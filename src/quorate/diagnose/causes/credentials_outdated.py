@@ -9,7 +9,6 @@ from quorate.diagnose.called_server import server_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import LoggedProblem, assess, log_command, logged, state_of_pods
-from quorate.diagnose.server_software import has_data
 from quorate.diagnose.shared_credentials import credentials_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.volatile_data import volatile_place
@@ -19,6 +18,7 @@ from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.fix import Fix, restart
+from quorate.software.servers import has_data
 
 ID = "credentials-outdated"
 TITLE = "It still has a key or password that has changed since it started"

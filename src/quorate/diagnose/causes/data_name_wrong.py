@@ -9,7 +9,8 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, logged, state_of_pods
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.software.configuration import says
+from quorate.software.entry import catalogue
 
 ID = "data-name-wrong"
 TITLE = "It asks a server for a database that is not there"
@@ -45,8 +46,6 @@ KEYS = frozenset(
     }
 )
 """Words of settings that name data."""
-OWN = lazy_regex(r"(^|_)(POSTGRES_DB|(MYSQL|MARIADB|POSTGRES(QL)?|MONGODB|MONGO_INITDB)_DATABASE|DEFAULT_VHOST)$", re.I)
-"""The variables that say to images of databases which one to create."""
 
 
 def detect(case: Case) -> Hypothesis | None:
@@ -58,9 +57,8 @@ def detect(case: Case) -> Hypothesis | None:
     assessment = assess(case, problem)
     assessment.supports(0.5, f"{setting.place} of {setting.holder} says {name}", setting.holder)
     server = server_of(case, problem.message)
-    own = (
-        next((s for s in settings_of(case.evidence, server) if OWN.search(s.key)), None) if server is not None else None
-    )
+    settings = settings_of(case.evidence, server) if server is not None else ()
+    own = next((s for s in settings for e in catalogue().values() if says(s.key, e.server.database_variable)), None)
     has = ""
     if own is not None and own.value != name and server is not None:
         has = f"; {label_of(server)} has {own.value}"

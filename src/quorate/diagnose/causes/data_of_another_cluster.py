@@ -14,6 +14,7 @@ from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.pod import claim_names
 from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
+from quorate.software.servers import images_where
 
 ID = "data-of-another-cluster"
 TITLE = "The data belongs to another cluster"
@@ -61,9 +62,10 @@ def detect(case: Case) -> Hypothesis | None:
 
 
 def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
-    """Return the ZooKeeper that it calls if no volume keeps its data, and where that is."""
+    """Return the server that keeps its cluster's id, such as ZooKeeper, if no volume keeps that one's data, and where that is."""
     services = [c.service for c in calls_of(case.evidence, case.obj) if c.service is not None]
-    for server in (s for service in services for s in servers_of(case.evidence, service) if runs(s, ("zookeeper",))):
+    keepers = images_where(lambda entry: "cluster ids" in entry.server.keeps)
+    for server in (s for service in services for s in servers_of(case.evidence, service) if runs(s, keepers)):
         keeper = Case(case.evidence, server)
         if keeper.pods and not is_from_text(keeper.pods[0].pod) and (where := volatile_place(keeper.pods[0])):
             return keeper.label, where

@@ -5,11 +5,12 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, logged_problems, state_of_pods
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.model.command import logs
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of
+from quorate.software.configuration import says
+from quorate.software.entry import catalogue
 
 ID = "group-needs-bootstrap"
 TITLE = "No member may start the group again by itself"
@@ -27,10 +28,6 @@ EXPLAINS = (
     "logged-error",
 )
 
-UNREACHED = lazy_regex("failed to open gcomm backend connection")
-POSITION = lazy_regex(r"(?:Recovered position|Found saved state|seqno\)?)\W+(?:[0-9a-f-]{36}:)?(-?\d+)", re.I)
-"""The last transaction of a member of Galera, as it or its operator logs it; -1 if it was not shut down cleanly."""
-
 
 def detect(case: Case) -> Hypothesis | None:
     problem = logged(case, "no-bootstrap")
@@ -38,17 +35,26 @@ def detect(case: Case) -> Hypothesis | None:
         return _each_waits(case)
     if (finding := explained(case, problem, ID, TITLE)) is not None:
         return finding
+    servers = set(problem.message.phrase.servers)
+    entries = (e for e in catalogue().values() if any(servers.intersection(sign.images) for sign in e.recognise))
+    entry = next((e for e in entries if e.members.bootstrap is not None), None)
+    if entry is None or (bootstrap := entry.members.bootstrap) is None:
+        sentence = f"{state_of_pods(problem)}: no member may start the group by itself: {problem.message.text}"
+        return assess(case, problem).finding(
+            ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=_start_newest(case)
+        )
     assessment = assess(case, problem)
     if case.ready:
+        ports = ", ".join(map(str, entry.server.peer_ports))
         sentence = f"{state_of_pods(problem)}: it does not reach the other members, of which {case.ready} serve: {problem.message.text}"
         advice = Fix(
-            "Let it reach the others on all ports of the group (4444, 4567, 4568), by the names in its configuration. Found no new group",
+            f"Let it reach the others on all ports of the group ({ports}), by the names in its configuration. Found no new group",
             (log_command(case, problem),),
         )
         return assessment.finding(
             ID, "A member does not reach its group", sentence, objects=[*problem.labels, case.label], advice=advice
         )
-    positions = _positions(case)
+    positions = _positions(case, bootstrap.position)
     newest = max(positions, key=lambda name: positions[name], default="")
     if newest:
         known = ", ".join(f"{name} {number}" for name, number in positions.items())
@@ -57,18 +63,16 @@ def detect(case: Case) -> Hypothesis | None:
     which = (
         f"{newest} has the newest data (transaction {positions[newest]})"
         if all_known
-        else "find the member with the newest data: the highest seqno in grastate.dat of each claim, or by --wsrep-recover if that is -1"
+        else f"find the member with the newest data: {bootstrap.newest}"
     )
     advice = Fix(
-        f"Start the group from one member, and let the others join it: {which}. On that one set safe_to_bootstrap: 1 in grastate.dat, and start "
-        "it as a new cluster: with Bitnami's chart by galera.bootstrap.forceBootstrap, forceSafeToBootstrap and bootstrapFromNode; with "
-        "Percona's operator by the signal that its log names. Then take these settings back",
+        f"Start the group from one member, and let the others join it: {which}. {bootstrap.start}",
         tuple(logs(p.name, case.namespace, p.container or problem.container, tail=100) for p in case.pods[:3]),
         "from any other member the newest writes are lost; delete no claim",
     )
     claims = [f"PersistentVolumeClaim/{c}" for p in case.pods for c in claim_names(p.pod)[:1]]
     stopped = "all members were stopped, and none may start the group by itself"
-    if UNREACHED.search(problem.message.text) and case.desired < 2:
+    if says(problem.message.text, bootstrap.unreached) and case.desired < 2:
         # The others may as well run and only not be reached.
         stopped = "it reaches no member that is at work. If all were stopped, none may start the group by itself"
     sentence = f"{state_of_pods(problem)}: {stopped}: {problem.message.text}"
@@ -90,23 +94,27 @@ def _each_waits(case: Case) -> Hypothesis | None:
     sentence = (
         f"no member of {case.label} serves, and each waits for another one to start first: {waiting[0].message.text}"
     )
-    advice = Fix(
+    objects = [*(p.label for p in case.pods), case.label]
+    return assessment.finding(ID, TITLE, sentence, objects=objects, advice=_start_newest(case))
+
+
+def _start_newest(case: Case) -> Fix:
+    return Fix(
         "Find in their logs the member that led last, or has the newest data. Start that one without the others, as the documentation of "
         "the software says for a stop of the whole group; the others then join it",
         tuple(logs(p.name, case.namespace, p.container, tail=100) for p in case.pods[:3]),
         "from any other member the newest writes are lost; delete no claim",
     )
-    return assessment.finding(ID, TITLE, sentence, objects=[*(p.label for p in case.pods), case.label], advice=advice)
 
 
-def _positions(case: Case) -> dict[str, int]:
+def _positions(case: Case, pattern: str) -> dict[str, int]:
     """Return the last transaction of each member whose log tells it."""
     out: dict[str, int] = {}
     for pod in case.pods:
         for container in pod.pod["spec"].get("containers") or ():
-            numbers = [
-                int(m[1]) for w in log_of(case.evidence, pod.pod, container["name"]) for m in POSITION.finditer(w.text)
-            ]
-            if numbers and max(numbers) >= 0:
+            lines = log_of(case.evidence, pod.pod, container["name"])
+            found = (m[1] or "" for line in lines for m in re.finditer(pattern, line.text, re.I))
+            numbers = [int(text) for text in found if text.isdecimal()]
+            if numbers:
                 out[pod.name] = max(numbers)
     return out

@@ -19,7 +19,6 @@ from quorate.diagnose.logged_problems import (
     logged_problems,
     state_of_pods,
 )
-from quorate.diagnose.server_software import PORTS, WITHOUT_DATA, runs_one_of
 from quorate.diagnose.steps import list_variables
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
@@ -28,6 +27,9 @@ from quorate.kube.suggestions import is_respelt
 from quorate.model.command import get, logs
 from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import log_of
+from quorate.software.configuration import says
+from quorate.software.entry import Server, catalogue
+from quorate.software.servers import WITHOUT_DATA, at_port, runs_one_of
 
 ID = "localhost-refused"
 TITLE = "It looks for a server in its own pod, where none listens"
@@ -45,7 +47,6 @@ EXPLAINS = (
 )
 
 VARIABLE = lazy_regex(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
-SOCKET = lazy_regex(r"(?P<mysql>mysqld?\.sock)|\.s\.PGSQL\.\d+")
 ADVERTISED = lazy_regex(r"advertis|announce", re.I)
 
 
@@ -54,8 +55,9 @@ def detect(case: Case) -> Hypothesis | None:
         if problem.message.kind == "refused" and LOCAL.match(problem.named("host").strip("[]")):
             # On the network of the node, localhost is the node.
             return None if uses_host_network(problem.first.pod) else _assess(case, problem)
-        if problem.message.kind == "refused" and (socket := SOCKET.search(problem.message.text)) is not None:
-            return _at_socket(case, problem, "mysql" if socket["mysql"] else "postgres")
+        for server in (entry.server for entry in catalogue().values() if problem.message.kind == "refused"):
+            if says(problem.message.text, server.socket):
+                return _at_socket(case, problem, server)
     return _by_settings(case)
 
 
@@ -67,7 +69,7 @@ def _by_settings(case: Case) -> Hypothesis | None:
     container = pods[0].container_spec()
     own = {p.number for p in declared_ports(pods[0].pod["spec"])}
     for call in calls_of(case.evidence, case.obj):
-        software = tuple(n for n, usual in PORTS.items() if usual == call.port and n not in WITHOUT_DATA)
+        software = tuple(name for name in at_port(call.port) if name not in WITHOUT_DATA)
         if (
             not call.is_local
             or call.host == "0.0.0.0"
@@ -89,11 +91,11 @@ def _by_settings(case: Case) -> Hypothesis | None:
     return None
 
 
-def _at_socket(case: Case, problem: LoggedProblem, software: str) -> Hypothesis | None:
+def _at_socket(case: Case, problem: LoggedProblem, server: Server) -> Hypothesis | None:
     """Without a host, and for MySQL also with the host localhost, a client looks for the socket of a server beside it."""
-    spec, port = problem.first.pod["spec"], str(PORTS[software])
-    service = _fitting(case, port, (software,))
-    if not service or len(spec["containers"]) > 1 or runs_one_of(spec["containers"][0], (software, "mariadb")):
+    spec, port = problem.first.pod["spec"], str(server.port)
+    service = _fitting(case, port, server.names)
+    if not service or len(spec["containers"]) > 1 or runs_one_of(spec["containers"][0], server.names):
         return None
     call = next((c for c in calls_of(case.evidence, case.obj) if c.is_local), None)
     place = f"{call.where} says {call.text}" if call is not None else "it is given no host"

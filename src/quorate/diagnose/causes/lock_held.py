@@ -28,7 +28,7 @@ from quorate.kube.pod import claim_names
 from quorate.model.command import get, logs
 from quorate.model.fix import Fix, Patch, Step, scale
 from quorate.model.pod_state import state_of
-from quorate.software.configuration import image_name, names_server
+from quorate.software.servers import entries_of
 
 ID = "lock-held"
 TITLE = "It waits for a lock that another process holds"
@@ -161,7 +161,7 @@ def _shared_data(case: Case) -> str:
     mounts = [
         m
         for c in spec.get("containers") or ()
-        if any(names_server(image_name(c), name) for name in ONE_PROCESS)
+        if any(entry.storage.second_server for entry in entries_of(c))
         for m in c.get("volumeMounts") or ()
         if m["name"] in claims and not m.get("readOnly") and not m.get("subPathExpr")
     ]
@@ -195,28 +195,6 @@ def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Hyp
     return assessment.finding(ID, "Its replicas share one data directory", sentence, objects=objects, advice=advice)
 
 
-ONE_PROCESS = (
-    "mysql",
-    "mariadb",
-    "percona",
-    "postgres",
-    "postgresql",
-    "postgis",
-    "timescaledb",
-    "mongo",
-    "mongodb",
-    "elasticsearch",
-    "opensearch",
-    "neo4j",
-    "influxdb",
-    "clickhouse",
-    "etcd",
-    "cassandra",
-    "rabbitmq",
-    "zookeeper",
-    "kafka",
-)
-"""Images of servers that lock their data directory, or damage it when two of them use it."""
 HOLDS = lazy_regex(
     r"holding the lock: (\d+)|(?:blocked|held|locked) by (?:process|pid|backend|thread|session|transaction) #?(\d+)",
     re.I,

@@ -38,6 +38,7 @@ from quorate.model.command import VALUE, describe, get
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart
 from quorate.model.operator_status import complaints
+from quorate.software.servers import by_name
 
 ID = "login-refused"
 TITLE = "A server refuses its login"
@@ -236,7 +237,8 @@ def _unseen_password(
     assessment.missing("no Secret with the password is named in its containers")
     summary = f"Correct the user and password that {case.label} is given"
     command, risk = log_command(case, problem), ""
-    if software in KEEP_PASSWORDS and not problem.message.phrase.advice:
+    entry = by_name().get(software.lower())
+    if entry is not None and "passwords" in entry.server.keeps and not problem.message.phrase.advice:
         sentence += f". Most often the volume of {software} still has the password of an earlier installation"
         summary = (
             f"{software} takes passwords from its settings only when it starts with an empty volume. If the Secret is newer than its claim, as "
@@ -254,8 +256,6 @@ def _unseen_password(
     )
 
 
-KEEP_PASSWORDS = ("PostgreSQL", "MySQL", "MongoDB", "RabbitMQ")
-"""Servers that keep the passwords of their users with their data."""
 KEPT = (
     "{who} has the same in {what}, but reads that only when it starts with an empty volume: if it was changed, put the old password back, "
     "or give the user the new one in {who}"

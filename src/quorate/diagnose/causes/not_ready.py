@@ -13,7 +13,7 @@ from quorate.diagnose.unready_servers import waiting
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, logs
+from quorate.model.command import describe, kubectl, logs
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import is_probed, log_of
 from quorate.model.unseen import is_from_text
@@ -150,10 +150,10 @@ def detect(case: Case) -> Hypothesis | None:
         describe("pod", pod.name, n=case.namespace),
     )
     if server is not None:
-        command = server.command.filled({"pod": pod.name, "namespace": case.namespace})
+        command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
         advice = advice_with_rollback(case, server.advice, command)
         return assessment.finding(
-            ID, server.title, f"{sentence}: {server.text}", objects=[p.label for p in pods], advice=advice
+            ID, server.title, f"{sentence}: {server.why}", objects=[p.label for p in pods], advice=advice
         )
     title = title if meaning is None else f"{meaning.text[0].upper()}{meaning.text[1:]}"
     return assessment.finding(ID, title, sentence, objects=[p.label for p in pods], advice=advice)

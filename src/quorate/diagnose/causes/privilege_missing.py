@@ -14,6 +14,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import kubectl, logs, placeholder
 from quorate.model.fix import Fix, ObjectRef
 from quorate.software.log_phrases import GENERAL
+from quorate.software.servers import by_name
 
 ID = "privilege-missing"
 TITLE = "A server has not granted its user a right"
@@ -32,23 +33,6 @@ EXPLAINS = (
     "requests-fail",
 )
 
-TOOLS = {
-    "PostgreSQL": (
-        """psql -U "${{POSTGRES_USER:-postgres}}" -d "${{POSTGRES_DB:-postgres}}" -c '\\dp'""",
-        "GRANT ... TO {user}",
-    ),
-    "MySQL": (
-        # Images of MariaDB have no mysql since version 11.
-        """$(command -v mysql || echo mariadb) -u root -p"${{MYSQL_ROOT_PASSWORD:-$MARIADB_ROOT_PASSWORD}}" """
-        """-e "SELECT User, Host FROM mysql.user; SHOW GRANTS FOR '{user}'\"""",
-        "GRANT ... TO {user}",
-    ),
-    "MongoDB": ("", "db.grantRolesToUser"),
-    "Redis": ('REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ACL LIST', "ACL SETUSER {user}"),
-    "Kafka": ("", "kafka-acls.sh --add, or KafkaUser with Strimzi"),
-    "RabbitMQ": ("rabbitmqctl list_user_permissions {user}", "rabbitmqctl set_permissions"),
-}
-"""By software: what shows the rights of users, and what grants them."""
 USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
 
 
@@ -74,15 +58,16 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: O
         assessment.supports(0.3, f"{client.label} calls {who}, which lets it in", who)
     right = f"the rights of user {user}" if user else "the rights of its user"
     sentence = f"{who} lets {client.label} in, but {right}{f' on {what}' if what else ''} do not suffice: {problem.message.text}"
-    show, grant = TOOLS.get(software, ("", ""))
+    entry = by_name().get(software.lower())
+    show, grant = (entry.clients.show_grants, entry.clients.grant) if entry is not None else ("", "")
     command = logs(problem.first.name, client.namespace, problem.container)
     pods = pods_of(client.evidence, server) if server is not None else []
     if pods and show and (user or "{user}" not in show):
         namespace, pod = pods[0]["metadata"]["namespace"], pods[0]["metadata"]["name"]
         # The name comes from a log, and a shell in the pod reads it.
-        script = show.format(user=user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user"))
+        script = show.replace("{user}", user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user"))
         command = kubectl("exec", pod, n=namespace).running("sh", "-c", script)
-    how = f" ({grant.format(user=user or 'its user')})" if grant else ""
+    how = f" ({grant})".replace("{user}", user or "its user") if grant else ""
     advice = Fix(
         f"Grant {f'user {user}' if user else 'its user'} the right in {who}{how}. "
         "Which rights it may have is for the owner of the data to decide",

@@ -8,7 +8,6 @@ from functools import lru_cache
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import all_callers_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -19,6 +18,7 @@ from quorate.model.fix import Fix
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, phrases_for
 from quorate.software.log_phrases import built_in_files
+from quorate.software.servers import runs_one_of
 
 ID = "requests-fail"
 TITLE = "The application answers with errors of its own"

@@ -13,7 +13,6 @@ from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.fixing.revisions import newest, undo_patch
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import MANY, STILL, LoggedProblem, assess_complaint, logged
-from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import TemplateChange, latest_changes
 from quorate.diagnose.volatile_data import volatile_place
@@ -26,6 +25,7 @@ from quorate.model.command import get, grep
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container
 from quorate.model.logs.messages import log_of, messages_of
+from quorate.software.servers import runs_one_of
 
 ID = "server-changed"
 TITLE = "A server was changed, and its clients no longer fit it"

@@ -4,10 +4,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.listening import ContainerPort, specs_behind
 from quorate.diagnose.connections.ports import ServicePort, add_complaints, forwarding, set_port
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.kube import Obj
 from quorate.model.fix import Fix, Patch
 from quorate.model.unseen import is_from_text
+from quorate.software.servers import at_port, runs_one_of
 
 ID = "service-protocol-wrong"
 TITLE = "A Service forwards another protocol than its pods speak"
@@ -87,7 +87,7 @@ def _undeclared(case: Case, port: ServicePort, ports: list[ServicePort]) -> Hypo
     """Find it where the pods declare no ports: by the software that they run, or by callers that do not get through over TCP."""
     if port.protocol == "TCP" or _is_meant(port, ports):
         return None
-    software = [n for n, usual in PORTS.items() if usual == port.target and n != "memcached"]
+    software = at_port(port.target, unless_speaks="udp")
     containers = [c for spec in specs_behind(case.evidence, case.obj) for c in spec.get("containers") or ()]
     assessment = Assessment()
     if is_known := any(runs_one_of(c, software) for c in containers):

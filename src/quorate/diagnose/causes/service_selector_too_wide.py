@@ -6,7 +6,6 @@ from quorate.diagnose.connections.ports import add_complaints, ports_of
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pods_with_labels import labels_of_pods
-from quorate.diagnose.server_software import has_data
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -15,6 +14,7 @@ from quorate.kube.selectors import of_labels
 from quorate.model.command import get
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
 from quorate.software.configuration import image_name
+from quorate.software.servers import has_data
 
 ID = "service-selector-too-wide"
 TITLE = "A Service selects the pods of another application, too"

@@ -15,13 +15,13 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.steps import doubled_size, expansion
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix, ObjectRef, Remedy
+from quorate.software.servers import runs_one_of
 
 Obj = dict[str, Any]
 

@@ -15,13 +15,14 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.server_software import runs_one_of
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.fix import Delete, Fix, Manual, patch_pod_spec
 from quorate.model.unseen import is_from_text
+from quorate.software.entry import Save, catalogue
+from quorate.software.servers import runs_one_of
 
 ID = "volume-permission"
 TITLE = "The application may not write to its volume"
@@ -37,8 +38,6 @@ EXPLAINS = (
 )
 
 _CHANGES_OWNER = lazy_regex(r"\bchown\b")
-IN_MEMORY = ("redis", "valkey", "keydb", "dragonfly")
-"""Servers whose newest data is only in memory."""
 
 
 def detect(case: Case) -> Hypothesis | None:
@@ -100,8 +99,8 @@ def detect(case: Case) -> Hypothesis | None:
         sentence += f". It is {kind}, where fsGroup has no effect"
         summary = f"Give the directory to {f'user {user}' if user is not None else 'the user of the application'} where its files are kept (chown), or by an init container that runs as root"
         advice = Fix(summary, (log_command(case, problem),), "others may use the same directory")
-    if problem.is_running and mount_path and runs_one_of(problem.spec, IN_MEMORY):
-        advice = _save_first(case, problem, mount_path, security.get("runAsUser"))
+    if problem.is_running and mount_path and (save := _how_to_save(problem.spec)) is not None:
+        advice = _save_first(case, problem, mount_path, security.get("runAsUser"), save)
     return assessment.finding(
         ID,
         title_of(problem, TITLE),
@@ -137,13 +136,19 @@ def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Hypot
     return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=advice)
 
 
-def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None) -> Fix:
+def _how_to_save(container: Obj) -> Save | None:
+    """Return how its server saves, if its newest data is only in memory."""
+    variables = {"", *(variable["name"] for variable in container.get("env") or ())}
+    ways = (
+        save for entry in catalogue().values() for save in entry.storage.save if runs_one_of(container, entry.images)
+    )
+    return next((save for save in ways if save.if_set in variables), None)
+
+
+def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None, save: Save) -> Fix:
     """Advise to save before any restart: the newest data is only in the memory of the server, which cannot save it when it stops."""
     pod, container = problem.first.name, problem.container
     owner = str(user) if user is not None else placeholder("user id of the server")
-    # Without its password Redis saves nothing, and redis-cli ends with 0 all the same.
-    has_password = any(v["name"] == "REDIS_PASSWORD" for v in problem.spec.get("env") or ())
-    client = ("sh", "-c", 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli "$@"', "-") if has_password else ("redis-cli",)
     in_pod = kubectl("exec", pod, n=case.namespace, c=container)
     debug = kubectl("debug", pod, n=case.namespace, image="busybox", target=container, profile="sysadmin")
     return Fix(
@@ -151,8 +156,8 @@ def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None)
         f"securityContext.fsGroup{f' to {user}' if user is not None else ''} in {case.label}, so that the volume stays writable",
         (
             Manual(debug.running("chown", "-R", owner, f"/proc/1/root{path}")),
-            Manual(in_pod.running(*client, "BGSAVE")),
-            in_pod.running(*client, "INFO", "persistence"),
+            Manual(in_pod.running(*save.run)),
+            in_pod.running(*save.check),
         ),
         "any restart before a save succeeds loses all that was written since the last one, also that by a change of its template",
     )

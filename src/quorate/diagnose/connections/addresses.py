@@ -6,33 +6,9 @@ from dataclasses import dataclass
 
 from quorate.diagnose.connections.settings import Setting
 from quorate.kube.lazy_regex import lazy_regex
-
-DEFAULT_PORTS = {
-    "http": 80,
-    "ws": 80,
-    "https": 443,
-    "wss": 443,
-    "redis": 6379,
-    "rediss": 6379,
-    "valkey": 6379,
-    "amqp": 5672,
-    "amqps": 5671,
-    "postgres": 5432,
-    "postgresql": 5432,
-    "mysql": 3306,
-    "mariadb": 3306,
-    "mongodb": 27017,
-    "nats": 4222,
-    "memcached": 11211,
-    "mqtt": 1883,
-    "ldap": 389,
-    "ldaps": 636,
-    "sqlserver": 1433,
-    "clickhouse": 9000,
-    "zookeeper": 2181,
-    "smtp": 25,
-}
-
+from quorate.software.configuration import one_of
+from quorate.software.entry import Catalogue, per_catalogue
+from quorate.software.servers import client_programs, usual_ports
 
 NO_HOSTS = frozenset(
     {
@@ -83,12 +59,13 @@ _CLIENTS = (
         rf"\b(?:nc|ncat|netcat|telnet)(?: +-[a-z]+(?: ?\d+)?)* +(?P<host>(?=[a-z]){_NAME}) +(?P<port>\d{{2,5}})\b"
     ),
     lazy_regex(rf"/dev/tcp/(?P<host>{_NAME})/(?P<port>\d{{2,5}})\b"),
-    lazy_regex(
-        r"\b(?:pg_isready|pg_dump|psql|mysql\w*|mariadb[\w-]*|redis-cli|valkey-cli|mongosh)\b[^;|&\n]*? (?:-h ?|--host[= ])"
-        rf"(?P<host>(?=[a-z]){_NAME})(?![\w$-])(?:[^;|&\n]*? (?:-[pP] |--port[= ])(?P<port>\d{{2,5}})\b)?"
-    ),
 )
-"""Programs with which scripts wait for a server."""
+"""Programs with which scripts wait for any server."""
+_HOST_OPTION = (
+    rf"[^;|&\n]*? (?:-h ?|--host[= ])(?P<host>(?=[a-z]){_NAME})(?![\w$-])"
+    r"(?:[^;|&\n]*? (?:-[pP] |--port[= ])(?P<port>\d{2,5})\b)?"
+)
+"""What follows the name of a database's client."""
 _FULL_NAMES = lazy_regex(r"(?:(?:[a-z0-9][a-z0-9-]*\.){2,3}svc(?:\.cluster\.local)?(?:[, ]+|$))+")
 """Names of Services and their pods, which are nothing else whatever their setting is called."""
 _VARIABLE = lazy_regex(r"set\s+\$")
@@ -131,13 +108,16 @@ NO_ADDRESS = frozenset({"image", "bind", "listen", "tag", "version", "time", "sc
 """Words of settings whose value is none although it looks like one, or is the own one."""
 
 
-_JOINED = lazy_regex(r"\b(pg|db|mysql|redis|mongo|smtp|ldap)(host|port)$", re.I)
-"""Keys without a mark between their words: PGHOST, dbport."""
+@per_catalogue
+def _joined(entries: Catalogue) -> re.Pattern[str]:
+    """Return a pattern for keys without a mark between their words: PGHOST, dbport."""
+    servers = one_of(name for entry in entries.values() for name in (*entry.server.names, *entry.server.abbreviations))
+    return re.compile(rf"\b(db|smtp|{servers})(host|port)$", re.I)
 
 
 def words_of(key: str) -> tuple[str, ...]:
     """Return the words of a key: ("cache", "host") for CACHE_HOST, cacheHost and cache.host."""
-    parts = re.sub(r"([a-z0-9])([A-Z])", r"\1_\2", _JOINED.sub(r"\1_\2", key))
+    parts = re.sub(r"([a-z0-9])([A-Z])", r"\1_\2", _joined().sub(r"\1_\2", key))
     return tuple(w for w in re.split(r"[^A-Za-z0-9]+", parts.lower()) if w)
 
 
@@ -184,7 +164,7 @@ def _paired(hosts: Sequence[Setting], ports: Sequence[Setting]) -> Iterator[tupl
 def _of(setting: Setting, words: tuple[str, ...], port: Setting | None) -> Iterator[Address]:
     text = setting.value[:LONGEST].replace("dns:///", "grpc://")
     found = False
-    for pattern in _CLIENTS if " " in text else ():
+    for pattern in (*_CLIENTS, re.compile(rf"\b{client_programs()}\b{_HOST_OPTION}")) if " " in text else ():
         for match in pattern.finditer(text):
             yield Address(match["host"].lower(), int(match["port"]) if match["port"] else None, setting)
     for url in _URL.finditer(text):
@@ -197,7 +177,7 @@ def _of(setting: Setting, words: tuple[str, ...], port: Setting | None) -> Itera
             if _SERVER.match(host):
                 found = True
                 is_part = "+srv" in url["scheme"] or _VARIABLE.match(text)
-                default = None if is_part else DEFAULT_PORTS.get(scheme)
+                default = None if is_part else usual_ports().get(scheme)
                 yield Address(host.lower(), int(number) if number else default, setting, implied=not number)
     if found:
         return

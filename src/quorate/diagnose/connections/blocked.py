@@ -30,7 +30,8 @@ from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
-from quorate.software.configuration import image_name, names_server
+from quorate.software.configuration import says
+from quorate.software.servers import entries_of
 
 Obj = dict[str, Any]
 
@@ -39,19 +40,6 @@ _OF_PEERS = lazy_regex(
     r"peer|gossip|raft|intra|inter|transport|cluster|bus|election|follower|quorum|controller|dist|repl|serf"
 )
 """Names of the ports on which members speak with each other."""
-_PEER_PORTS = {
-    "etcd": (2380,),
-    "zookeeper": (2888, 3888),
-    "cassandra": (7000,),
-    "scylla": (7000,),
-    "elasticsearch": (9300,),
-    "opensearch": (9300,),
-    "rabbitmq": (4369, 25672),
-    "nats": (6222,),
-    "consul": (8300, 8301),
-    "redis": (16379,),
-    "valkey": (16379,),
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,12 +131,12 @@ def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
 def _usual_peer_ports(evidence: Evidence, workload: Obj) -> Iterator[int]:
     """Yield the ports on which the members of known software speak with each other: charts often declare only that for clients."""
     containers = pod_spec(workload).get("containers") or ()
-    for software, numbers in _PEER_PORTS.items():
-        if any(names_server(image_name(c), software) for c in containers):
-            is_group = software not in ("redis", "valkey") or any(
-                "cluster" in s.key.lower() + s.value for s in settings_of(evidence, workload) if ".svc" not in s.value
-            )
-            yield from numbers if is_group else ()
+    for server in (entry.server for container in containers for entry in entries_of(container)):
+        pattern = server.peer_ports_if
+        if not pattern or any(
+            says(s.key + s.value, pattern) for s in settings_of(evidence, workload) if ".svc" not in s.value
+        ):
+            yield from server.peer_ports
 
 
 def _names_of_members(workload: Obj) -> str:

@@ -8,7 +8,6 @@ from quorate.diagnose.connections.calls import MAX_PODS, STILL, Call, configured
 from quorate.diagnose.connections.complaints import Complaint
 from quorate.diagnose.connections.listening import specs_behind
 from quorate.diagnose.connections.settings import containers_at_work
-from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
@@ -16,6 +15,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import LogMessage, log_of, messages_of
 from quorate.software.log_phrases import GENERAL, Phrase
+from quorate.software.servers import by_name, runs_one_of, usual_ports
 
 Obj = dict[str, Any]
 
@@ -49,7 +49,6 @@ GENERIC = frozenset(
 SHORTEST = 4
 ENDING = 2
 """So many letters may be others in the log: currency, currencies."""
-ALIKE = (("redis", "valkey"), ("mongo", "mongodb"), ("postgres", "postgresql"), ("mysql", "mariadb"))
 HINT = Phrase("refused", "", GENERAL)
 
 
@@ -107,7 +106,9 @@ def _words(evidence: Evidence, workload: Obj, call: Call) -> set[str]:
     specs = specs_behind(evidence, call.service) if call.service is not None else []
     containers = [c for spec in specs for c in spec.get("containers") or ()]
     words |= {
-        n for n in PORTS if n not in GENERIC and len(n) >= SHORTEST and any(runs_one_of(c, (n,)) for c in containers)
+        n
+        for n in usual_ports()
+        if n not in GENERIC and len(n) >= SHORTEST and any(runs_one_of(c, (n,)) for c in containers)
     }
-    words |= {n for names in ALIKE for n in names if words & {*names}}
+    words |= {name for word in words & by_name().keys() for name in by_name()[word].server.names}
     return {w[: max(SHORTEST, len(w) - ENDING)] if len(w) > SHORTEST + ENDING else w for w in words}

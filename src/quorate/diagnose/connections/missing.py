@@ -9,10 +9,10 @@ from quorate.diagnose.connections.calls import Call
 from quorate.diagnose.connections.listening import specs_behind
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
-from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
+from quorate.software.servers import WEB, runs_one_of, usual_ports
 
 Obj = dict[str, Any]
 
@@ -20,8 +20,6 @@ LIMITS = ("services", "count/services", "services.loadbalancers", "services.node
 MEMBERS_OF_RELEASE = 3
 SHORTEST = 4
 """Shorter names differ by a letter or two without a slip."""
-GENERAL = ("http", "https", "ws", "wss")
-"""Any software listens on their ports."""
 
 
 def full_quota(evidence: Evidence, namespace: str) -> Obj | None:
@@ -68,7 +66,7 @@ def fitting_service(evidence: Evidence, namespace: str, called: str, port: int |
     rating, service = max(ratings, key=lambda r: r[0], default=(0.0, None))
     if rating >= 0.75:
         return service
-    software = [n for n, usual in PORTS.items() if n in name or (port == usual and n not in GENERAL)]
+    software = [n for n, usual in usual_ports().items() if n in name or (port == usual and n not in WEB)]
     running = [s for s in with_port if software and _runs(evidence, s, software)]
     return running[0] if len(running) == 1 else None
 

@@ -9,6 +9,9 @@ from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step
 from quorate.model.unseen import UNNAMED
+from quorate.software.configuration import says
+from quorate.software.entry import catalogue
+from quorate.software.servers import client_programs
 
 NO_ANSWER = lazy_regex(
     r"server misbehaving|SERVFAIL|EAI_AGAIN|i/o timeout|temporary failure|try again|timed out|timeout", re.I
@@ -23,14 +26,9 @@ _OTHER_SYSTEM = lazy_regex(r"nodename nor servname|No such host is known", re.I)
 """How macOS and Windows say it, on which no pods run that ask for names of the cluster."""
 _OUTSIDE = lazy_regex(
     r"\bport-forward\b|\b(?:outside|external to)(?: of)?(?: the| my| our)?(?: k8s| kubernetes| k3s)? cluster\b|"
-    r"\bfrom (?:the )?outside\b|\bmy (?:local )?(?:laptop|machine|pc|mac)\b|"
-    r"^\W{0,4}(?:psql|mysql|mariadb|mongosh?|redis-cli|cqlsh)\b[^\n]*\$\(kubectl\b",
+    r"\bfrom (?:the )?outside\b|\bmy (?:local )?(?:laptop|machine|pc|mac)\b",
     re.I | re.M,
 )
-_CLIENT = lazy_regex(
-    r"\[(?:Producer|Consumer|AdminClient) clientId=|rdkafka#(?:producer|consumer)|\"logger\":\"kafkajs\"|\bKafkaJS\w*Error|<BrokerConnection (?:client|node)_id="
-)
-"""A client of Kafka, not a broker that calls another."""
 _MEMBER = lazy_regex(r"-\d+$")
 _NO_ADDRESS = lazy_regex(
     r"not find address|host not found|no such host|not known|ENOTFOUND|NXDOMAIN|unknown ?host|resolve", re.I
@@ -115,8 +113,12 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             (get("configmap", "coredns", n="kube-system", o="yaml"),),
             0.6,
         )
-    is_outside = bool(_OUTSIDE.search(evidence.text)) and (pod == UNNAMED or bool(_CLIENT.search(context)))
-    if is_outside and host.split(".")[0] == place[1] and not _CLIENT.search(context):
+    is_client = any(says(context, entry.clients.redirected) for entry in catalogue().values())
+    run_by_hand = rf"^\W{{0,4}}{client_programs()}\b.*\$\(kubectl\b"
+    is_outside = (pod == UNNAMED or is_client) and bool(
+        _OUTSIDE.search(evidence.text) or says(evidence.text, run_by_hand)
+    )
+    if is_outside and host.split(".")[0] == place[1] and not is_client:
         return Clue(
             "A client outside of the cluster calls a name that exists only within it",
             "names of Services have an address only for pods, and the client seems to run outside of the cluster",
@@ -125,7 +127,7 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             (get("service", place[1], n=place[0]),),
             0.4,
         )
-    if _OTHER_SYSTEM.search(log) or is_outside or (pod == UNNAMED and _CLIENT.search(context)):
+    if _OTHER_SYSTEM.search(log) or is_outside or (pod == UNNAMED and is_client):
         return Clue(
             "A client outside of the cluster is sent to an address within it",
             "it exists only within the cluster, and the client seems to be outside. A server such as Kafka tells its clients the address of each "

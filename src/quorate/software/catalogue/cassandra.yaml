@@ -6,6 +6,10 @@ recognise:
 settings:
   replication-factor:
     default: "3"
+server:
+  names: [cassandra]
+  port: 9042
+  peer-ports: [7000]
 replication:
   factor-setting: replication-factor
   zone-aware-if: (?:GossipingPropertyFile|Ec2|Ec2MultiRegion|GoogleCloud|Azure|RackInferring)Snitch|^CASSANDRA_RACK=
@@ -18,6 +22,10 @@ members:
   - after: lost disk
     do: "remove the old node, which the ring still expects: nodetool removenode, then nodetool repair"
     unless: replace_address|k8ssandra|cass-operator|scylla-operator
+storage:
+  second-server: writes
+clients:
+  programs: [cqlsh]
 health:
   probes:
   - read: nodetool|status

@@ -8,4 +8,7 @@ failover:
     stopped: [1, 10]
     killed: [5, 15]
     hung: [5, 15]
+health:
+  group-probes:
+  - read: \bceph (?:health|status)
 source: general knowledge

@@ -3,6 +3,10 @@ rank: 60
 leadership: separate
 recognise:
 - images: [clickhouse, clickhouse-server]
+server:
+  names: [clickhouse]
+  port: 9000
+  speaks: [http]
 replication:
   needed: one
   enable-with: replicated tables with ClickHouse Keeper

@@ -8,6 +8,9 @@ settings:
   raft-multiplier:
     read: raft_multiplier["']?\s*[:=]\s*"?(\d+)
     default: "5"
+server:
+  names: [consul]
+  peer-ports: [8300, 8301]
 failover:
   takes:
     stopped: {of: raft-multiplier, times: [1, 2]}
@@ -20,4 +23,10 @@ health:
   probes:
   - read: status/leader|operator raft
     tells: group
+  ready-as-replica: true
+  waiting:
+    title: Consul probably has no leader
+    why: a server of Consul becomes ready once its group has a leader
+    advice: Look whether a majority of the servers runs, and whether they find each other (ports 8300 and 8301)
+    check: [consul, members]
 source: documented (Server Performance)

@@ -16,6 +16,12 @@ settings:
   check-retries:
     read: fault_detection\.follower_check\.retry_count\s*[=:]\s*"?(\d+)
     default: "3"
+server:
+  names: [elasticsearch]
+  port: 9200
+  speaks: [http]
+  peer-ports: [9300]
+  metrics: {elasticsearch: elasticsearch-exporter, es: Elasticsearch's exporter plugin}
 replication:
   needed: one
   factor-setting: copies
@@ -43,4 +49,7 @@ health:
     tells: group
   - read: _cluster/health|healthcheck|green
     tells: member
+  group-probes:
+  - read: _cluster/health(?!\S*local=true).*(?:green|yellow)
+    instead: /_cluster/health?local=true
 source: documented (Elasticsearch 8.17, fault detection); one copy beside the primary is the default

@@ -9,6 +9,9 @@ settings:
     read: (?:--election-timeout|ETCD_ELECTION_TIMEOUT)[= "]+(\d+)
     default: 1s
     unit: ms
+server:
+  names: [etcd]
+  peer-ports: [2380]
 replication:
   enable-with: three members that form a group (--initial-cluster)
 failover:
@@ -33,6 +36,10 @@ health:
     tells: process
   - read: health|readyz|etcdctl|healthcheck
     tells: group
+  ready-as-replica: true
+  group-probes:
+  - read: endpoint (?:health|status).*--cluster
+    instead: etcdctl endpoint health without --cluster
 source: measured with etcd 3.6.8
 measured:
   stopped: [0.05, 0.27]

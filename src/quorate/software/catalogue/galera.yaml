@@ -16,6 +16,8 @@ settings:
     read: evs\.suspect_timeout\s*=\s*(\w+)
     default: 5s
     unit: s
+server:
+  peer-ports: [4444, 4567, 4568]
 failover:
   all-vote: true
   takes:
@@ -34,6 +36,14 @@ members:
   - after: full stop
     do: "start the member first whose grastate.dat says safe_to_bootstrap: 1, as a new cluster; if none does, the one with the highest position that mysqld --wsrep-recover prints"
     unless: safe_to_bootstrap|--wsrep-new-cluster|wsrep_cluster_address=["']?gcomm://["']?(?:\s|$)|^MARIADB_GALERA_CLUSTER_\w+=
+  bootstrap:
+    position: (?:Recovered position|Found saved state|seqno\)?)\W+(?:[0-9a-f-]{36}:)?(-?\d+)
+    unreached: failed to open gcomm backend connection
+    newest: the highest seqno in grastate.dat of each claim, or by --wsrep-recover if that is -1
+    start: >-
+      On that one set safe_to_bootstrap: 1 in grastate.dat, and start it as a new cluster: with Bitnami's chart by
+      galera.bootstrap.forceBootstrap, forceSafeToBootstrap and bootstrapFromNode; with Percona's operator by the signal that its log
+      names. Then take these settings back
 health:
   probes:
   - read: wsrep_(?:ready|cluster_status|local_state)|\bmysql\b.*\bselect\b|readiness-check

@@ -5,4 +5,6 @@ recognise:
 replication:
   needed: one
   enable-with: InfluxDB Enterprise, or writes to two servers
+storage:
+  second-server: refuses
 source: general knowledge

@@ -15,6 +15,11 @@ settings:
   min-insync-replicas:
     read: (?:^|_)min[._]insync[._]replicas\s*[=:]\s*(\d+)
     default: "1"
+server:
+  names: [kafka]
+  port: 9092
+  keeps: [messages]
+  metrics: {kafka: Kafka's exporter}
 replication:
   needed: one
   needed-setting: min-insync-replicas
@@ -33,6 +38,14 @@ members:
   no-vote-if: ^\s*process\.roles\s*=\s*broker\s*$|^KAFKA_(?:CFG_)?PROCESS_ROLES=broker$
 storage:
   second-server: refuses
+clients:
+  grant: kafka-acls.sh --add, or KafkaUser with Strimzi
+  redirected: '\[(?:Producer|Consumer|AdminClient) clientId=|rdkafka#(?:producer|consumer)|"logger":"kafkajs"|\bKafkaJS\w*Error|<BrokerConnection (?:client|node)_id='
+  errors:
+    refused: '[AdminClient clientId=adminclient-1] Connection to node -1 ({host}/{address}:{port}) could not be established. Node may not be available.'
+    unresolved: 'Couldn''t resolve server {host}:{port} from bootstrap.servers as DNS resolution failed for {host}'
+    timeout: '[AdminClient clientId=adminclient-1] Connection to node -1 ({host}/{address}:{port}) could not be established. Node may not be available.'
+    dns-timeout: 'Couldn''t resolve server {host}:{port} from bootstrap.servers as DNS resolution failed for {host}'
 health:
   probes:
   - read: kafka_readiness
@@ -41,4 +54,7 @@ health:
   - read: ^port (?!.*(?:controller|9093))
     where: process[._]roles\s*=\s*(?:broker\s*,\s*controller|controller\s*,\s*broker)
     tells: joined
+  ready-as-replica: true
+  group-probes:
+  - read: under-replicated-partitions
 source: documented (Kafka 4.3); a planned stop is from general knowledge

@@ -3,6 +3,10 @@ leadership: separate
 recognise:
 - images: [memcached]
 - text: ^memcached\b
+server:
+  names: [memcached]
+  port: 11211
+  speaks: [udp]
 replication:
   needed: one
 members:

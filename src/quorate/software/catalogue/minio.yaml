@@ -8,4 +8,7 @@ health:
   probes:
   - read: health/cluster
     tells: group
+  group-probes:
+  - read: /minio/health/cluster
+    instead: /minio/health/ready
 source: documented (docs/distributed); with more than ten members, or parity of one's own, more of them must serve than a majority

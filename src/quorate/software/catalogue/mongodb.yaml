@@ -10,6 +10,13 @@ settings:
     read: electionTimeoutMillis["']?\s*[:=]\s*(\d+)
     default: 10s
     unit: ms
+server:
+  names: [mongodb, mongo]
+  port: 27017
+  programs: [mongod]
+  database-variable: (^|_)(MONGODB|MONGO_INITDB)_DATABASE$
+  keeps: [passwords]
+  metrics: {mongodb: mongodb-exporter}
 failover:
   takes:
     stopped: [0, 2]
@@ -21,10 +28,20 @@ members:
   grows: true
 storage:
   second-server: refuses
+clients:
+  programs: [mongosh, mongo]
+  dump-programs: [mongodump]
+  grant: db.grantRolesToUser
+  errors:
+    refused: 'MongoServerSelectionError: connect ECONNREFUSED {address}:{port}'
+    unresolved: 'MongoServerSelectionError: getaddrinfo ENOTFOUND {host}'
+    timeout: 'MongoServerSelectionError: connect ETIMEDOUT {address}:{port}'
+    dns-timeout: 'MongoServerSelectionError: getaddrinfo EAI_AGAIN {host}'
 health:
   probes:
   - read: hello|isMaster|ismaster|rs\.status|readiness-?probe
     tells: member
   - read: mongo
     tells: process
+  ready-as-replica: true
 source: documented (MongoDB manual 8.3); a planned stop is from general knowledge

@@ -7,6 +7,11 @@ recognise:
 settings:
   copies:
     default: "3"
+server:
+  names: [nats]
+  port: 4222
+  peer-ports: [6222]
+  keeps: [messages]
 replication:
   factor-setting: copies
 failover:

@@ -3,6 +3,10 @@ leadership: shared
 recognise:
 - images: [openldap, docker-openldap]
   text: ^LDAP_REPLICATION=["']?true|mirror_?mode|multi_?provider|\bsyncrepl\b
+server:
+  names: [ldap]
+  port: 389
+  schemes: {ldaps: 636}
 replication:
   needed: one
   synchronous: false

@@ -27,6 +27,8 @@ failover:
   recovery-takes: [2, 11]
   resumes: true
   stale-leader: [0.8, 3.5]
+  # Its objects SCOPE-sync and SCOPE-failover name a leader too, but only the lock is renewed.
+  lock: {holder: leader, renewed: renewTime, seconds: ttl}
 members:
   groups-by: (?:PATRONI_SCOPE|SCOPE)=([\w.-]+)|^scope:\s*([\w.-]+)
   any-name: true
@@ -38,6 +40,7 @@ health:
     tells: leader
   - read: /(?:readiness|health|replica|liveness)
     tells: member
+  ready-as-replica: true
 source: measured with Patroni 4.1.5, PostgreSQL 15.18 and etcd
 measured:
   stopped: [2.6, 2.9]

@@ -4,6 +4,9 @@ leadership: separate
 recognise:
 - images: [pulsar, pulsar-all]
 depends-on: [bookkeeper]
+server:
+  names: [pulsar]
+  keeps: [messages]
 replication:
   needed: one
 failover:

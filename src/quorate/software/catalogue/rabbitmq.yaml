@@ -8,6 +8,14 @@ settings:
   copies:
     read: quorum_(?:queue\.initial_)?cluster_size\D{1,4}(\d+)
     default: "3"
+server:
+  names: [rabbitmq]
+  port: 5672
+  schemes: {amqp: 5672, amqps: 5671}
+  peer-ports: [4369, 25672]
+  database-variable: (^|_)DEFAULT_VHOST$
+  keeps: [passwords, messages]
+  metrics: {rabbitmq: RabbitMQ}
 replication:
   factor-setting: copies
   enable-with: three members that find each other (cluster_formation.peer_discovery_backend)
@@ -23,10 +31,21 @@ members:
   grows-if: cluster_formation|peer_discovery|join_cluster|^(?:K8S_SERVICE_NAME|AUTOCLUSTER\w*|RABBITMQ_CLUSTER\w*)=
 storage:
   host-data-unless: ^RABBITMQ_NODENAME=[^$]+$
+clients:
+  show-grants: rabbitmqctl list_user_permissions {user}
+  grant: rabbitmqctl set_permissions
+  errors:
+    refused: 'Error: connect ECONNREFUSED {address}:{port}'
+    unresolved: 'Error: getaddrinfo ENOTFOUND {host}'
+    timeout: 'Error: connect ETIMEDOUT {address}:{port}'
+    dns-timeout: 'Error: getaddrinfo EAI_AGAIN {host}'
 health:
   probes:
   - read: check_if_node_is_quorum_critical
     tells: group
+  group-probes:
+  - read: check_alarms|health/checks/alarms|quorum.critical
+    instead: rabbitmq-diagnostics check_running
 assumes: quorum queues; classic ones live on one member and are away with it (--set copies=1)
 known-if: (?:default_queue_type|x-queue-type)["']?\s*[=:]\s*["']?(?:quorum|rabbit_quorum_queue)|ha-mode
 source: measured with RabbitMQ 3.10.8; three copies are documented

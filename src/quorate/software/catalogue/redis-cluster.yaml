@@ -49,6 +49,8 @@ health:
   probes:
   - read: cluster_state|cluster info
     tells: group
+  group-probes:
+  - {read: 'cluster_state:ok'}
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
 measured:
   stopped: [18, 22]

@@ -5,6 +5,8 @@ recognise:
 - images: [redis-sentinel, valkey-sentinel]
 - images: [redis, valkey, keydb, redict]
   text: ^StatefulSet \S*sentinel\S* of \S+(?:\s\S*exporter\S*)*$
+server:
+  names: [sentinel]
 members:
   groups-by: sentinel monitor (\S+)
   any-name: true

@@ -4,6 +4,13 @@ leadership: separate
 recognise:
 - images: [redis, valkey, keydb, dragonfly, redict]
 - text: \b(?:redis|valkey|keydb)-server\b
+server:
+  names: [redis, valkey]
+  port: 6379
+  schemes: {rediss: 6379, valkeys: 6379}
+  peer-ports: [16379]
+  peer-ports-if: cluster
+  metrics: {redis: redis-exporter}
 replication:
   needed: one
   enable-with: Redis with Sentinel, or Redis Cluster
@@ -14,8 +21,25 @@ storage:
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
   second-server: writes
+  save:
+  # Without its password Redis saves nothing, and redis-cli ends with 0 all the same.
+  - if-set: REDIS_PASSWORD
+    run: [sh, -c, 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli "$@"', "-", BGSAVE]
+    check: [sh, -c, 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli "$@"', "-", INFO, persistence]
+  - run: [redis-cli, BGSAVE]
+    check: [redis-cli, INFO, persistence]
+clients:
+  programs: [redis-cli, valkey-cli]
+  show-grants: REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ACL LIST
+  grant: ACL SETUSER {user}
+  errors:
+    refused: 'Could not connect to Redis at {host}:{port}: Connection refused'
+    unresolved: 'Could not connect to Redis at {host}:{port}: Name or service not known'
+    timeout: 'Could not connect to Redis at {host}:{port}: Connection timed out'
+    dns-timeout: 'Could not connect to Redis at {host}:{port}: Temporary failure in name resolution'
 health:
   probes:
   - read: ping
     tells: process
+  ready-as-replica: true
 source: start measured with Redis 7.0.15; the snapshot after 300 s is documented

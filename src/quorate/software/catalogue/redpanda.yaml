@@ -6,6 +6,9 @@ settings:
   replication-factor:
     read: default_topic_replications?["']?\s*:\s*"?(\d+)
     default: "1"
+server:
+  names: [redpanda]
+  keeps: [messages]
 replication:
   factor-setting: replication-factor
   zone-aware-if: enable_rack_awareness["']?\s*:\s*true
@@ -17,4 +20,8 @@ failover:
     hung: [1.5, 3]
 members:
   grows: true
+health:
+  group-probes:
+  - read: rpk cluster health
+    instead: /v1/status/ready of its admin API
 source: general knowledge

@@ -8,11 +8,14 @@ settings:
   multiplier:
     read: performance_multiplier["']?\s*[=:]\s*"?(\d+)
     default: "5"
+server:
+  names: [vault]
 failover:
   takes:
     stopped: {of: multiplier, times: [1, 3]}
     killed: {of: multiplier, times: [1, 3]}
     hung: {of: multiplier, times: [1, 3]}
+  leader-labels: {vault-active: "true"}
 members:
   grows: true
   manual-steps:
@@ -24,4 +27,11 @@ health:
   probes:
   - read: vault status|bao status|/sys/health
     tells: member
+  waiting:
+    title: Vault is probably sealed
+    why: Vault becomes ready once it is unsealed, and after every start it is sealed again
+    advice: >-
+      Ask each member whether it is sealed. Unseal it with as many keys as it asks for (vault operator unseal), after every start; a key
+      service of the cloud can do so by itself (auto-unseal). Only a Vault that never had data is initialised, once
+    check: [vault, status]
 source: documented (Vault, Integrated Storage); the upper limits are from general knowledge

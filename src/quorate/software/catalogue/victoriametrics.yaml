@@ -8,6 +8,9 @@ recognise:
 settings:
   copies:
     default: "1"
+server:
+  names: [victoria]
+  metrics: {vm: VictoriaMetrics}
 replication:
   needed: one
   factor-setting: copies

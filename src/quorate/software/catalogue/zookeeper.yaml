@@ -19,6 +19,12 @@ settings:
   sync-limit:
     read: (?:sync_?limit)[=:" ]+(\d+)
     default: "5"
+server:
+  names: [zookeeper]
+  port: 2181
+  peer-ports: [2888, 3888]
+  keeps: [cluster ids]
+  metrics: {zk: ZooKeeper's exporter}
 failover:
   takes:
     stopped: [0.8, 1.3]
@@ -33,6 +39,7 @@ health:
   probes:
   - read: \b(?:srvr|stat|mntr)\b|zkServer\.sh status
     tells: group
+  ready-as-replica: true
 source: measured with ZooKeeper 3.8.0
 measured:
   stopped: [0.8, 1.3]

@@ -8,6 +8,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
 from quorate.model.operator_status import complaints
 from quorate.model.unseen import CLIENT, OF_NO_POD, UNNAMED
+from quorate.software.servers import client_programs
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.content import (
     Pasted,
@@ -165,8 +166,7 @@ _CLIENT = lazy_regex(
 )
 """What kubectl and Helm print, and no container."""
 _BY_HAND = lazy_regex(
-    r"^(?:psql|pg_dump|pg_restore|createdb|mysql|mariadb|mysqldump|cqlsh|redis-cli|valkey-cli): (?:error|could not|\[?Error)"
-    r"|^ERROR \d{4} \([0-9A-Z]{5}\)(?: at line \d+)?: |^Could not connect to (?:Redis|Valkey) at "
+    r"^ERROR \d{4} \([0-9A-Z]{5}\)(?: at line \d+)?: |^Could not connect to (?:Redis|Valkey) at "
     r"|^Connection error: \('Unable to connect",
     re.M,
 )
@@ -249,7 +249,8 @@ def take_loose_log(found: list[Block], out: Pasted, *, alone: bool) -> None:
     if pod is None and made_from is not None:
         pod = pod_of_custom_resource(made_from)
         out.objects.append(pod)
-    is_by_hand = not is_sentence and _BY_HAND.search(text) is not None
+    of_program = rf"^{client_programs()}: (?:error|could not|\[?Error)"
+    is_by_hand = not is_sentence and bool(_BY_HAND.search(text) or re.search(of_program, text, re.M))
     if (
         pod is None
         and alone

@@ -7,6 +7,7 @@ from difflib import get_close_matches
 
 from quorate.monitoring.promql import Selector
 from quorate.rehearse.alerts.sampling import JOB, KUBELET_JOB, UP, known_metrics
+from quorate.software.entry import catalogue
 from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import accepts, series_labels
@@ -34,13 +35,6 @@ EXPORTERS = {
     "alertmanager_": "Alertmanager",
     "grafana_": "Grafana",
     "probe_": "blackbox-exporter",
-    "pg_": "postgres-exporter",
-    "mysql_": "mysqld-exporter",
-    "redis_": "redis-exporter",
-    "kafka_": "Kafka's exporter",
-    "rabbitmq_": "RabbitMQ",
-    "mongodb_": "mongodb-exporter",
-    "elasticsearch_": "elasticsearch-exporter",
     "ALERTS": "other alerts",
 }
 """Prefix of a metric -> where it is from. The longest prefix counts."""
@@ -54,8 +48,9 @@ def available() -> frozenset[str]:
 def exporter_of(metric: str) -> str:
     if ":" in metric:
         return "a recording rule that was not given"
-    prefix = max((p for p in EXPORTERS if metric.startswith(p)), key=len, default=None)
-    return EXPORTERS[prefix] if prefix else "another exporter"
+    exporters = {f"{word}_": who for e in catalogue().values() for word, who in e.server.metrics.items()} | EXPORTERS
+    prefix = max((p for p in exporters if metric.startswith(p)), key=len, default=None)
+    return exporters[prefix] if prefix else "another exporter"
 
 
 def jobs_of(rules: Iterable[AlertRule]) -> dict[str, str]:

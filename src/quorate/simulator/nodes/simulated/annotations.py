@@ -48,7 +48,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.times import parse_duration, parse_time
-from quorate.simulator.nodes.simulated.clients import WORDS, Call, parse_calls
+from quorate.simulator.nodes.simulated.clients import Call, parse_calls, words_of
 
 PREFIX = "sim.quorate.dev/"
 KILLED_AT = PREFIX + "killed-at"
@@ -152,7 +152,7 @@ def _behaviour(values: dict[str, str]) -> Behaviour:
         pull_after=_duration(values.get("pull-after")) or 0,
         init_after=_duration(values.get("init-after")) or 0,
         calls=parse_calls(values.get("calls", ""), values.get("client", "")),
-        client=values["client"] if values.get("client") in WORDS else "go",
+        client=values["client"] if words_of(values.get("client", "")) else "go",
         on_failed_call=values.get("on-failed-call", "log"),
         architecture=values.get("architecture", ""),
     )

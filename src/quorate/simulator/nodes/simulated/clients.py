@@ -1,39 +1,21 @@
 """What the clients of databases, brokers and web servers log when they cannot connect, word for word."""
 
+import re
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Literal
 from urllib.parse import urlsplit
 
-CallFailure = Literal["refused", "unresolved", "timeout", "dns-timeout"]
-"""Nothing listens there; the name does not exist; no answer; no answer of the DNS server."""
+from quorate.software.entry import CallFailure
+from quorate.software.servers import by_name, usual_ports
 
-_NODE = {
-    "refused": "Error: connect ECONNREFUSED {address}:{port}",
-    "unresolved": "Error: getaddrinfo ENOTFOUND {host}",
-    "timeout": "Error: connect ETIMEDOUT {address}:{port}",
-    "dns-timeout": "Error: getaddrinfo EAI_AGAIN {host}",
-}
-_LIBC = {
-    "refused": "Connection refused",
-    "unresolved": "Name or service not known",
-    "timeout": "Connection timed out",
-    "dns-timeout": "Temporary failure in name resolution",
-}
-_GO = {
+_GO: dict[CallFailure, str] = {
     "refused": "dial tcp {address}:{port}: connect: connection refused",
     "unresolved": "dial tcp: lookup {host} on {dns}:53: no such host",
     "timeout": "dial tcp {address}:{port}: i/o timeout",
     "dns-timeout": "dial tcp: lookup {host}: i/o timeout",
 }
-_POSTGRES = 'connection to server at "{host}" ({address}), port {port} failed: '
-_POSTGRES_NAME = 'could not translate host name "{host}" to address: '
-_KAFKA = (
-    "[AdminClient clientId=adminclient-1] Connection to node -1 ({host}/{address}:{port}) could not be established. "
-    "Node may not be available."
-)
-_KAFKA_NAME = "Couldn't resolve server {host}:{port} from bootstrap.servers as DNS resolution failed for {host}"
 
-WORDS: dict[str, dict[str, str]] = {
+WORDS: dict[str, dict[CallFailure, str]] = {
     "go": _GO,
     "http": {kind: f'Get "{{url}}": {text}' for kind, text in _GO.items()},
     "java": {
@@ -42,44 +24,33 @@ WORDS: dict[str, dict[str, str]] = {
         "timeout": "java.net.SocketTimeoutException: Connect timed out",
         "dns-timeout": "java.net.UnknownHostException: {host}: Temporary failure in name resolution",
     },
-    "node": _NODE,
+    "node": {
+        "refused": "Error: connect ECONNREFUSED {address}:{port}",
+        "unresolved": "Error: getaddrinfo ENOTFOUND {host}",
+        "timeout": "Error: connect ETIMEDOUT {address}:{port}",
+        "dns-timeout": "Error: getaddrinfo EAI_AGAIN {host}",
+    },
     "python": {
         "refused": "ConnectionRefusedError: [Errno 111] Connection refused",
         "unresolved": "socket.gaierror: [Errno -2] Name or service not known",
         "timeout": "TimeoutError: [Errno 110] Connection timed out",
         "dns-timeout": "socket.gaierror: [Errno -3] Temporary failure in name resolution",
     },
-    "postgresql": {
-        kind: (_POSTGRES if kind in ("refused", "timeout") else _POSTGRES_NAME) + text for kind, text in _LIBC.items()
-    },
-    "mysql": {
-        "refused": "ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port}' (111)",
-        "unresolved": "ERROR 2005 (HY000): Unknown MySQL server host '{host}' (-2)",
-        "timeout": "ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port}' (110)",
-        "dns-timeout": "ERROR 2005 (HY000): Unknown MySQL server host '{host}' (-3)",
-    },
-    "redis": {kind: f"Could not connect to Redis at {{host}}:{{port}}: {text}" for kind, text in _LIBC.items()},
-    "mongodb": {kind: text.replace("Error:", "MongoServerSelectionError:") for kind, text in _NODE.items()},
-    "amqp": _NODE,
-    "kafka": {"refused": _KAFKA, "unresolved": _KAFKA_NAME, "timeout": _KAFKA, "dns-timeout": _KAFKA_NAME},
 }
-"""By client: the scheme of the URL, or a language."""
-PORTS = {
-    "http": 80,
-    "https": 443,
-    "postgresql": 5432,
-    "mysql": 3306,
-    "redis": 6379,
-    "mongodb": 27017,
-    "amqp": 5672,
-    "kafka": 9092,
-}
-_ALIASES = {"postgres": "postgresql", "https": "http", "rediss": "redis", "amqps": "amqp", "tcp": "go", "udp": "go"}
+"""By language, or by the scheme of a URL. The clients of databases and brokers have their words in the catalogue."""
+WORDS["https"] = WORDS["http"]
+
+
+def words_of(client: str) -> Mapping[CallFailure, str]:
+    """Return the messages of a client; none if it is not known."""
+    if client in WORDS or client in ("", "tcp", "udp"):
+        return WORDS.get(client, {})
+    return by_name()[client].clients.errors if client in by_name() else {}
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """A connection that a container opens. `client` is a key of WORDS."""
+    """A connection that a container opens. `client` is one that `words_of` knows."""
 
     url: str
     host: str
@@ -89,8 +60,9 @@ class Call:
 
     def error(self, kind: CallFailure, address: str, dns: str) -> str:
         """Return the client's message. `address` is the one that it has tried, `dns` the one of the DNS server."""
-        text = WORDS[self.client][kind]
-        return text.format(url=self.url, host=self.host, port=self.port, address=address, dns=dns)
+        text = words_of(self.client).get(kind) or _GO[kind]
+        values = {"url": self.url, "host": self.host, "port": str(self.port), "address": address, "dns": dns}
+        return re.sub(r"\{(\w+)\}", lambda found: values.get(found[1], found[0]), text)
 
 
 def parse_calls(text: str, client: str = "") -> tuple[Call, ...]:
@@ -101,12 +73,11 @@ def parse_calls(text: str, client: str = "") -> tuple[Call, ...]:
 
 def _parse(text: str, client: str) -> Call | None:
     url = urlsplit(text if "://" in text else f"tcp://{text}")
-    scheme = _ALIASES.get(url.scheme, url.scheme)
     try:
-        port = url.port or PORTS.get(url.scheme) or PORTS.get(scheme)
+        port = url.port or usual_ports().get(url.scheme)
     except ValueError:
         return None
     if not url.hostname or not port:
         return None
-    words = client if client in WORDS else scheme if scheme in WORDS else "go"
+    words = next(filter(words_of, (client, url.scheme)), "go")
     return Call(text, url.hostname, port, words, "UDP" if url.scheme == "udp" else "TCP")

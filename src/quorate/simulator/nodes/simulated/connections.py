@@ -15,9 +15,10 @@ from quorate.kube.pod import is_finished, is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
-from quorate.simulator.nodes.simulated.clients import Call, CallFailure
+from quorate.simulator.nodes.simulated.clients import Call
 from quorate.simulator.nodes.simulated.lifecycle import Container, FailedCall
 from quorate.simulator.nodes.simulated.sync import SyncContext
+from quorate.software.entry import CallFailure
 
 SLICES = "endpointslices.discovery.k8s.io"
 SERVICE_NAME = "kubernetes.io/service-name"
