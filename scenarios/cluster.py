@@ -208,7 +208,7 @@ def new_cluster(seed: int, leases: bool = False) -> ScenarioCluster:
 @lru_cache(maxsize=8)
 def _started(seed: int, leases: bool) -> Checkpoint[ScenarioCluster]:
     cluster = ScenarioCluster(seed, leases=leases)
-    return cluster.world.checkpoint(cluster, cluster.style)
+    return Checkpoint(cluster)
 
 
 def _template(name: str, annotations: dict[str, str], container: Obj, pod: Obj) -> Obj:
