@@ -66,7 +66,7 @@ accuracy: in 300 seeded worlds with 424 faults, the right cause was first in 100
 334 healthy workloads, 100.0 % had no finding.
 
 The confidence in a cause depends on the evidence for it, the evidence against it, and the evidence that could not be read
-([finding.py](../src/quorate/diagnose/hypothesis.py)). The examples are from the recorded dumps.
+([hypothesis.py](../src/quorate/diagnose/hypothesis.py)). The examples are from the recorded dumps.
 
 """
 

@@ -62,7 +62,7 @@ def test_no_command_restarts_members_without_a_probe_or_volumes_or_a_member_to_s
     volatile = members(container=PROBED)
     del volatile["spec"]["volumeClaimTemplates"]
     pair = members(2, container=PROBED)
-    for obj, why in ((members(), "add a readiness probe"), (volatile, "loses its data"), (pair, "stops writes")):
+    for obj, why in ((members(), "add a readiness probe"), (volatile, "loses its data"), (pair, "its majority is 2")):
         text = printed_fix(running(obj, nodes("aaa"), "012"[: obj["spec"]["replicas"]]))
         assert why in text and "podAntiAffinity" in text and "kubectl patch" not in text
 

@@ -10,7 +10,7 @@ from quorate.model.kubectl import shell_lines
     ("image", "words"),
     [
         ("123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1", "AmazonEC2ContainerRegistryReadOnly"),
-        ("ledger.azurecr.io/web:1", "--attach-acr ledger"),
+        ("ledger.azurecr.io/web:1", "--attach-acr=ledger"),
         ("europe-west1-docker.pkg.dev/ledger-prod/apps/web:1", "add-iam-policy-binding ledger-prod"),
         ("eu.gcr.io/ledger-prod/web:1", "add-iam-policy-binding ledger-prod"),
     ],

@@ -9,6 +9,7 @@ from quorate.diagnose.experiments import experiments_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect
+from quorate.model.fix import ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -117,8 +118,8 @@ def test_running(objects: list[Obj], expected: list[str]) -> None:
 
 def test_the_fault_of_a_route_is_taken_out() -> None:
     (experiment,) = running(*routes())
-    patch = '[{"op": "remove", "path": "/spec/http/0/fault"}]'
-    assert experiment.end[1] == f"kubectl patch virtualservice/cart -n shop --type=json -p '{patch}'"
+    patch = [{"op": "remove", "path": "/spec/http/0/fault"}]
+    assert experiment.end[1] == Patch(ObjectRef("VirtualService", "shop", "cart"), patch, "json")
 
 
 STARTED = '2026-03-01T11:40:00Z level=info msg="starting up" dryRun={} interval=10m0s'

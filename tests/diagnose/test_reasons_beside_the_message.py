@@ -60,7 +60,7 @@ def test_a_rule_split_in_two(tmp_path: Path, is_so: bool) -> None:
     cluster.add("Ingress", "door", {"rules": [{"host": "a.example"}, http if is_so else {"host": "b.example", **http}]})
     finding = cluster.first(tmp_path, "ingress/door")
     assert (
-        finding is not None and '"/spec/rules/1/host", "value": "a.example"' in shell_lines(finding.advice.steps)[0]
+        finding is not None and '"/spec/rules/1/host","value":"a.example"' in shell_lines(finding.advice.steps)[0]
     ) is is_so
 
 
@@ -104,7 +104,7 @@ def test_a_variable_of_a_container_that_is_not_there(tmp_path: Path) -> None:
         cluster.members("db", runs(env=env))[0], waits("CreateContainerConfigError", "container old not found")
     )
     change, deletion = shell_lines(found(cluster, tmp_path).advice.steps)
-    assert 'env/0/valueFrom/resourceFieldRef/containerName", "value": "main"' in change
+    assert 'env/0/valueFrom/resourceFieldRef/containerName","value":"main"' in change
     assert deletion == "kubectl delete pod db-0 -n shop"
 
 

@@ -24,10 +24,13 @@ CASES = Path(__file__).parent / "cases"
             'csi-smb-node -n kube-system -p \'{"spec":{"template":{"spec":{"nodeSelector":{"pool":null}}}}}',
         ),
         ("tokens-of-a-ring-changed", """configmap ring -n orbit -p '{"data":{"CASSANDRA_NUM_TOKENS":"256"}}'"""),
-        ("members-named-under-another-service", "sed 's/serviceName: blocks$/serviceName: blocks-headless/'"),
+        (
+            "members-named-under-another-service",
+            """'{"spec":{"serviceName":"blocks-headless"}}' -o yaml | kubectl replace --force --cascade=orphan""",
+        ),
         (
             "two-passwords-of-one-user",
-            "kubectl get configmap berths-db -n harbour -o jsonpath='{.data.MYSQL_PASSWORD}'",
+            """{{index .data "MYSQL_PASSWORD"}}"}}' | kubectl patch configmap berths -n harbour""",
         ),
         ("app-ingress-port", '"/spec/rules/0/http/paths/0/backend/service/port","value":{"number":8080}'),
         ("app-database-name", '{"SPRING_DATASOURCE_URL":"jdbc:postgresql://ledger-db:5432/postgresdb"}'),
@@ -96,7 +99,7 @@ PENDING = {"phase": "Pending", "conditions": [UNSCHEDULED]}
 
 
 def test_a_misspelt_node_label_is_patched(tmp_path: Path) -> None:
-    patch = '{"spec": {"template": {"spec": {"nodeSelector": {"pool": "databases"}}}}}'
+    patch = '{"spec":{"template":{"spec":{"nodeSelector":{"pool":"databases"}}}}}'
     commands = _advised(tmp_path, NODE, template=MISSPELT, status=PENDING)
     assert f"kubectl patch statefulset/ledger -n books -p '{patch}'" in commands
 
@@ -110,7 +113,7 @@ def test_a_setting_that_an_operator_passes_on_is_patched_in_its_custom_resource(
         "spec": {"pods": [{"nodeSelector": MISSPELT["nodeSelector"]}]},
     }
     commands = _advised(tmp_path, NODE, ledger, template=MISSPELT, status=PENDING, owner=owner)
-    patch = '[{"op": "replace", "path": "/spec/pods/0/nodeSelector", "value": {"pool": "databases"}}]'
+    patch = '[{"op":"replace","path":"/spec/pods/0/nodeSelector","value":{"pool":"databases"}}]'
     assert f"kubectl patch ledger.db.example.com/main -n books --type=json -p '{patch}'" in commands
 
 
@@ -127,6 +130,6 @@ def test_a_vertical_autoscaler_gets_larger_requests_as_its_minimum(tmp_path: Pat
     waiting = {"waiting": {"reason": "CrashLoopBackOff"}}
     container = {"name": "a", "ready": False, "restartCount": 9, "state": waiting, "lastState": killed}
     status = {"phase": "Running", "containerStatuses": [container]}
-    policy = '{"containerPolicies": [{"containerName": "a", "minAllowed": {"memory": "512Mi"}}]}'
+    policy = '{"containerPolicies":[{"containerName":"a","minAllowed":{"memory":"512Mi"}}]}'
     commands = _advised(tmp_path, NODE, scaler, template=template, status=status)
-    assert any(f'"resourcePolicy": {policy}' in c for c in commands), commands
+    assert any(f'"resourcePolicy":{policy}' in c for c in commands), commands

@@ -36,10 +36,14 @@ def texts_with_values(tree: ast.AST) -> Iterator[tuple[int, str]]:
                 yield node.lineno, re.sub(r"\{\w*\}", HOLE, text)
 
 
+def _is_constant(node: ast.expr) -> bool:
+    return isinstance(node, ast.Constant) or (isinstance(node, ast.Name) and node.id.isupper())
+
+
 def built_commands(tree: ast.AST) -> list[int]:
     """Return the lines that build a command from strings, or pass a value as syntax of the shell."""
     calls = (n for n in ast.walk(tree) if isinstance(n, ast.Call) and getattr(n.func, "id", "") == "Syntax")
-    syntax = [call.lineno for call in calls if not isinstance(call.args[0], ast.Constant)]
+    syntax = [call.lineno for call in calls if not _is_constant(call.args[0])]
     return [*syntax, *(line for line, text in texts_with_values(tree) if BUILT.search(text))]
 
 

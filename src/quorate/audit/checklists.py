@@ -14,6 +14,7 @@ from quorate.audit.ignoring import configured
 from quorate.audit.simulator import WorldSimulator
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
+from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.sources.cluster.client import ClusterClient
 
@@ -36,7 +37,6 @@ def input_of_incident(
 ) -> Evidence:
     """Read what a diagnosis of the namespace reads, with the logs that it asks for. Raises ClusterError, TargetError."""
     evidence = diagnose_cluster(cluster, DiagnosisRequest(namespace=namespace), on_progress).evidence
-    remarks = tuple(
-        r.replace("add --requests", f"run quorate diagnose -n {namespace} --requests") for r in evidence.remarks
-    )
+    again = quorate("diagnose", n=namespace, requests=True)
+    remarks = tuple(remark.replace("add --requests", f"run {again}") for remark in evidence.remarks)
     return replace(evidence, remarks=remarks)

@@ -63,7 +63,8 @@ STATS_COMMAND = (
 """Adds how full the volumes are."""
 
 
-DUMP_AGAIN, DUMP_STATS = (Fix("", (Command((Syntax(script),)),)) for script in (DUMP_COMMAND, STATS_COMMAND))
+DUMP_AGAIN = Fix("", (Command((Syntax(DUMP_COMMAND),)),))
+DUMP_STATS = Fix("", (Command((Syntax(STATS_COMMAND),)),))
 
 
 # The pods that a CronJob makes.

@@ -68,7 +68,7 @@ def claims(
 
     verb, *rest = target if target and target[0] in VERBS else ["", *target]
     wanted = [name.rpartition("/")[2] for name in rest]  # also pvc/NAME
-    refuse_if(verb and not wanted, f"say which claims: quorate claims {verb} NAME...")
+    refuse_if(verb and not wanted, f"say which claims: {quorate('claims', verb, 'NAME...')}")
     refuse_if(wanted and kube.everywhere, "names are looked up in one namespace: use -n NAMESPACE instead of -A")
     refuse_if(dry_run and verb != "delete", "--dry-run is for: quorate claims delete NAME...")
     if verb == "delete" and not dry_run:

@@ -25,6 +25,7 @@ from quorate.cli.parsing import (
     repeatable,
 )
 from quorate.errors import UsageError
+from quorate.model.command import quorate
 from quorate.report.output import echo, print_data, progress, warn
 from quorate.system.memory import loading_modules
 
@@ -213,7 +214,7 @@ def rehearse(
         taken = alerts[-1] if alerts else ""
         given.check(
             taken
-            and f"{taken} is the value of --alerts; for the default rules write: quorate rehearse {taken} --alerts"
+            and f"{taken} is the value of --alerts; for the default rules write: {quorate('rehearse', taken, alerts=True)}"
         )
     _check_outputs(given, page, trace, write_fixes, no_fixes)
     known = known_drills(own_drills, given.read().documents)

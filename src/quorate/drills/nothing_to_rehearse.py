@@ -7,6 +7,7 @@ from typing import Any
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
 from quorate.model.manifests import Manifest, is_custom, name_of
 from quorate.model.workload import JUDGED_AS, namespace_of, title_of
 
@@ -60,14 +61,14 @@ def _made_by_operator(manifest: Manifest) -> str:
     obj, spec = manifest.obj, manifest.obj.get("spec") or {}
     destination = spec.get("destination")
     target = spec.get("targetNamespace") or (destination.get("namespace") if isinstance(destination, dict) else None)
-    option = _namespace_option({"metadata": {"namespace": target}} if target else obj)
+    namespace = target or namespace_of(obj)
+    option = "" if namespace == "default" else namespace
     resource = f"{obj['kind'].lower()}.{obj['apiVersion'].partition('/')[0]}"
     is_placed = option or "namespace" in obj["metadata"]
-    where = "" if is_placed else f", with -n if its namespace (kubectl get {resource} -A) is not your current one"
-    return (
-        f"an operator makes the pods of {_title(manifest)}. Rehearse what it made{where}: quorate rehearse "
-        f"--from-cluster{option}, or an export: kubectl get sts,deploy,pod,pvc,pdb,svc,cm{option} -o yaml | quorate rehearse -"
-    )
+    where = "" if is_placed else f", with -n if its namespace ({get(resource, A=True)}) is not your current one"
+    live = quorate("rehearse", from_cluster=True, n=option)
+    export = get("sts,deploy,pod,pvc,pdb,svc,cm", n=option, o="yaml") | quorate("rehearse").followed_by("-")
+    return f"an operator makes the pods of {_title(manifest)}. Rehearse what it made{where}: {live}, or an export: {export}"
 
 
 def _play_by_hand(manifest: Manifest) -> str:
@@ -80,8 +81,9 @@ def _play_by_hand(manifest: Manifest) -> str:
         )
     elif claims:
         text += f": its pods share the claim {claims[0]}, and none has a name or a volume of its own"
-    commands = f"quorate up -d && export KUBECONFIG=$PWD/quorate.kubeconfig && {_apply(manifest)}"
-    return f"{text}. To see how it fares when a node fails: {commands} && quorate fault inject node-down node-0"
+    start = quorate("up", d=True) & Command((Syntax("export KUBECONFIG=$PWD/quorate.kubeconfig"),))
+    commands = start & _apply(manifest) & quorate("fault", "inject", "node-down", "node-0")
+    return f"{text}. To see how it fares when a node fails: {commands}"
 
 
 def _replicas(obj: Obj) -> Any:
@@ -95,18 +97,13 @@ def _volumes(obj: Obj) -> list[Obj]:
     return list(pod_spec.get("volumes") or ())
 
 
-def _apply(manifest: Manifest) -> str:
+def _apply(manifest: Manifest) -> Command:
     if match := KUSTOMIZATION.fullmatch(manifest.source):
-        return f"kubectl apply -k {quote(match['path'])}"
+        return kubectl("apply", k=match["path"])
     if match := FILE.fullmatch(manifest.source):
-        return f"kubectl apply -f {quote(match['path'])}"
+        return kubectl("apply", f=match["path"])
     match = TEMPLATE.fullmatch(manifest.source)
-    return f"helm template {quote(match['path'])} | kubectl apply -f -" if match else "kubectl apply -f FILE"
-
-
-def _namespace_option(obj: Obj) -> str:
-    namespace = namespace_of(obj)
-    return "" if namespace == "default" else f" -n {quote(namespace)}"
+    return command("helm", "template", match["path"]) | kubectl("apply", f="-") if match else kubectl("apply", f="FILE")
 
 
 def _title(manifest: Manifest) -> str:

@@ -104,7 +104,7 @@ def advice(env: dict[str, str], line: str) -> tuple[str, ...]:
         ({"CACHE_URL": "redis://redis:6379"}, UNRESOLVED.format("redis"), "CACHE_URL=redis://cache:6379"),
         ({"SEEDS": "db-0.db.old.svc,db-1.db.old.svc"}, "no such host", "SEEDS=db-0.db.shop.svc,db-1.db.shop.svc"),
         ({"DB_HOST": "db.staging"}, "Name or service not known", "DB_HOST=db"),
-        ({"DB_HOST": "db-1.db"}, UNRESOLVED.format("db-1.db"), "'DB_HOST='<value>''"),
+        ({"DB_HOST": "db-1.db"}, UNRESOLVED.format("db-1.db"), "DB_HOST=<value>"),
         ({"DB_HOST": "db", "DB_USER": "shpo"}, 'pq: password authentication failed for user "shpo"', "DB_USER=shop"),
     ],
 )

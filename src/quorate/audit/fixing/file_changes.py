@@ -6,6 +6,7 @@ from dataclasses import replace
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.report.places import BUILT, STDIN, is_written
+from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Edit, ObjectRef, merge_three
@@ -31,9 +32,11 @@ def why_without_file(finding: Finding, given: Evidence) -> str:
     if source == STDIN:
         return f"{ref.argument} comes from standard input: name its file, or use quorate rehearse - --write-fixes DIR"
     if source.endswith(BUILT):
-        command = f"quorate rehearse -k {source.removesuffix(BUILT)} --write-fixes DIR"
+        command = quorate("rehearse", k=source.removesuffix(BUILT)).followed_by("--write-fixes", "DIR")
         return f"{ref.argument} is built by kustomize: run --fix on its own file, or get an overlay from {command}"
-    command = f"quorate rehearse --chart {change.place.partition('/charts/')[0].partition('/templates/')[0]}"
+    command = quorate("rehearse").followed_by(
+        "--chart", change.place.partition("/charts/")[0].partition("/templates/")[0]
+    )
     return f"{ref.argument} is rendered from {change.place}: {command} --write-fixes DIR offers values of the chart"
 
 

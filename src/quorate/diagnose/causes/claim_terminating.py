@@ -4,7 +4,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.times import human_duration
-from quorate.model.command import get
+from quorate.model.command import get, placeholder
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch
 
@@ -53,7 +53,7 @@ def detect(case: Case) -> Hypothesis | None:
         f"the claim is removed, and its volume {fate}"
     )
     keep_volume = Patch(
-        ObjectRef("PersistentVolume", "", claim["spec"].get("volumeName")),
+        ObjectRef("PersistentVolume", "", claim["spec"].get("volumeName") or placeholder("volume")),
         {"spec": {"persistentVolumeReclaimPolicy": "Retain"}},
         "strategic",
     )

@@ -122,7 +122,7 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
         return Clue(
             "A client outside of the cluster calls a name that exists only within it",
             "names of Services have an address only for pods, and the client seems to run outside of the cluster",
-            f"Run the client in a pod, or forward a port and call localhost instead: kubectl port-forward service/{place[1]} with the port of the Service. "
+            f"Run the client in a pod, or forward a port and call localhost instead: {kubectl('port-forward', f'service/{place[1]}')} with the port of the Service. "
             "Who is outside for good needs a Service of type LoadBalancer or NodePort",
             (get("service", place[1], n=place[0]),),
             0.4,

@@ -11,6 +11,7 @@ from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, Rem
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
+from quorate.model.command import command
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
 from quorate.model.fix import Evict, Remedy, Wait
 from quorate.model.kubectl import shell_lines
@@ -95,9 +96,10 @@ def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any
         release = helm_release(step.expected) if step.expected is not None else None
         if release is not None:
             name, namespace = release
+            rollback, history = (command("helm", verb, name, n=namespace) for verb in ("rollback", "history"))
             raise RemedyError(
                 f"Helm release {name} has installed {step.action.ref.label}, and its next upgrade would revert this: change its values, "
-                f"or go back with helm rollback {name} -n {namespace} (helm history {name} -n {namespace} shows to what)"
+                f"or go back with {rollback} ({history} shows to what)"
             )
     return fix
 

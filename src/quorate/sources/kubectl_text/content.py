@@ -8,6 +8,7 @@ from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
 from quorate.model.evidence import LogKey
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import Command
@@ -265,10 +266,7 @@ class Pasted:
         """Commands whose output would tell what this text does not."""
         named = [(c.kinds[0], next(iter(c.names), ""), c.namespace) for c in self.commands if c.kinds]
         named += [(kind_named(word)[0], name, "") for word, name in self.mentioned if kind_named(word)]
-        return [
-            f"kubectl get {kind.singular}{f' {name}' if name else ''}{f' -n {space}' if space else ''} -o yaml"
-            for kind, name, space in named[:3]
-        ]
+        return [str(get(kind.singular, *filter(None, [name]), n=space, o="yaml")) for kind, name, space in named[:3]]
 
 
 # Put together what several blocks say of the same object.

@@ -10,6 +10,7 @@ from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE, tolerated
+from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
@@ -192,7 +193,7 @@ def _remedies(record: Record, target: Target) -> Iterator[str]:
         else:
             yield "Let its budget allow one disruption, or delete the pod when that does no harm: a deletion ignores budgets."
     if record.unplaced and target.question.event == "node-drained":
-        yield f"It needs room on a node that can use its volumes, if need be: `kubectl uncordon {target.question.target}`."
+        yield f"It needs room on a node that can use its volumes, if need be: `{kubectl('uncordon', target.question.target)}`."
     elif record.unplaced and not target.loses_power:
         yield "It needs room on a node that can use its volumes."
     if record.lost and (step := record.owner.application.recognised.manual_step("restart")):
@@ -250,13 +251,14 @@ def _for_movable(record: Record, pods: list[Obj], was_tried: bool) -> str:
     if was_tried and len(record.serving) < len(record.history[0][1]):
         why = next((f"finds no node: {message}" for message in record.unplaced.values()), "does not become ready")
         return f"{sentences[0]} The out-of-service taint alone would not help, as a new pod {why}."
+    taint = kubectl("taint", "nodes", *nodes, f"{TAINT['key']}={TAINT['value']}:{TAINT['effect']}")
     sentences.append(
         "Only if somebody has seen that the machine is powered off (one that is just cut off still writes to its volumes): "
-        f"`kubectl taint nodes {' '.join(nodes)} {TAINT['key']}={TAINT['value']}:{TAINT['effect']}`."
+        f"`{taint}`."
     )
     if tolerant := [name_of(pod) for pod in pods if tolerated(TAINT, pod["spec"].get("tolerations") or ())]:
         sentences.append(
-            f"Its pods tolerate that, so also: `kubectl delete pod -n {record.owner.namespace} {' '.join(tolerant)}`."
+            f"Its pods tolerate that, so also: `{kubectl('delete', 'pod', *tolerant, n=record.owner.namespace)}`."
         )
     if was_tried:
         new = sorted(record.serving - (record.history[0][1] - set(record.lost)))
