@@ -290,7 +290,7 @@ class ClaimChange:
         if reasons := [reason for claim in self.claims for reason in reasons_to_keep(claim, self.seen)]:
             return self.end("refused", *reasons)
         steps: list[Step] = []
-        restored: list[str] = []
+        restored: list[Create] = []
         fates: list[str] = []
         for claim in self.claims:
             if not claim.obj["spec"].get("volumeName"):

@@ -135,6 +135,15 @@ class LiveChange:
             return self.end("planned", "--dry-run: nothing was changed", notes)
         if not yes and not printer.ask(place_of(self.cluster)):
             return self.end("declined", "Nothing was changed.")
+        return self._perform(
+            partial(begin_and_run, begin=begin, judge=judge, planned=planned, leads=leads), notes, restarts
+        )
+
+    def _perform(
+        self, run: Callable[..., Done | Stop], notes: tuple[str, ...], restarts: tuple[str, ...] | None
+    ) -> int:
+        """Do what was agreed to. `restarts` are the pods that the copy has restarted; None if it was not tried."""
+        view, printer = self.view, self.printer
         now = read_view(self.writer, view.namespace, view.name)  # The answer may have taken an hour.
         if view.record is None and _identity(now) != _identity(view):
             return self.end("refused", f"{view.ref.label} was changed since this plan was made: make a new one")
@@ -142,7 +151,7 @@ class LiveChange:
             return self.end("unneeded", f"the {self.machine.kind} of {view.ref.label} has ended meanwhile")
         try:
             with interrupted_by_signals():
-                act = partial(begin_and_run, self.writer, now, begin, self.machine, printer.step, judge, planned, leads)
+                act = partial(run, self.writer, now, machine=self.machine, show=printer.step)
                 result = self._run_quietly(act, now, may_restart=restarts != ())
         except KeyboardInterrupt as interrupt:
             result = Stop(f"interrupted\n{interrupt}".rstrip())

@@ -534,5 +534,5 @@ def _change(view: SetView) -> Change:
     return change
 
 
-COMMANDS = (("To go on", ["resize"], []), ("To go back", ["resize"], ["--abort"]))
+COMMANDS = (("To go on", ("resize",), ()), ("To go back", ("resize",), ("--abort",)))
 MACHINE = Machine("resize", decide, abort, describe, COMMANDS)

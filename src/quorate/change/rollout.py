@@ -498,5 +498,5 @@ def _planned(change: Change, fields: Mapping[str, int | str]) -> Change:
     return replace(change, plan={**change.plan, **fields})
 
 
-COMMANDS = (("To go on", ["rollout", "promote"], []), ("To go back", ["rollout", "abort"], []))
+COMMANDS = (("To go on", ("rollout", "promote"), ()), ("To go back", ("rollout", "abort"), ()))
 MACHINE = Machine("rollout", decide, abort, describe, COMMANDS, hold)
