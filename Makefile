@@ -1,12 +1,13 @@
 # make demo   install quorate into .venv and rehearse an etcd manifest that lacks something
 # make test   install the development tools, too, and run the tests
 # make lint   floors, style, types
+# make versions  run every main command on Python 3.11 and 3.14, with the oldest and the newest dependencies
 # make bench  print every figure of docs/figures.md
 
 PYTHON ?= python3
 BIN := .venv/bin
 
-.PHONY: demo test lint bench install lock
+.PHONY: demo test lint versions bench install lock
 
 demo: .venv/quorate
 	$(BIN)/quorate rehearse --fail-on never examples/spoiled/etcd-no-budget.yaml
@@ -22,6 +23,13 @@ lint: install
 	$(BIN)/ruff format --check .
 	$(BIN)/lint-imports
 	$(BIN)/mypy
+
+versions: .tools/nox/bin/nox
+	$< -s smoke
+
+.tools/nox/bin/nox:
+	@$(PYTHON) -m venv .tools/nox
+	@.tools/nox/bin/pip install --quiet --disable-pip-version-check nox
 
 bench: install
 	$(BIN)/python -m bench

@@ -1,5 +1,6 @@
 """What a build does besides packing: it compiles folders of YAML files. Also for a checkout: python tools/build_hook.py"""
 
+import os
 import sys
 from pathlib import Path
 from typing import Any
@@ -14,7 +15,9 @@ def compile_folders() -> None:
     from quorate.software import entry, log_phrases
 
     for files in (log_phrases.phrase_folder(), playbook.FILES, entry.FILES):
-        (files.folder / COMPILED).write_bytes(files.compile())
+        partial = files.folder / f"{COMPILED}.{os.getpid()}"  # two builds may run at once
+        partial.write_bytes(files.compile())
+        partial.replace(files.folder / COMPILED)
 
 
 def get_build_hook() -> type:

@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from tests.forks import forked_quorate
 
 from quorate.cli.main import main
 from quorate.drills.drill_file import drills
@@ -28,7 +29,7 @@ CLEAN = {k: v for k, v in os.environ.items() if k not in ("COLUMNS", "NO_COLOR",
 
 def run(*arguments: str, **env: str) -> subprocess.CompletedProcess[str]:
     """In a process of its own."""
-    command = [*QUORATE, "rehearse", *arguments]
+    command = [*forked_quorate(), "rehearse", *arguments]
     return subprocess.run(command, capture_output=True, text=True, cwd=ROOT, env={**CLEAN, **env}, timeout=300)
 
 
@@ -408,7 +409,7 @@ def test_many_manifests_are_read(rehearse, tmp_path: Path) -> None:
         }
         for i in range(1000)
     ]
-    (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(made))
+    (tmp_path / "all.yaml").write_text(yaml.dump_all(made, Dumper=yaml.CSafeDumper))
     (tmp_path / "etcd.yaml").write_text((ROOT / ETCD).read_text())
     assert rehearse(str(tmp_path), "--drill", "pod-delete").returncode == 0
 

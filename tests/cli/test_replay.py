@@ -12,6 +12,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from tests.forks import forked_quorate
 
 from quorate.cli.main import main
 
@@ -23,7 +24,16 @@ PATIENCE = 60.0
 @pytest.fixture(scope="module")
 def trace(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("trace") / "trace.jsonl"
-    command = [*QUORATE, "rehearse", "examples/etcd.yaml", "--drill", "pod-delete", "--no-fixes", "--trace", str(path)]
+    command = [
+        *forked_quorate(),
+        "rehearse",
+        "examples/etcd.yaml",
+        "--drill",
+        "pod-delete",
+        "--no-fixes",
+        "--trace",
+        str(path),
+    ]
     subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
     return path
 

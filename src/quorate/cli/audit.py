@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
-from shlex import quote
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import Source, monitoring_options, source_options, suggesting_this_command
 from quorate.cli.options import Typed, all_namespaces, output_option, software_option
 from quorate.cli.parsing import PATH, command, flag, option, refuse_if, repeatable
 from quorate.errors import UsageError
+from quorate.model.command import Command
 from quorate.model.finding import SEVERITIES, Severity
 from quorate.report.output import echo, print_data, print_diff, progress, show, warn
 from quorate.report.terminal import UNLIMITED
@@ -213,8 +213,10 @@ def audit(
     warn(*result.warnings)
     formats.print(output, UNLIMITED)
     if write_baseline is not None:
-        option_of_later = f"--baseline {quote(str(write_baseline))}"
-        echo(f"Wrote {write_baseline}. Commit it, and give later audits {option_of_later}", err=True)
+        echo(
+            f"Wrote {write_baseline}. Commit it, and give later audits {Command(('--baseline', str(write_baseline)))}",
+            err=True,
+        )
     if fixes is not None:
         _print_fixes(fixes, dry_run, output)
     return result.exit_code(threshold)
@@ -258,7 +260,7 @@ def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
 
     refuse_if(file is not None and to_write is not None, "give --baseline or --write-baseline, not both")
     if file is not None and not file.exists():
-        raise UsageError(f"{file}: no such baseline; write it first, with --write-baseline {quote(str(file))}")
+        raise UsageError(f"{file}: no such baseline; write it first, with {Command(('--write-baseline', str(file)))}")
     file = file or (to_write if to_write is not None and to_write.is_file() and to_write.stat().st_size else None)
     try:
         return {} if file is None else parse_baseline(_text(file), str(file))

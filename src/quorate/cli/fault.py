@@ -11,6 +11,7 @@ import click
 
 from quorate.cli.options import Typed, listed, names_of, text_output, world_kubeconfig, zones
 from quorate.cli.parsing import Decorator, Group, argument, combined, command, flag, group, option, refuse_if
+from quorate.model.command import quorate
 from quorate.report import terminal
 from quorate.report.document import Document, table
 from quorate.report.output import echo, print_data
@@ -138,7 +139,7 @@ def show(name: str, output: str, kubeconfig: Path | None) -> None:
         f"  since  {active['since']}",
         f"  until  {active['until'] or UNTIL_CLEARED}",
         f"  with  {_arguments_of(active)}",
-        f"\nClear it with: quorate fault clear {active['id']}",
+        f"\nClear it with: {quorate('fault', 'clear', active['id'])}",
     )
     _print(output, active, "\n".join(lines))
 
@@ -196,7 +197,11 @@ def inject() -> None:
 
 def _inject(name: str, /, lasting: str | None, output: str, kubeconfig: Path | None, **arguments: Any) -> None:
     injected = _world(kubeconfig).inject(name, arguments, lasting)
-    end = f"until {injected['until']}" if injected["until"] else f"clear it with: quorate fault clear {injected['id']}"
+    end = (
+        f"until {injected['until']}"
+        if injected["until"]
+        else f"clear it with: {quorate('fault', 'clear', injected['id'])}"
+    )
     _print(output, injected, f"{injected['id']} injected; {end}")
 
 

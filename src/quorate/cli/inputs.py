@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
-from shlex import join
 from typing import TYPE_CHECKING
 
 import click
@@ -16,7 +15,7 @@ import click
 from quorate.cli.options import KubeOptions, cluster_options, dump_option, prometheus_option
 from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable
 from quorate.errors import UsageError
-from quorate.model.command import KubeconfigOptions
+from quorate.model.command import Command, KubeconfigOptions
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
@@ -39,7 +38,7 @@ class ManifestOptions(KubeOptions):
         """Raises UsageError."""
         refuse_if(
             self.values and not self.has_manifests,
-            f"-f is for the values of a chart. Give manifests without it: {_command_path()} {join(self.values)}",
+            f"-f is for the values of a chart. Give manifests without it: {_this_command().followed_by(*self.values)}",
         )
         example = f", e.g. --chart ./my-chart -f {self.values[0]}" if self.values else ""
         refuse_if(
@@ -163,7 +162,7 @@ class Source(ManifestOptions):
         for path in self.paths:
             refuse_if(
                 re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists(),
-                f"{path}: no such file or folder. A cluster is read by namespace: {_command_path()} -n NAMESPACE",
+                f"{path}: no such file or folder. A cluster is read by namespace: {_this_command()} -n NAMESPACE",
             )
         given = self.read_manifests()
         check_complete(given.documents)
@@ -172,10 +171,10 @@ class Source(ManifestOptions):
         return replace(given, version=version)
 
 
-def _command_path() -> str:
+def _this_command() -> Command:
     """Return the command that runs, such as "quorate watch init" or "quorate checklist production"."""
     ctx = click.get_current_context()
-    return f"{ctx.command_path} {ctx.params.get('list_name', '')}".rstrip()
+    return Command((*ctx.command_path.split(), *ctx.params.get("list_name", "").split()))
 
 
 @contextmanager
@@ -186,7 +185,7 @@ def suggesting_this_command() -> Iterator[None]:
     try:
         yield
     except ManifestError as error:
-        raise UsageError(str(error).replace("quorate rehearse ", f"{_command_path()} ")) from None
+        raise UsageError(str(error).replace("quorate rehearse ", f"{_this_command()} ")) from None
 
 
 def _manifest_options(*more_names_of_set: str) -> Decorator:

@@ -1,33 +1,35 @@
 """quorate rehearse: run drills against manifests."""
 
 from __future__ import annotations
-
-import os
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from shlex import quote
-from typing import TYPE_CHECKING
-
-from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import Typed, output_option, software_option
-from quorate.cli.parsing import (
-    PATH,
-    POSITIVE,
-    Parsed,
-    combined,
-    command,
-    flag,
-    is_positive_quantity,
-    option,
-    pair,
-    refuse_if,
-    repeatable,
-)
+from quorate.cli.inputs import RehearsalInput
+from quorate.cli.inputs import rehearsal_input
+from quorate.cli.options import Typed
+from quorate.cli.options import output_option
+from quorate.cli.options import software_option
+from quorate.cli.parsing import PATH
+from quorate.cli.parsing import POSITIVE
+from quorate.cli.parsing import Parsed
+from quorate.cli.parsing import combined
+from quorate.cli.parsing import command
+from quorate.cli.parsing import flag
+from quorate.cli.parsing import is_positive_quantity
+from quorate.cli.parsing import option
+from quorate.cli.parsing import pair
+from quorate.cli.parsing import refuse_if
+from quorate.cli.parsing import repeatable
 from quorate.errors import UsageError
+from quorate.model.command import kubectl
 from quorate.model.command import quorate
-from quorate.report.output import echo, print_data, progress, warn
+from quorate.report.output import echo
+from quorate.report.output import print_data
+from quorate.report.output import progress
+from quorate.report.output import warn
 from quorate.system.memory import loading_modules
+from typing import TYPE_CHECKING
+import os
 
 if TYPE_CHECKING:
     from quorate.drills.drill import Drill
@@ -312,6 +314,6 @@ def _write_fixes(folder: Path | None, report: Report, manifests: Sequence[Manife
     except OSError as error:
         raise UsageError(f"cannot write the fixes to {folder}: {error.strerror}") from None
     for name in values:
-        echo(f"The fixes as values of a chart: {quote(str(folder / name))}", err=True)
+        echo(f"The fixes as values of a chart: {folder / name}", err=True)
     if changes:
-        echo(f"The manifests with all fixes: kubectl diff -k {quote(str(folder))}", err=True)
+        echo(f"The manifests with all fixes: {kubectl('diff', k=str(folder))}", err=True)

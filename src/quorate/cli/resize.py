@@ -1,7 +1,7 @@
 """quorate resize: larger volumes for a StatefulSet, and other fields that cannot be changed in place."""
 
 from collections.abc import Sequence
-from functools import partial
+from typing import Any
 
 from quorate.cli.options import (
     KubeOptions,
@@ -74,65 +74,22 @@ def _volume(text: str) -> tuple[str, str, str]:
 @software_option
 def resize(
     target: Sequence[str],
-    storage: Sequence[str],
     values: Sequence[tuple[str, str]],
-    volumes: Sequence[tuple[str, str, str]],
-    claims_only: bool,
-    committed: bool,
-    ignore_cordons: bool,
-    abort: bool,
     alertmanager: str | None,
     cluster_label: str | None,
     kube: KubeOptions,
-    yes: bool,
-    dry_run: bool,
     output: str,
+    **given: Any,
 ) -> int:
     """Enlarge the volumes of a StatefulSet, or change another immutable field, without restarting a pod."""
-    from quorate.change import guards
-    from quorate.change import resize as machine
     from quorate.change.live import LiveChange
-    from quorate.change.machine import RefusedError
-    from quorate.change.resize import check_drains, with_changes
+    from quorate.change.live_resize import ResizeOptions, run_resize
+    from quorate.change.resize import MACHINE
 
-    check_consent(yes=yes, dry_run=dry_run)
-    has_values = storage or values or volumes
-    refuse_if(abort and (has_values or claims_only), "--abort takes no new values")
-    refuse_if(volumes and claims_only, "--add-claim changes the StatefulSet: leave out --claims-only")
-    name, fields = statefulset_name(target), {field.removeprefix("spec."): value for field, value in values}
+    options = ResizeOptions(fields={field.removeprefix("spec."): value for field, value in values}, **given)
+    check_consent(yes=options.yes, dry_run=options.dry_run)
+    refuse_if(options.abort and (options.has_values or options.claims_only), "--abort takes no new values")
+    refuse_if(options.volumes and options.claims_only, "--add-claim changes the StatefulSet: leave out --claims-only")
+    name = statefulset_name(target)
     silencer = silencer_for(alertmanager, cluster_label, "quorate resize") if alertmanager else None
-    change = LiveChange(kube.cluster, kube.namespace, name, machine.MACHINE, output, silencer)
-    view = change.view
-    if view.record is not None:
-        first = machine.abort if abort else machine.ignore_drains if ignore_cordons else None
-        return change.refuse_second() if has_values else change.go_on(first, yes=yes, dry_run=dry_run)
-    if abort:
-        return change.end("unneeded", f"no change of {view.ref.label} is under way")
-    refuse_if(not has_values, "say what to change, e.g. --storage 200Gi")
-    try:
-        otherwise = "if a full disk keeps it down, add --claims-only" if storage else ""
-        obj = guards.check_set(view, needs_members=not claims_only, otherwise=otherwise)
-        sizes = guards.choose_sizes(view, obj, list(storage))
-        guards.check_fields(view, obj, fields)
-        added = guards.choose_volumes(view, obj, volumes) if volumes else []
-        if not claims_only:
-            if not committed:
-                how = "change these fields there first, then add --committed"
-                guards.check_committed(view, obj, with_changes(obj, sizes, fields, added)["spec"], how)
-            guards.check_repository(view, obj)
-        if not (added or machine.is_needed(view, sizes, fields, claims_only)):
-            return change.end("unneeded", f"{view.ref.label} has this already: there is nothing to change")
-        if not claims_only and not ignore_cordons:
-            check_drains(view, change.writer.list_if_allowed("nodes", ""))
-    except RefusedError as error:
-        return change.end("refused", str(error))
-    notes = (
-        *guards.notes_on_sizes(view, obj, sizes),
-        *guards.notes_on_fields(view, fields),
-        *guards.notes_on_driver(view, obj, sizes),
-        *guards.notes_on_owner(obj),
-    )
-    begin = partial(
-        machine.begin, sizes=sizes, fields=fields, claims_only=claims_only, added=added, drains=not ignore_cordons
-    )
-    return change.start(begin, notes, yes=yes, dry_run=dry_run)
+    return run_resize(LiveChange(kube.cluster, kube.namespace, name, MACHINE, output, silencer), options)

@@ -5,6 +5,7 @@ from pathlib import Path
 
 from quorate.cli.options import WITH_OLD_NAMES, world_kubeconfig
 from quorate.cli.parsing import FILE, FOLDER, argument, group, option
+from quorate.model.command import quorate
 from quorate.report.output import echo
 
 EPILOG = """\
@@ -50,5 +51,5 @@ def restore(file: Path, data_dir: Path) -> None:
         persistence.import_versions(saved.versions(), saved.revision, saved.now, (saved.seed >> 32) + 1)
     echo(
         f"Restored {len(saved.objects)} objects at revision {saved.revision} into {data_dir}; "
-        f"start it with: quorate up --data-dir {data_dir}"
+        f"start it with: {quorate('up').followed_by('--data-dir', str(data_dir))}"
     )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
@@ -17,6 +16,7 @@ from quorate.cli.options import output_option, software_option
 from quorate.cli.parsing import ARGUMENTS, PATH, POSITIVE, command, gathered, option, refuse_if, repeatable
 from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, chosen_drills, drill_names, judging_options
 from quorate.errors import UsageError
+from quorate.model.command import Syntax, quorate
 from quorate.report.output import echo, progress_bar, warn
 
 if TYPE_CHECKING:
@@ -158,8 +158,9 @@ def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], outpu
     if stopped and options.journal is None:
         echo("quorate: interrupted. With --journal FILE a sweep can go on where it ended.", err=True)
     elif stopped:
-        again = shlex.join(("quorate", "sweep", *click.get_current_context().meta[ARGUMENTS]))
-        echo(f"quorate: interrupted. To go on:\n{again}{f' < {STDIN_FILE}' if '-' in given.paths else ''}", err=True)
+        again = quorate("sweep").followed_by(*click.get_current_context().meta[ARGUMENTS])
+        again = again.followed_by(Syntax("<"), STDIN_FILE) if "-" in given.paths else again
+        echo(f"quorate: interrupted. To go on:\n{again}", err=True)
     return stopped or (1 if report.verdicts & set(failing) else 2 if report.errors else 0)
 
 

@@ -1,7 +1,6 @@
 """quorate up: serve a simulated Kubernetes cluster for kubectl and other clients."""
 
 import os
-import shlex
 import shutil
 import signal
 from collections.abc import Sequence
@@ -25,6 +24,7 @@ from quorate.cli.parsing import (
     refuse_if,
     repeatable,
 )
+from quorate.model.command import Command, quorate
 from quorate.report.output import echo
 
 COMMAND_NOT_FOUND = 127
@@ -195,12 +195,13 @@ def up(words: tuple[str, ...], detach: bool, http: bool, webhook: Sequence[tuple
         zones = min(options.nodes, options.zones) or options.zones
         description = f"from {options.snapshot}" if options.snapshot else f"{options.nodes} nodes in {zones} zones"
         name = "" if world.name == DEFAULT_NAME else f" as {world.name}, because {DEFAULT_NAME} is in use"
-        end = "" if words else f" Stop it with: quorate down {world.name}" if detach else " Ctrl-C stops it."
+        end = "" if words else f" Stop it with: {quorate('down', world.name)}" if detach else " Ctrl-C stops it."
         echo(f"Serving Kubernetes 1.36 at {served.url}{name} ({description}).{end}", err=err)
         if served.dns is not None:
-            echo(f"DNS for cluster.local: dig @127.0.0.1 -p {served.dns} kubernetes.default.svc.cluster.local", err=err)
+            dig = Command(("dig", "@127.0.0.1", "-p", str(served.dns), "kubernetes.default.svc.cluster.local"))
+            echo(f"DNS for cluster.local: {dig}", err=err)
         if not words:
-            echo(f"export KUBECONFIG={shlex.quote(world.kubeconfig)}", redact=False)
+            echo(f"export KUBECONFIG={Command((world.kubeconfig,))}", redact=False)
         if served.merged:
             echo(f"There, {world.name} is the current context until it stops.", err=err)
         if detached is not None:

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from shlex import quote
 from typing import Any
 
 from quorate.cli.inputs import RehearsalInput, Source, rehearsal_input, source_options
@@ -13,6 +12,7 @@ from quorate.cli.options import Typed, all_namespaces, output_option, software_o
 from quorate.cli.parsing import PATH, OneOf, Parsed, argument, command, flag, option, refuse_if, repeatable
 from quorate.cli.rules import LABEL, RuleOptions, rule_options
 from quorate.errors import UsageError
+from quorate.model.command import Command
 from quorate.report.output import echo, progress, warn
 
 TEST = """\
@@ -192,7 +192,8 @@ def test(
     if untested:
         warn(untested)
     if written is not None:
-        run = f": promtool test rules {quote(str(unit_tests))}/*.test.yaml" if written else ", as no alert fires"
+        promtool = Command(("promtool", "test", "rules", str(unit_tests)))
+        run = f": {promtool}/*.test.yaml" if written else ", as no alert fires"
         echo(f"Wrote {plural(written, 'unit test')}{run}", err=True)
     return int(result.has_failed)
 

@@ -6,11 +6,12 @@ from pathlib import Path
 
 from quorate.errors import ConfigError
 from quorate.kube.clock import Duration
+from quorate.kube.go_yaml import decode
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.slo.files import objectives_in
 from quorate.monitoring.slo.objective import Objective
 from quorate.monitoring.slo.rules import slo_groups
-from quorate.system.text_files import TextFileError, read_texts
+from quorate.system.files import read_documents
 
 
 def read_objectives(paths: Iterable[Path | str], period: Duration | None = None) -> tuple[Objective, ...]:
@@ -18,10 +19,7 @@ def read_objectives(paths: Iterable[Path | str], period: Duration | None = None)
 
     period   for files that name none, such as Sloth's; by default 30 days
     """
-    try:
-        texts = {file.resolve(): (str(file), text) for path in paths for file, text in read_texts(Path(path))}
-    except TextFileError as error:
-        raise ConfigError(str(error)) from None
+    texts = {file.resolve(): (str(file), decode(raw)) for path in paths for file, raw in read_documents(Path(path))}
     return objectives_in(texts.values(), period)
 
 

@@ -10,11 +10,11 @@ from quorate.drills.drill import Drill, in_order
 from quorate.drills.drill_file import drills, parse_drill
 from quorate.errors import ConfigError, QuorateError
 from quorate.kube import Obj, go_yaml
-from quorate.kube.go_yaml import YamlError
+from quorate.kube.go_yaml import YamlError, decode
 from quorate.model.manifests import Manifest
 from quorate.model.workload import is_rehearsed
 from quorate.rehearse.experiments import Document, drills_of, is_experiment
-from quorate.system.text_files import TextFileError, read_texts
+from quorate.system.files import read_documents
 
 
 class DrillsError(QuorateError):
@@ -39,7 +39,7 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
     errors: list[ConfigError] = []
     documents = [Document(m.source, "", m.obj) for m in manifests if is_experiment(m.obj)]
     try:
-        for file, text in (entry for folder in folders for entry in read_texts(folder)):
+        for file, text in ((file, decode(raw)) for folder in folders for file, raw in read_documents(folder)):
             found = _experiments(file, text)
             documents += found
             if not found:
@@ -50,7 +50,7 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
         if errors:
             raise DrillsError("\n".join(map(str, errors)))
         played, warnings = drills_of(documents, _workloads(manifests) if documents else ())
-    except (TextFileError, ConfigError) as error:
+    except ConfigError as error:
         raise DrillsError(str(error)) from None
     by_name = {d.name: d for d in (*drills(), *own)}
     rest = tuple(m for m in manifests if not is_experiment(m.obj))

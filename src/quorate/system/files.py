@@ -1,4 +1,4 @@
-"""Files that are replaced whole or not at all, and locks on files."""
+"""Files: replaced whole or not at all, locked, and read by the folder."""
 
 import os
 import sys
@@ -9,7 +9,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import IO
 
-from quorate.errors import UsageError
+from quorate.errors import ConfigError, UsageError
 
 
 def replace_file(path: Path, content: bytes) -> None:
@@ -106,3 +106,20 @@ class OutputFile:
                 self._file.close()
         if self._partial is not None:
             self._partial.unlink(missing_ok=True)
+
+
+def read_documents(path: Path) -> list[tuple[Path, bytes]]:
+    """Return the YAML and JSON files of a folder and the folders in it, sorted, or the file at `path`. Raises ConfigError."""
+    if not path.exists():
+        raise ConfigError(f"{path}: no such file or folder")
+    files = (
+        sorted(f for f in path.rglob("*") if f.suffix in (".yaml", ".yml", ".json") and f.is_file())
+        if path.is_dir()
+        else [path]
+    )
+    if not files:
+        raise ConfigError(f"{path}: no .yaml, .yml or .json file in this folder")
+    try:
+        return [(file, file.read_bytes()) for file in files]
+    except OSError as error:
+        raise ConfigError(f"{error.filename}: {error.strerror}") from None

@@ -1,0 +1,214 @@
+"""What `quorate rollout` does in a live cluster: begin a rollout, or report, pause, promote or abort the one under way."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from quorate.change import guards
+from quorate.change import rollout as machine
+from quorate.change.leadership import NOBODY, Leads, notes_on_leader, read_leaders
+from quorate.change.live import LiveChange
+from quorate.change.machine import RefusedError, Stop, WhoLeads
+from quorate.change.record import kind_of
+from quorate.change.restore_drill import causes_of
+from quorate.change.rollout import Plan, change_of
+from quorate.change.run import Judge
+from quorate.change.trial import hold, send_first
+from quorate.change.user_checks import UserChecks
+from quorate.change.view import SetView
+from quorate.errors import UsageError
+from quorate.kube.clock import SECOND
+from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
+from quorate.model.fix import ObjectRef, Patch
+from quorate.model.leaders import Leaders, leaders_among
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
+from quorate.sources.manifests.reader import read_manifests
+from quorate.sources.prometheus import Prometheus
+
+
+@dataclass(frozen=True)
+class RolloutOptions:
+    """The options of the command, by their names. `dwell` and `deadline` are in microseconds."""
+
+    image: Sequence[str]
+    file: Path | None
+    canary: bool
+    batch: int | None
+    dwell: int | None
+    deadline: int | None
+    check: Sequence[str]
+    prometheus: str | None
+    check_command: str
+    leader: str | None
+    leader_command: str
+    ignore_budgets: bool
+    committed: bool
+    yes: bool
+    dry_run: bool
+
+    def plan_fields(self) -> dict[str, Any]:
+        """Return the fields of the Plan that were given."""
+        of_plan = {
+            "dwell": self.dwell and self.dwell // SECOND,
+            "deadline": self.deadline and self.deadline // SECOND,
+            "batch": self.batch,
+            "leader": self.leader and self.leader.removeprefix("pod/"),
+            "budgets": False if self.ignore_budgets else None,
+        }
+        return {key: value for key, value in of_plan.items() if value is not None}
+
+
+def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
+    """Begin a rollout, or carry out `verb` on the one that is under way. Return the exit code. Raises QuorateError."""
+    view, fields = change.view, options.plan_fields()
+    prometheus = Prometheus(options.prometheus) if options.prometheus else None
+    judge = UserChecks(change.cluster, view.namespace, options.check, prometheus, options.check_command)
+    if verb:
+        return _act(change, verb, judge, options)
+    if view.record is not None:
+        return change.refuse_second()
+    try:
+        obj = guards.check_set(view)
+        guards.check_strategy(view, obj)
+        template = _template(change.writer, view, options.image, options.file)
+        new = {**obj, "spec": {**obj["spec"], "template": template}}
+        if not options.committed:
+            # A commit before the set is held back would update all members without a judgement.
+            how = "add --committed, and change these fields there when this asks for it, not before"
+            guards.check_committed(view, obj, new["spec"], how)
+    except RefusedError as error:
+        return change.end("refused", str(error))
+    if template == obj["spec"]["template"]:
+        return change.end("unneeded", f"{view.ref.label} has this template already: there is nothing to change")
+    leaders, leads = _leadership(change, options.leader_command, fields, must_tell=True)
+    plan = Plan(stop_at=1 if options.canary else -1, committed=options.committed, **fields)
+    notes = (
+        *notes_on_leader(view, leaders, plan.leader, partition_of(obj)),
+        *guards.notes_on_restarts(view, obj),
+        *guards.notes_on_versions(obj, template),
+        *guards.notes_on_owner(obj),
+    )
+    begin = partial(machine.begin, template=template, plan=plan)
+    return change.start(
+        begin, notes, yes=options.yes, dry_run=options.dry_run, judge=judge, new=[new], leaders=leaders, leads=leads
+    )
+
+
+def _leadership(
+    change: LiveChange, command: str, fields: dict[str, Any], *, must_tell: bool
+) -> tuple[Leaders, Leads | None]:
+    """Return who leads now, and how to ask the user's command again. Raises UsageError.
+
+    The command's answer is added to `fields`, for whoever goes on without it.
+    """
+    view = change.view
+    members = [pod_name(view.name, i) for i in ordinals(view.obj)] if view.obj is not None else []
+    if fields.get("leader", NOBODY) not in (NOBODY, "", *members):
+        raise UsageError(f"--leader {fields['leader']}: that is no member of {view.ref.label}")
+    if not command or len(members) < 2:
+        stored = Plan(**change_of(view).plan).leader if view.record is not None else ""
+        return read_leaders(change.writer, view, fields.get("leader", stored)), None
+    objection = UserChecks(change.cluster, view.namespace, (), None, command)
+
+    def leads(seen: SetView, _: str = "") -> Leaders:
+        return leaders_among(seen.members, lambda pod: not objection(pod), "by your command")
+
+    leaders = leads(view)
+    if leaders.ordinals:
+        fields["leader"] = pod_name(view.name, leaders.ordinals[0])
+    elif must_tell:
+        why = objection(members[0])
+        raise UsageError(f"--leader-command succeeds for {f'no member: {why}' if why else 'every member'}")
+    return leaders, leads
+
+
+def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
+    """Carry out `status`, `pause`, ... on the rollout that is under way."""
+    view, fields = change.view, options.plan_fields()
+    if view.record is None:
+        return change.end("unneeded", f"no rollout of {view.ref.label} is under way")
+    if kind_of(view.record) != "rollout":
+        return change.refuse_second()
+    if verb == "status":
+        return _status(change)
+    is_aborted = change_of(view).aborting
+    if verb == "pause" and is_aborted:
+        reason = f"the rollout of {view.ref.label} is aborted, and its way back has no pause: interrupt the command that runs it"
+        return change.end("refused", reason)
+    if verb == "pause":
+        send_first(change.writer, view, machine.pause)
+        if failure := hold(change.writer, view, machine.MACHINE):
+            return change.end("stopped", failure)
+        return change.end("paused", f"{view.ref.label} is held: {machine.describe(view)}")
+    leaders, leads = _leadership(change, options.leader_command, fields, must_tell=verb != "abort" and not is_aborted)
+    begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
+    notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
+    if is_aborted and verb != "abort":
+        notes = ("the rollout was aborted: this goes on with its way back", *notes)
+    return change.start(
+        begin,
+        notes,
+        yes=options.yes,
+        dry_run=options.dry_run,
+        judge=judge,
+        must_work=verb != "abort",
+        leaders=leaders,
+        leads=leads,
+    )
+
+
+def _status(change: LiveChange) -> int:
+    """Say how far the rollout is, what is wrong with members that are not ready, and how to go on or back."""
+    view, state, lines = change.view, "under way", [machine.describe(change.view)]
+    decision = machine.decide(view)
+    if isinstance(decision, WhoLeads):
+        decision = decision.then(read_leaders(change.writer, view, decision.stated).ordinals)
+    if machine.hold(view) is not None:
+        lines.append(
+            "its strategy is OnDelete now, so that lost members come back new: if nobody runs the rollout, pause it"
+        )
+    if isinstance(decision, Stop):
+        state = "paused" if decision.wanted else "stopped"
+        lines.append(decision.reason)
+    for name in view.unready(ordinals(view.obj)) if view.obj is not None else ():
+        causes = causes_of(change.cluster, ObjectRef("Pod", view.namespace, name))
+        state = "stopped" if causes else state
+        lines.append(f"{name} is not ready" + (f": {causes}" if causes else " yet"))
+    return change.end(state, "\n".join((*lines, change.next_commands)))
+
+
+def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file: Path | None) -> Any:
+    """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
+    assert view.obj is not None
+    template = _from_file(file, view.name) if file else view.obj["spec"]["template"]
+    for text in images:
+        name, sign, new = text.partition("=")
+        containers = template["spec"]["containers"]
+        if not sign and len(containers) == 1:
+            name, new = containers[0]["name"], text
+        names = [c["name"] for part in ("initContainers", "containers") for c in template["spec"].get(part) or ()]
+        if name not in names or not new:
+            raise UsageError(f"--image {text}: write it as CONTAINER=IMAGE; the containers are {', '.join(names)}")
+        parts = {
+            part: [{**c, "image": new} if c["name"] == name else c for c in template["spec"][part]]
+            for part in ("initContainers", "containers")
+            if template["spec"].get(part)
+        }
+        template = {**template, "spec": {**template["spec"], **parts}}
+    patch = Patch(view.ref, [{"op": "replace", "path": "/spec/template", "value": template}], "json")
+    try:
+        return writer.send(patch, "", "", True)["spec"]["template"]
+    except RequestError as error:
+        raise RefusedError(f"the API server does not accept the new template: {error}") from None
+
+
+def _from_file(file: Path, name: str) -> Any:
+    sets = [m.obj for m in read_manifests([str(file)]) if m.obj.get("kind") == "StatefulSet"]
+    found = next((s for s in sets if s["metadata"].get("name") == name), None)
+    if found is None:
+        other = f", but {sets[0]['metadata'].get('name')}" if sets else ""
+        raise UsageError(f"{file} has no StatefulSet {name}{other}")
+    return found["spec"]["template"]
