@@ -138,7 +138,7 @@ def test_the_cluster_s_size(rehearse) -> None:
     [
         ([], None, "nothing to rehearse: give YAML files or folders"),
         (["missing.yaml"], None, "missing.yaml: no such file or folder"),
-        (["tests/rehearse/fixes"], None, "tests/rehearse/fixes: no .yaml, .yml or .json file in this folder"),
+        (["tests/forks"], None, "tests/forks: no .yaml, .yml or .json file in this folder"),
         (["-"], "a: b: c\n", "<stdin>:1: mapping values are not allowed in this context"),
         (["-"], "kind: {{ .Values.kind }}\n", "(a Helm template? helm template CHART | quorate rehearse -)"),
         (["-"], "- 1\n", "<stdin>:1: expected a Kubernetes object, found a list"),

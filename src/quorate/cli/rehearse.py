@@ -1,35 +1,32 @@
 """quorate rehearse: run drills against manifests."""
 
 from __future__ import annotations
+
+import os
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from quorate.cli.inputs import RehearsalInput
-from quorate.cli.inputs import rehearsal_input
-from quorate.cli.options import Typed
-from quorate.cli.options import output_option
-from quorate.cli.options import software_option
-from quorate.cli.parsing import PATH
-from quorate.cli.parsing import POSITIVE
-from quorate.cli.parsing import Parsed
-from quorate.cli.parsing import combined
-from quorate.cli.parsing import command
-from quorate.cli.parsing import flag
-from quorate.cli.parsing import is_positive_quantity
-from quorate.cli.parsing import option
-from quorate.cli.parsing import pair
-from quorate.cli.parsing import refuse_if
-from quorate.cli.parsing import repeatable
-from quorate.errors import UsageError
-from quorate.model.command import kubectl
-from quorate.model.command import quorate
-from quorate.report.output import echo
-from quorate.report.output import print_data
-from quorate.report.output import progress
-from quorate.report.output import warn
-from quorate.system.memory import loading_modules
 from typing import TYPE_CHECKING
-import os
+
+from quorate.cli.inputs import RehearsalInput, rehearsal_input
+from quorate.cli.options import Typed, output_option, software_option
+from quorate.cli.parsing import (
+    PATH,
+    POSITIVE,
+    Parsed,
+    combined,
+    command,
+    flag,
+    is_positive_quantity,
+    option,
+    pair,
+    refuse_if,
+    repeatable,
+)
+from quorate.errors import UsageError
+from quorate.model.command import kubectl, quorate
+from quorate.report.output import echo, print_data, progress, warn
+from quorate.system.memory import loading_modules
 
 if TYPE_CHECKING:
     from quorate.drills.drill import Drill
