@@ -17,10 +17,10 @@ from urllib.parse import urlencode
 
 from tests.e2e.prometheus import PROMETHEUS, Prometheus, free_port, running
 
+from quorate.drills.sampling import INTERVAL, Samples
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
 from quorate.monitoring.promql import duration
-from quorate.rehearse.alerts.sampling import INTERVAL, Samples
 
 Labels = Mapping[str, str]
 Points = Sequence[tuple[Duration, float]]

@@ -27,13 +27,13 @@ from quorate.change.rollout import Plan
 from quorate.change.trial import CopyWriter, begin_and_run
 from quorate.change.view import read_view
 from quorate.cli.main import app
+from quorate.drills.sampling import INTERVAL, Sampler, Samples, Scrape
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.slo.limits import pages_after
 from quorate.monitoring.slo.objective import DEFAULT, Objective
-from quorate.rehearse.alerts.sampling import INTERVAL, Sampler, Samples, Scrape
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 from quorate.sources.silences import SetKey

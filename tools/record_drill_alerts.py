@@ -13,7 +13,9 @@ from pathlib import Path
 
 import yaml
 
+from quorate.drills.alert_rules import FIRED, STEP, AlertRules, DrillKey, judge_alerts, sort_rules
 from quorate.drills.drill_file import drill_named
+from quorate.drills.sampling import Samples
 from quorate.drills.trial import Recording
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
@@ -21,10 +23,6 @@ from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.rule_engine import EngineResult, EngineTask
 from quorate.monitoring.slo.rules import all_groups
-from quorate.rehearse.alerts.judge_alerts import FIRED, STEP, judge_alerts
-from quorate.rehearse.alerts.report import DrillKey
-from quorate.rehearse.alerts.rules import AlertRules, sort_rules
-from quorate.rehearse.alerts.sampling import Samples
 from quorate.rehearse.rehearsing import rehearse_manifests
 
 ROOT = Path(__file__).parents[1]

@@ -12,15 +12,16 @@ from hypothesis import strategies as st
 
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill_file import default_drills, drill_named
+from quorate.drills.preparation import WorldFactory
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.runner import DrillRunner
+from quorate.drills.sampling import Scrape
 from quorate.drills.steps import delete_blocking_pods
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.model.manifests import Manifest
-from quorate.rehearse.alerts.sampling import Scrape
-from quorate.rehearse.rehearsing import WorldFactory, rehearse_manifests
+from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.data import report_data
 from quorate.sources.manifests.reader import read_manifests
 

@@ -5,9 +5,11 @@ from dataclasses import replace
 
 import orjson
 
+from quorate.drills.alert_rules import Alert, judge_alerts, sort_rules
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
+from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
@@ -15,10 +17,6 @@ from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool, PromtoolError
-from quorate.rehearse.alerts.judge_alerts import judge_alerts
-from quorate.rehearse.alerts.report import Alert
-from quorate.rehearse.alerts.rules import sort_rules
-from quorate.rehearse.rehearsing import PreparedManifests, prepare
 from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.world import World, WorldConfig, create_world
 

@@ -1,36 +1,19 @@
-"""Simulated clusters for what no drill shows: a first start, and the answers of an API server."""
+"""A workload that is created in a new cluster, where nothing is assumed about its first start."""
 
 from collections.abc import Sequence
-from typing import Any
-
-import orjson
 
 from quorate.checks.trial import Trial
 from quorate.drills.deploy import create_manifest, in_creation_order
 from quorate.drills.errors import RehearsalError
+from quorate.drills.preparation import attach_volumes
 from quorate.kube import Obj
-from quorate.kube.api_resources import APIResource
-from quorate.kube.claims import CSI_DRIVERS
-from quorate.kube.clock import EPOCH, MINUTE, SECOND, Clock, Duration
-from quorate.kube.errors import StatusError
+from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.indexer import Indexer
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.model.manifests import Manifest
-from quorate.model.references import DRIVER
 from quorate.model.workload import RESOURCES, is_rehearsed, namespace_of, title_of
-from quorate.simulator.apiserver.access.user import ADMIN, User
-from quorate.simulator.apiserver.admission import PLUGIN_NAMES
-from quorate.simulator.apiserver.handler import RequestHandler
-from quorate.simulator.apiserver.http import JSON, HttpRequest, HttpResponse
-from quorate.simulator.apiserver.negotiate import Body
-from quorate.simulator.apiserver.request import Options
-from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.store import Store
 from quorate.simulator.dns.answer import BY_SERVICE, ENDPOINT_SLICES, INDEXES, SERVICES, ZONE, answer, endpoints
-from quorate.simulator.loop import RandomStreams, SimulationLoop
-
-# A workload that is created in a new cluster, where nothing is assumed about its first start.
 
 START_TIMEOUT: Duration = 5 * MINUTE
 """How long a play waits for the next member."""
@@ -53,9 +36,7 @@ class NewCluster:
         self.namespace = namespace_of(self.workload)
         self.replicas: int = self.workload["spec"].get("replicas", 1)
         if attaches:
-            self.world.client().delete(CSI_DRIVERS, "", DRIVER)  # attachRequired is immutable
-            driver = {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": DRIVER}}
-            self.world.client().create(CSI_DRIVERS, driver)
+            attach_volumes(self.world)
         annotations = {f"sim.quorate.dev/{name}": value for name, value in (behaviour or {}).items()}
         own = apply_merge_patch(self.workload, {"spec": {"template": {"metadata": {"annotations": annotations}}}})
         manifests = [
@@ -119,54 +100,3 @@ class NewCluster:
                 if resource == SERVICES or not only_headless or HEADLESS in (obj["metadata"].get("labels") or {}):
                     objects.apply(resource, None, obj, 0)
         return objects
-
-
-# An API server without controllers, which answers the requests of a check in milliseconds.
-
-DEFINITION = "CustomResourceDefinition"
-POLICIES = frozenset({"ValidatingAdmissionPolicy"})
-
-
-class BareServer:
-    """It has RBAC, and no admission except policies: so an object needs neither its namespace nor anything else to exist."""
-
-    def __init__(self) -> None:
-        self._server = ApiServer(
-            Store(0),
-            SimulationLoop(Clock(EPOCH)),
-            RandomStreams(0),
-            managed_fields=False,
-            authorization="rbac",
-            disabled_plugins=PLUGIN_NAMES - POLICIES,
-        )
-
-    def resource_of(self, obj: Obj) -> APIResource | None:
-        """Return the resource of the object's apiVersion and kind; None if it is not served."""
-        return self._server.rest_mapper.by_kind(obj["apiVersion"], obj["kind"])
-
-    def create(self, obj: Obj, *, dry_run: bool = False) -> None:
-        """Create an object as kubectl apply does, which refuses unknown fields. Raises StatusError."""
-        resource = self.resource_of(obj)
-        if resource is None:
-            raise StatusError("NotFound", f'no matches for kind "{obj["kind"]}" in version "{obj["apiVersion"]}"')
-        namespace = str(obj["metadata"].get("namespace") or "default") if resource.namespaced else ""
-        meta = {k: v for k, v in obj["metadata"].items() if k != "resourceVersion"}
-        options = Options(dry_run=dry_run, field_validation="Strict")
-        created = self._server.create(resource, namespace, Body({**obj, "metadata": meta}), options).obj
-        if resource.kind == DEFINITION and not dry_run:
-            established = {
-                "conditions": [{"type": "Established", "status": "True"}],
-                "acceptedNames": created["spec"]["names"],
-            }
-            self._server.put(resource, {**created, "status": {**created["status"], **established}})
-
-    def request(
-        self, method: str, path: str, body: Obj | None = None, user: User = ADMIN, **query: str
-    ) -> tuple[int, Any]:
-        """Send an HTTP request, and return the code and the body of the response."""
-        raw = orjson.dumps(body) if body is not None else b""
-        response = RequestHandler(self._server).handle(
-            HttpRequest(method, path, query, {"content-type": JSON}, raw, user)
-        )
-        assert isinstance(response, HttpResponse), path
-        return response.code, orjson.loads(response.body)

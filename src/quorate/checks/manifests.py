@@ -7,8 +7,8 @@ from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
 
+from quorate.checks.api_server import DEFINITION, BareServer
 from quorate.checks.check import check
-from quorate.checks.clusters import DEFINITION, BareServer
 from quorate.checks.scope import Scope
 from quorate.drills.deploy import PLACEHOLDER
 from quorate.kube.api_resources import built_in_resources, by_kind

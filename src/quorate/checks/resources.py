@@ -6,8 +6,6 @@ from quorate.model.fix import Fix
 from quorate.simulator.apiserver.access.user import service_account_username
 from quorate.simulator.runtime.plan import Obj
 
-# The names of the resources that checks read.
-
 SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.apps", "pods", "services", "nodes"
 BUDGETS = "poddisruptionbudgets.policy"
 CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io"
@@ -65,9 +63,6 @@ STATS_COMMAND = (
 
 DUMP_AGAIN = Fix("", (Command((Syntax(DUMP_COMMAND),)),))
 DUMP_STATS = Fix("", (Command((Syntax(STATS_COMMAND),)),))
-
-
-# The pods that a CronJob makes.
 
 
 def pod_template(cron_job: Obj) -> Obj:

@@ -8,14 +8,13 @@ from quorate.checks.check import check
 from quorate.checks.resources import PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.trial import Trial, drill_runner, last_member
-from quorate.diagnose.unfinished_change import change_of_set
 from quorate.drills import steps
 from quorate.drills.errors import RehearsalError
 from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.kube import stateful_sets
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.pod import condition, is_ready, is_terminating
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import RECORD_PREFIX, ordinals
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
@@ -89,7 +88,7 @@ def least_age(workload: AuditedWorkload) -> Duration | None:
 
 def is_being_changed(workload: AuditedWorkload) -> bool:
     """Whether `quorate rollout` or `quorate resize` has begun and not ended."""
-    return change_of_set(workload.scope.evidence, workload.ref.namespace, workload.ref.name) is not None
+    return workload.scope.get(CONFIG_MAPS, RECORD_PREFIX + workload.name) is not None
 
 
 def pod_names(pods: list[Obj]) -> str:

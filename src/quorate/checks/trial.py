@@ -8,6 +8,7 @@ from typing import Protocol
 
 from quorate.checks.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.checks.scope import AuditedWorkload
+from quorate.drills.alert_rules import Alert
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
@@ -23,7 +24,6 @@ from quorate.model.finding import Proof, Severity, Simulated, refuted
 from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spec
 from quorate.model.wording import short_duration
 from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
-from quorate.rehearse.alerts.report import Alert
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World

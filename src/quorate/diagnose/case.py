@@ -377,12 +377,3 @@ def names(pods: Sequence[PodState], max_: int = 3) -> str:
     if more:
         return f"{', '.join(names_)} and {more} more"
     return " and ".join([", ".join(names_[:-1]), names_[-1]]) if len(names_) > 1 else "".join(names_)
-
-
-PLURAL = {"is": "are", "was": "were", "has": "have", "does": "do", "crashes": "crash"}
-
-
-def verb(pods: Sequence[PodState] | int, singular: str) -> str:
-    """Return the verb for these pods, or for so many: "waits" for one, "wait" for several."""
-    count = pods if isinstance(pods, int) else len(pods)
-    return singular if count == 1 else PLURAL.get(singular, singular.removesuffix("s"))

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.blast_radius import quorum_lost_at
 from quorate.diagnose.capacity import format_quantity, most_free_node
-from quorate.diagnose.case import Case, verb
+from quorate.diagnose.case import Case
 from quorate.diagnose.claims import pending_claims, waits_for_node
 from quorate.diagnose.controllers import MANAGER, SCHEDULER, leader_of, peers
 from quorate.diagnose.crashes import crashes, describe_exit
@@ -25,7 +25,7 @@ from quorate.model.events import Event, instant
 from quorate.model.external_owners import owner_of_object
 from quorate.model.managed_fields import SYSTEM_MANAGERS
 from quorate.model.replication import quorum_word
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.components import operator_down
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
@@ -14,6 +13,7 @@ from quorate.diagnose.secret_makers import maker_of, maker_of_another
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, describe, get, kubectl, placeholder
+from quorate.model.components import operator_down
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.operator_status import complaints

@@ -11,7 +11,6 @@ from typing import Any
 
 from quorate.diagnose import reading
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import matches
 from quorate.diagnose.configuration import config_references
 from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.complaints import UNREACHABLE, complaint_about, complaints_of
@@ -22,10 +21,12 @@ from quorate.diagnose.reading import POLICIES_REQUEST
 from quorate.diagnose.symptoms import symptoms_of
 from quorate.diagnose.workload import KINDS
 from quorate.kube import api_resources
+from quorate.kube.api_resources import resource_of
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_ready
+from quorate.model.components import matches
 from quorate.model.events import about_of
-from quorate.model.evidence import Evidence, ListRequest, LogKey, resource_of
+from quorate.model.evidence import Evidence, ListRequest, LogKey
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 

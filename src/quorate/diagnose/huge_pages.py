@@ -3,7 +3,7 @@
 The kernel lets a program map them, and the limit of 0 that the kubelet sets strikes only at the first access, with SIGBUS.
 """
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, log_command
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
@@ -11,6 +11,7 @@ from quorate.kube.quantity import parse
 from quorate.model.command import describe
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of
+from quorate.model.wording import verb
 
 EXIT_OF_SIGBUS = 135
 LAST_LINES = 8

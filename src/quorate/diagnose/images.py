@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher
 from typing import Any, Literal
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.missing import is_slip
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube.lazy_regex import lazy_regex
@@ -14,6 +14,7 @@ from quorate.kube.names import full_name, repository
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 PullError = Literal[
     "name",

@@ -3,8 +3,7 @@
 import re
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.components import network_down_on
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.calls import configured_calls
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.crashes import describe_exit
@@ -22,11 +21,12 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import Command, describe, logs
+from quorate.model.components import network_down_on
 from quorate.model.fix import Fix, Step
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
 from quorate.model.unseen import UNNAMED_CONTAINER
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import is_named_after, runs_one_of

@@ -6,7 +6,13 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
-from quorate.kube.selectors import node_selector_matches, selector
+from quorate.kube.selectors import (
+    matches_affinity,
+    matches_selector,
+    node_selector_matches,
+    required_affinity,
+    selector,
+)
 
 Obj = dict[str, Any]
 
@@ -16,21 +22,6 @@ _NAMES_NODE = lazy_regex(r"(node|host|^metadata\.)(name)?$")
 
 def selector_text(pod: Obj) -> str:
     return ",".join(f"{k}={v}" for k, v in sorted((pod["spec"].get("nodeSelector") or {}).items()))
-
-
-def matches_selector(pod: Obj, node: Obj) -> bool:
-    labels = node["metadata"].get("labels") or {}
-    return all(labels.get(k) == v for k, v in (pod["spec"].get("nodeSelector") or {}).items())
-
-
-def required_affinity(pod: Obj) -> Obj | None:
-    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
-    found = affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
-    return found if isinstance(found, dict) else None
-
-
-def matches_affinity(pod: Obj, node: Obj) -> bool:
-    return node_selector_matches(required_affinity(pod), node)
 
 
 def affinity_text(pod: Obj) -> str:

@@ -5,21 +5,22 @@ for requests in STEPS: read(requests(evidence so far, request))
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 
+from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.blocked import blocked_connections
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.controllers import LEASES, WATCHED
-from quorate.diagnose.finalizers import remaining_resources
 from quorate.diagnose.pods_with_labels import services_selecting
 from quorate.diagnose.request import DiagnosisRequest, cases_of
 from quorate.diagnose.target import AmbiguousTargetError, TargetError
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import api_resources
+from quorate.kube.api_resources import resource_of
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import claim_names
-from quorate.model.evidence import Evidence, ListRequest, resource_of
+from quorate.model.evidence import Evidence, ListRequest
 
 INITIAL_REQUESTS = (
     ListRequest("pods"),

@@ -6,9 +6,10 @@ from typing import Any
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.placement import affinity_terms, anti_terms, matches_affinity, matches_selector
+from quorate.diagnose.placement import affinity_terms, anti_terms
 from quorate.diagnose.scheduler_messages import SchedulingFailure, parse
 from quorate.kube.pod import condition
+from quorate.kube.selectors import matches_affinity, matches_selector
 from quorate.kube.taints import untolerated
 from quorate.model.events import instant
 from quorate.model.pod_state import PodState

@@ -5,7 +5,6 @@ from fractions import Fraction
 
 from quorate.diagnose.capacity import FreeCapacity, could_hold, format_quantity, most_free_node, requested
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.components import component_down
 from quorate.diagnose.crowding import grown_workload
 from quorate.diagnose.device_plugins import is_device, offers, plugin_of
 from quorate.diagnose.hypothesis import Hypothesis
@@ -18,6 +17,7 @@ from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
 from quorate.kube import Obj
 from quorate.kube.pod import is_finished
 from quorate.model.command import VALUE, describe, get, kubectl, logs
+from quorate.model.components import component_down
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.target import workloads
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, grace_period
@@ -13,6 +13,7 @@ from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import NO_ENDPOINTS, UNNAMED_CONTAINER, is_from_text, is_unnamed, readable, without_unseen
+from quorate.model.wording import verb
 
 
 @dataclass(frozen=True, slots=True)

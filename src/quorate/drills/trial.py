@@ -18,7 +18,7 @@ from quorate.model.workload import Judgement
 from quorate.simulator.world import World
 
 if TYPE_CHECKING:
-    from quorate.rehearse.alerts.sampling import Samples, Scrape
+    from quorate.drills.sampling import Samples, Scrape
 
 
 T = TypeVar("T")
@@ -96,7 +96,7 @@ def run_drill(task: DrillTask) -> DrillResult:
     trace = Trace(world) if recording.trace else None
     sampler = None
     if recording.scrape is not None:
-        from quorate.rehearse.alerts.sampling import Sampler
+        from quorate.drills.sampling import Sampler
 
         sampler = Sampler(world, recording.scrape)
     start = world.now

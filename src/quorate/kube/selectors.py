@@ -443,3 +443,20 @@ class SelectorIndex:
 
 def _required(selector: Selector) -> list[Pair]:
     return [(r.key, r.values[0]) for r in selector.requirements if r.operator in ("=", "in") and len(r.values) == 1]
+
+
+def matches_selector(pod: Obj, node: Obj) -> bool:
+    """Whether a node has the labels of the nodeSelector of a pod."""
+    labels = node["metadata"].get("labels") or {}
+    return all(labels.get(k) == v for k, v in (pod["spec"].get("nodeSelector") or {}).items())
+
+
+def required_affinity(pod: Obj) -> Obj | None:
+    """Return the node selector of its required node affinity."""
+    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
+    found = affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
+    return found if isinstance(found, dict) else None
+
+
+def matches_affinity(pod: Obj, node: Obj) -> bool:
+    return node_selector_matches(required_affinity(pod), node)

@@ -232,6 +232,10 @@ def _in_order(events: Iterable[Obj]) -> list[Event]:
     return sorted(parsed, key=lambda t: (t.last, t.first, t.reason))
 
 
+LISTED_FILE, LISTED = "listed.yaml", "# listed: "
+"""A note in a dump, and how it begins: it names the resources of which the dump has all objects."""
+
+
 def is_namespaced(resource: str) -> bool:
     """Whether the objects of a resource, such as "statefulsets.apps", are in namespaces. Unknown ones are assumed to be."""
     known = api_resources.by_resource(resource)

@@ -1,6 +1,6 @@
 """Durations, counts and lists of names as messages have them."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Sequence, Sized
 
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.times import duration_text
@@ -34,3 +34,12 @@ def plural(count: int, one: str, several: str = "") -> str:
 def some(names: Sequence[str], most: int = 3, separator: str = ", ") -> str:
     """Return "a, b, c and 4 more"."""
     return separator.join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")
+
+
+PLURAL = {"is": "are", "was": "were", "has": "have", "does": "do", "crashes": "crash"}
+
+
+def verb(subjects: Sized | int, singular: str) -> str:
+    """Return the verb for these subjects, or for so many: "waits" for one, "wait" for several."""
+    count = subjects if isinstance(subjects, int) else len(subjects)
+    return singular if count == 1 else PLURAL.get(singular, singular.removesuffix("s"))

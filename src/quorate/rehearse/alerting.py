@@ -3,12 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from quorate.drills.alert_rules import judge_alerts, sort_rules
 from quorate.drills.errors import RehearsalError
+from quorate.drills.sampling import Scrape
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promtool import Promtool, PromtoolError
-from quorate.rehearse.alerts.judge_alerts import judge_alerts
-from quorate.rehearse.alerts.rules import sort_rules
-from quorate.rehearse.alerts.sampling import Scrape
 from quorate.rehearse.engine import Report
 from quorate.sources.rule_files import RuleDocument, RuleFileError, read_rules
 

@@ -1,34 +1,27 @@
 """Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
+from quorate.drills.errors import RehearsalError
+from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
+from quorate.drills.preparation import PreparedManifests
 from quorate.drills.timeline import Timeline
-from quorate.drills.trial import (
-    NO_RECORDING,
-    CreateWorld,
-    DrillResult,
-    Mapper,
-    Recording,
-    Trial,
-    drill_tasks,
-    run_drill,
-)
+from quorate.drills.trial import NO_RECORDING, DrillResult, Mapper, Recording, Trial, drill_tasks, run_drill
 from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
 from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
 from quorate.model.fix import ObjectRef
-from quorate.model.manifests import Manifest
 from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
 from quorate.rehearse.cautions import cautions, warning_text
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
 
 if TYPE_CHECKING:
-    from quorate.rehearse.alerts.report import AlertReport, DrillKey
-    from quorate.rehearse.alerts.sampling import Samples
+    from quorate.drills.alert_rules import AlertReport, DrillKey
+    from quorate.drills.sampling import Samples
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,56 +84,45 @@ class Report:
         return self.places.get(workload, self.sources[0])
 
 
-def _ignore_progress(message: str) -> None:
-    pass
-
-
-def rehearse(
-    make_world: CreateWorld,
-    manifests: tuple[Manifest, ...],
+def rehearse_prepared(
+    prepared: PreparedManifests,
     drills: Sequence[Drill],
     *,
     seed: int,
     judgement: Judgement = NO_JUDGEMENT,
     mapper: Mapper = map,
     recording: Recording = NO_RECORDING,
-    with_fixes: bool = True,
-    on_progress: Callable[[str], None] = _ignore_progress,
+    prove: bool = True,
+    on_progress: Callable[[str], None] = lambda _: None,
 ) -> Report:
-    """Rehearse the manifests. `on_progress` receives a message for each step.
-
-    Raises RehearsalError if the manifests cannot be deployed.
-    """
+    """Run the drills; with `prove`, also with the fixes. Raises RehearsalError if the manifests cannot be deployed."""
+    manifests = prepared.manifests
+    make_world = replace(prepared.factory, seed=seed, observed=recording.trace or recording.scrape is not None)
     on_progress("deploying the workload")
-    deployed = deploy(make_world(manifests), manifests, judgement)
+    try:
+        deployed = deploy(make_world(manifests), manifests, judgement)
+    except NothingToRehearseError:
+        raise RehearsalError(nothing_to_rehearse(prepared.latest, prepared.skipped)) from None
     tasks = drill_tasks(deployed, drills, recording)
     results: list[DrillResult] = []
     on_progress(f"0 of {len(tasks)} drills done")
     for result in mapper(run_drill, tasks):
         results.append(result)
         on_progress(f"{len(results)} of {len(tasks)} drills done")
-    outcomes = tuple(r.outcome for r in results)
-    evaluation = None
-    if with_fixes:
-        trial = Trial(make_world, judgement)
-        evaluation = evaluate_fixes(trial, deployed, manifests, drills, outcomes, mapper, on_progress)
-    trace = tuple(line for r in results for line in r.trace)
-    sources = tuple(m.source for m in manifests)
-    timelines = tuple(r.timeline for r in results if r.timeline is not None)
-    places = {title_of(m.obj): m.source for m in manifests if is_rehearsed(m.obj)}
-    samples = {(r.outcome.workload, r.outcome.drill): r.samples for r in results if r.samples is not None}
+    outcomes, trial = tuple(r.outcome for r in results), Trial(make_world, judgement)
     found = cautions(manifests, deployed.workloads)
-    warnings = (*deployed.warnings, *map(warning_text, found))
     return Report(
-        seed,
-        deployed.workloads,
-        warnings,
-        outcomes,
-        sources,
-        evaluation,
-        trace,
-        timelines,
-        places,
-        samples,
+        seed=seed,
+        workloads=deployed.workloads,
+        warnings=(*prepared.warnings, *deployed.warnings, *map(warning_text, found)),
+        outcomes=outcomes,
+        sources=tuple(m.source for m in manifests),
+        fix_evaluation=evaluate_fixes(trial, deployed, manifests, drills, outcomes, mapper, on_progress)
+        if prove
+        else None,
+        trace=tuple(line for r in results for line in r.trace),
+        timelines=tuple(r.timeline for r in results if r.timeline is not None),
+        places={title_of(m.obj): m.source for m in manifests if is_rehearsed(m.obj)},
+        samples={(r.outcome.workload, r.outcome.drill): r.samples for r in results if r.samples is not None},
         cautions=found,
     )

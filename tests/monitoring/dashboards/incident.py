@@ -6,9 +6,9 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from quorate.drills.sampling import Sampler, Samples, Scrape
 from quorate.kube.clock import MINUTE
 from quorate.monitoring.kinds.configmap import CHANGE, RECORD
-from quorate.rehearse.alerts.sampling import Sampler, Samples, Scrape
 from quorate.simulator.world import World
 from quorate.testing.cluster import in_memory_world
 from quorate.testing.world import apply

@@ -11,6 +11,7 @@ from tests.monitoring.dashboards.incident import END, STUCK
 from tests.monitoring.dashboards.reading import Query, interpolated, queries, queries_of, series_name
 from tests.programs import program
 
+from quorate.drills.sampling import known_metrics
 from quorate.monitoring.alerting import select_rules
 from quorate.monitoring.change_metrics import ATTACH, DELETED, ROLLOUTS
 from quorate.monitoring.dashboards import LAG, dashboard
@@ -19,7 +20,6 @@ from quorate.monitoring.promql import selectors
 from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.rule_engine import EngineTask
 from quorate.monitoring.slo.rules import all_groups
-from quorate.rehearse.alerts.sampling import known_metrics
 
 needs_promtool = pytest.mark.skipif(program("promtool") is None, reason="no promtool")
 ANY_TIME = -1

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
+from quorate.drills.alert_rules import SETTLING, sort_rules
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.monitoring.alerting import rule_groups, rules
-from quorate.rehearse.alerts.rules import SETTLING, sort_rules
 
 
 def group(*exprs: str, **recorded: str) -> dict[str, Any]:

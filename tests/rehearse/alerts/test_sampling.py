@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
+from quorate.drills.sampling import INTERVAL, Sampler, Scrape, is_time, known_metrics
 from quorate.drills.trial import UNRECOVERED_AFTERMATH, Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.monitoring.metrics import render
-from quorate.rehearse.alerts.sampling import INTERVAL, Sampler, Scrape, is_time, known_metrics
 from quorate.simulator.world import create_world
 
 READY = "kube_statefulset_status_replicas_ready"

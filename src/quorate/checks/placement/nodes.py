@@ -6,10 +6,9 @@ from contextlib import contextmanager
 from quorate.checks.placement.rules import CONSTRAINTS, MemberGroup, elsewhere, labels_of_pods
 from quorate.checks.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.diagnose.placement import matches_affinity, matches_selector
 from quorate.kube import Obj
 from quorate.kube.pod import claim_names, is_finished
-from quorate.kube.selectors import node_selector_matches
+from quorate.kube.selectors import matches_affinity, matches_selector, node_selector_matches
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions
 from quorate.model.workload import is_folder_of_node

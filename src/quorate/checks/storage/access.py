@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from quorate.checks.api_server import BareServer
 from quorate.checks.check import check
-from quorate.checks.clusters import BareServer
 from quorate.checks.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS, pod_template, username_of
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.simulations import plain_claim

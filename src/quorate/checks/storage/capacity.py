@@ -33,14 +33,13 @@ from quorate.checks.storage.simulations import (
     with_nodes,
 )
 from quorate.checks.trial import Trial
-from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
 from quorate.drills.errors import RehearsalError
 from quorate.kube import quantity
 from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
 from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import claim_names, is_finished, is_ready, phase
-from quorate.kube.selectors import node_selector_matches
+from quorate.kube.selectors import matches_affinity, matches_selector, node_selector_matches, required_affinity
 from quorate.kube.stateful_sets import RECORD_PREFIX, claim_name
 from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration

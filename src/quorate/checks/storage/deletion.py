@@ -7,6 +7,7 @@ from functools import partial
 
 from quorate.checks.backups.status import newest_backup
 from quorate.checks.check import check
+from quorate.checks.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.claims import (
@@ -23,8 +24,6 @@ from quorate.checks.storage.claims import (
 )
 from quorate.checks.storage.simulations import NAMESPACE, bound_claim, new_class, plain_claim, plain_set, started
 from quorate.checks.trial import Trial, built_in_drill, consequence
-from quorate.diagnose.case import verb
-from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.drills.errors import RehearsalError
 from quorate.kube import quantity
 from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
@@ -39,7 +38,7 @@ from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, Manual, ObjectRef, edit
-from quorate.model.wording import join_words, plural
+from quorate.model.wording import join_words, plural, verb
 from quorate.simulator.runtime.plan import Obj
 
 # reclaim-deletes

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.placement import anti_terms, domains, term_for_own_pods, volume_nodes, volumes_of
 from quorate.diagnose.scheduler_messages import SchedulingFailure
@@ -14,6 +14,7 @@ from quorate.model.disruption import gate
 from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, Patch, Remedy, Step, scale
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 ID = "anti-affinity"
 TITLE = "Anti-affinity excludes every node"

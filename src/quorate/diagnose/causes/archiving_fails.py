@@ -1,8 +1,9 @@
 """A database cannot store its write-ahead log in the archive: it keeps all of it, until its volume is full."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged
+from quorate.model.wording import verb
 
 ID = "archiving-fails"
 TITLE = "A database cannot archive its write-ahead log"

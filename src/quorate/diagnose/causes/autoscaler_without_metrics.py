@@ -5,10 +5,10 @@ import re
 from quorate.diagnose.api_services import service_of_group
 from quorate.diagnose.autoscaling import failing, target_of, target_subject
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import component_down
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, get, grep, kubectl, placeholder
+from quorate.model.components import component_down
 from quorate.model.fix import ALL_CONTAINERS, Fix, ObjectRef, patch_pod_spec, patch_template
 
 ID = "autoscaler-without-metrics"

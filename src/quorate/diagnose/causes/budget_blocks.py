@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.node_states import node_states
@@ -12,6 +12,7 @@ from quorate.model.command import describe, get
 from quorate.model.events import REFUSED
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
 from quorate.model.pod_state import state_of
+from quorate.model.wording import verb
 
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, verb
+from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import complaining_callers, complaints_naming
 from quorate.diagnose.connections.listening import ready_behind
@@ -21,7 +21,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.model.command import get
 from quorate.model.fix import Fix, Patch, Remedy, scale
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "called-workload-at-zero"
 TITLE = "A workload that others need is scaled to 0"

@@ -1,13 +1,13 @@
 """A pod needs a claim that does not exist."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.components import operator_down
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get, grep
+from quorate.model.components import operator_down
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix
 from quorate.model.unseen import is_from_text

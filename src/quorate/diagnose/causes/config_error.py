@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
@@ -10,6 +10,7 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.model.command import describe, get
 from quorate.model.fix import Patch
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 ID = "config-error"
 TITLE = "A container's configuration is rejected"

@@ -1,6 +1,6 @@
 """The controller manager runs, but its controller for this kind processes nothing: it hangs, is throttled, or has a backlog."""
 
-from quorate.diagnose.case import Case, verb
+from quorate.diagnose.case import Case
 from quorate.diagnose.controllers import (
     MANAGER,
     OBSERVE_LIMIT,
@@ -16,7 +16,7 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, kubectl
 from quorate.model.fix import Fix
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "controller-backlogged"
 TITLE = "The controller does not process the object"

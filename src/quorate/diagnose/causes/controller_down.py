@@ -1,7 +1,6 @@
 """The controller manager does not run or is not the leader, so no specs are processed, no pods replaced and no claims bound."""
 
-from quorate.diagnose.case import Case, verb
-from quorate.diagnose.components import component_down
+from quorate.diagnose.case import Case
 from quorate.diagnose.controllers import (
     MANAGER,
     OBSERVE_LIMIT,
@@ -15,8 +14,9 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import get, kubectl
+from quorate.model.components import component_down
 from quorate.model.fix import Fix
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "controller-down"
 TITLE = "The controller manager is down or not the leader"

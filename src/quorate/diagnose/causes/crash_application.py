@@ -1,6 +1,6 @@
 """The application exits with an error."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.churn import find_churn
 from quorate.diagnose.connections.settings import setting_in, settings_of
 from quorate.diagnose.crashes import ERROR_LINE, Crash, assess, crashes, describe_exit, largest_crash, log_command
@@ -17,6 +17,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import logs
 from quorate.model.fix import Fix
 from quorate.model.redaction import redact
+from quorate.model.wording import verb
 
 ID = "crash-application"
 TITLE = "The application exits with an error"

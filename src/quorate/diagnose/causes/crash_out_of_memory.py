@@ -4,7 +4,7 @@ import re
 from fractions import Fraction
 
 from quorate.diagnose.capacity import format_quantity
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.crashes import assess, largest_crash, log_command
@@ -16,6 +16,7 @@ from quorate.kube.quantity import add, parse
 from quorate.model.command import placeholder
 from quorate.model.fix import Fix, Remedy, Step, set_resources
 from quorate.model.unseen import UNSEEN_EXIT_CODE
+from quorate.model.wording import verb
 
 ID = "crash-out-of-memory"
 TITLE = "The container runs out of memory"

@@ -1,12 +1,13 @@
 """A signal ends the container: the program is faulty, or something outside kills it."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, describe_exit, largest_crash, log_command
 from quorate.diagnose.huge_pages import denied_huge_pages
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.side_issues import LAST_WORDS
+from quorate.model.wording import verb
 
 ID = "crash-signal"
 TITLE = "A signal ends the container"

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
+from quorate.checks.finalizers import keeper_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.custom_references import wrong_reference
-from quorate.diagnose.finalizers import keeper_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.logged_problems import logged_problems
@@ -15,6 +15,7 @@ from quorate.diagnose.monitor_selection import without_targets
 from quorate.diagnose.operator_logs import OperatorError, operator_error
 from quorate.diagnose.rbac import grant_advice, refused_access
 from quorate.diagnose.references import references
+from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
@@ -22,7 +23,6 @@ from quorate.kube.quantity import compare
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, logs
 from quorate.model.events import instant
-from quorate.model.evidence import resource_of
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import Complaint, complaints, is_custom
 from quorate.model.unseen import UNSEEN_GROUP, is_from_text

@@ -1,7 +1,7 @@
 """An object should be gone, but a finalizer keeps it: the controller that set it has not removed it."""
 
-from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finalizers import BUILT_IN, Keeper, advice_for, keeper_of
+from quorate.checks.finalizers import BUILT_IN, Keeper, advice_for, keeper_of
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.clock import MINUTE
@@ -10,6 +10,7 @@ from quorate.model.command import Command, get
 from quorate.model.events import instant
 from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
+from quorate.model.wording import verb
 
 ID = "finalizer-stuck"
 TITLE = "A finalizer keeps an object that should be gone"

@@ -1,12 +1,13 @@
 """Nothing is wrong: a pod is shutting down within its grace period."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import grace_period
 from quorate.kube.times import human_duration
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "grace-period-running"
 TITLE = "A pod is shutting down within its grace period"

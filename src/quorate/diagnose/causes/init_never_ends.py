@@ -1,6 +1,6 @@
 """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.helper_containers import why_it_never_ends
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.lazy_regex import lazy_regex
@@ -9,6 +9,7 @@ from quorate.model.fix import Fix, Patch
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 ID = "init-never-ends"
 TITLE = "An init container is a server, which never ends"

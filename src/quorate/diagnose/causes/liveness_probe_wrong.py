@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.probe_output import meaning_of_output
@@ -12,7 +12,7 @@ from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.pod_state import exit_of
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "liveness-probe-wrong"
 TITLE = "The liveness probe kills the container"

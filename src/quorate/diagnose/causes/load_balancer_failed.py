@@ -1,7 +1,6 @@
 """A Service of type LoadBalancer, or an Ingress, gets no address: its controller says why."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import component_down
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
@@ -9,6 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, grep
+from quorate.model.components import component_down
 from quorate.model.events import instant
 from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text

@@ -4,7 +4,6 @@ import re
 
 from quorate.diagnose.called_server import called_server, label_of, passes_on, possible_servers, runs, server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import network_down_on
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import pod_spec
@@ -29,6 +28,7 @@ from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.command import logs
+from quorate.model.components import network_down_on
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import PEER_KINDS, LogMessage, log_of
 from quorate.model.logs.quoted_errors import deciding_error

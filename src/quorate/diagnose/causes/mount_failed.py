@@ -3,7 +3,6 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import pod_down_on, words_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_driver
@@ -17,6 +16,7 @@ from quorate.diagnose.mounts import (
 )
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, get, grep
+from quorate.model.components import pod_down_on, words_of
 from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural

@@ -2,9 +2,9 @@
 
 from typing import Any
 
+from quorate.checks.finalizers import advice_for, keeper_of, remaining_resources
 from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case
-from quorate.diagnose.finalizers import advice_for, keeper_of, remaining_resources
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex

@@ -2,9 +2,10 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.placement import affinity_text, matches_affinity, required_affinity
+from quorate.diagnose.placement import affinity_text
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable
+from quorate.kube.selectors import matches_affinity, required_affinity
 from quorate.model.command import get
 
 ID = "node-affinity-unmatched"

@@ -2,13 +2,14 @@
 
 import re
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe
 from quorate.model.fix import Fix, cordon
+from quorate.model.wording import verb
 
 ID = "node-faulty"
 TITLE = "A node reports a fault"

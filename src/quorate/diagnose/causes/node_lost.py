@@ -3,8 +3,7 @@
 import re
 
 from quorate.diagnose.capacity import could_hold
-from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
@@ -13,9 +12,11 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
+from quorate.model.components import NETWORK_PLUGINS, pod_down_on
 from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch
 from quorate.model.pod_state import PodState, marked_by_node_controller
+from quorate.model.wording import verb
 
 ID = "node-lost"
 TITLE = "A node does not answer"

@@ -4,12 +4,13 @@ import re
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.placement import matches_selector, selector_text
+from quorate.diagnose.placement import selector_text
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import UnschedulablePods, assess, find_unschedulable
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
+from quorate.kube.selectors import matches_selector
 from quorate.kube.suggestions import nearest
 from quorate.model.command import get, placeholder
 from quorate.model.fix import Fix, ObjectRef, Step, patch_pod_spec, set_labels

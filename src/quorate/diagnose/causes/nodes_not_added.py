@@ -4,8 +4,7 @@ import re
 from dataclasses import dataclass
 
 from quorate.diagnose.capacity import format_quantity, requested
-from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.components import component_down
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
@@ -15,10 +14,12 @@ from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
 from quorate.model.command import describe, get
+from quorate.model.components import component_down
 from quorate.model.events import Event
 from quorate.model.fix import Fix
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 ID = "nodes-not-added"
 TITLE = "The autoscaler adds no node"

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from quorate.diagnose.called_server import troubled_clients
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import declared_ports, is_headless
@@ -36,6 +36,7 @@ from quorate.model.fix import Fix, Patch, patch_container, set_env
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 ID = "port-unserved"
 TITLE = "The container does not serve the port of its Service"

@@ -1,11 +1,12 @@
 """The postStart hook of a container fails, and the kubelet kills the container each time."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import log_command
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probing import concerns
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.model.redaction import redact
+from quorate.model.wording import verb
 
 ID = "post-start-failed"
 TITLE = "The postStart hook of a container fails"

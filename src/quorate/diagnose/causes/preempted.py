@@ -1,6 +1,6 @@
 """The scheduler evicts this workload's pods for pods of higher priority (preemption)."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
@@ -10,6 +10,7 @@ from quorate.kube.pod import condition, totals
 from quorate.model.command import get
 from quorate.model.events import Event
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "preempted"
 TITLE = "Pods of higher priority preempt it"

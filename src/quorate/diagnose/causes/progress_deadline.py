@@ -1,12 +1,12 @@
 """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
 
-from quorate.diagnose.case import Case, verb
+from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.pod import condition
 from quorate.model.command import kubectl
 from quorate.model.events import instant
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "progress-deadline"
 TITLE = "The rollout has exceeded its progress deadline"

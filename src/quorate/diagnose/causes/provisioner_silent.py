@@ -14,13 +14,13 @@ from quorate.diagnose.claims import (
     waits_for_node,
 )
 from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.components import find_component, words_of
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.claims import default_class
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
+from quorate.model.components import find_component, words_of
 from quorate.model.fix import Fix
 from quorate.model.wording import plural
 

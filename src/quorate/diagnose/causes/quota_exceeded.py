@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from quorate.diagnose.admission_failures import retried_soon
-from quorate.diagnose.case import Case, verb
+from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.claims import default_class, has_class
 from quorate.kube.lazy_regex import lazy_regex
@@ -14,7 +14,7 @@ from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources,
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix, Patch, Remedy, set_resources
 from quorate.model.unseen import UNNAMED_CONTAINER
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 Obj = dict[str, Any]
 

@@ -3,7 +3,7 @@
 import re
 from posixpath import dirname
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
 from quorate.diagnose.hidden_files import mount_at, source_of
 from quorate.diagnose.hypothesis import Hypothesis
@@ -13,6 +13,7 @@ from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.unseen import is_from_text
+from quorate.model.wording import verb
 
 ID = "read-only-root"
 TITLE = "The container may not write to its own file system"

@@ -1,10 +1,11 @@
 """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.pod import condition
 from quorate.model.command import get
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "readiness-gate"
 TITLE = "A readiness gate is not met"

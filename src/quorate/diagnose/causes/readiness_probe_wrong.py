@@ -1,11 +1,12 @@
 """The readiness probe has the wrong port, path, scheme or command. The application may be healthy."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probing import find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.kube.clock import SECOND
 from quorate.model.command import describe
+from quorate.model.wording import verb
 
 ID = "readiness-probe-wrong"
 TITLE = "The readiness probe is misconfigured"

@@ -1,8 +1,9 @@
 """A copy of a database no longer follows its primary: it runs and answers, but with old data."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged, state_of_pods
+from quorate.model.wording import verb
 
 ID = "replication-stopped"
 TITLE = "A copy no longer follows its primary"

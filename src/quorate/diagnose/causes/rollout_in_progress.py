@@ -1,6 +1,6 @@
 """Nothing is wrong: a change is in progress. The finding estimates how long it still takes."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.churn import find_churn
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pace import last_progress, time_per_pod
@@ -8,7 +8,7 @@ from quorate.kube.clock import SECOND
 from quorate.kube.times import human_duration
 from quorate.model.command import get, kubectl, logs
 from quorate.model.fix import Fix
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "rollout-in-progress"
 TITLE = "Nothing is wrong: a change is in progress"

@@ -4,13 +4,13 @@ import re
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_finished
 from quorate.model.command import describe, get
+from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.model.fix import Fix
 from quorate.model.wording import plural
 

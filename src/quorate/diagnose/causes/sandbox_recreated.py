@@ -1,12 +1,13 @@
 """The node stops healthy containers and re-creates the sandboxes of their pods, again and again."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.model.command import describe
 from quorate.model.fix import Fix
 from quorate.model.unseen import UNSEEN_EXIT_CODE
+from quorate.model.wording import verb
 
 ID = "sandbox-recreated"
 TITLE = "The node re-creates its pods again and again"

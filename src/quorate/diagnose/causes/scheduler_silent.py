@@ -1,7 +1,6 @@
 """No scheduler handles the pod: the scheduler is down, or the pod names one that does not exist."""
 
-from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.components import component_down, matches
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.controllers import SCHEDULER, leader_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.scheduling import scheduling_failure
@@ -9,10 +8,12 @@ from quorate.kube.clock import SECOND
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
+from quorate.model.components import component_down, matches
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
+from quorate.model.wording import verb
 
 ID = "scheduler-silent"
 TITLE = "No scheduler handles the pod"

@@ -1,10 +1,11 @@
 """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "scheduling-gated"
 TITLE = "Scheduling gates hold the pod back"

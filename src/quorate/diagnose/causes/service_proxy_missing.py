@@ -1,13 +1,13 @@
 """kube-proxy has no pod on the node of a caller, so the addresses of Services lead nowhere there, or to pods that are gone."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import pod_on
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import is_headless, ready_behind
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logged_problems import assess, logged, state_of_pods
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.model.command import get
+from quorate.model.components import pod_on
 from quorate.model.fix import Fix
 
 ID = "service-proxy-missing"

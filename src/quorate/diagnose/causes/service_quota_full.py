@@ -1,6 +1,6 @@
 """A quota has no room for a Service that workloads call: the API server refused it when it was applied, which leaves no event."""
 
-from quorate.diagnose.case import Case, verb
+from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.listening import declared_ports
 from quorate.diagnose.connections.missing import LIMITS, full_quota, is_unserved, unserved_workload
@@ -10,6 +10,7 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.target import workloads
 from quorate.kube.quantity import parse
 from quorate.model.fix import Fix, Patch
+from quorate.model.wording import verb
 
 ID = "service-quota-full"
 TITLE = "A quota refused a Service that others call"

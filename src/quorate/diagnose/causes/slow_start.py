@@ -1,6 +1,6 @@
 """The application needs longer to start than its probes allow, so it is killed before it has started."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import ERROR_LINE, assess, largest_crash, log_command, run_before_kill
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.probe_output import refused_login
@@ -17,6 +17,7 @@ from quorate.model.fix import Fix, Step, patch_pod_spec
 from quorate.model.logs.messages import log_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
 
 ID = "slow-start"
 TITLE = "The container is killed before it has started"

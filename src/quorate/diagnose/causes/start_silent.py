@@ -1,11 +1,12 @@
 """A pod is assigned to a node, but the node has not started it and reports no reason."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "start-silent"
 TITLE = "The node does not start the pod"

@@ -1,12 +1,13 @@
 """The startup probe asks the wrong port, path or protocol, or gives a wrong password, so the container or sidecar is killed over and over."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.probe_output import refused_login
 from quorate.diagnose.probing import Probe, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "startup-probe-wrong"
 TITLE = "The startup probe kills the container"

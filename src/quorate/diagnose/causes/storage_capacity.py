@@ -4,11 +4,11 @@ from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.claims import PendingClaim, pending_claims
 from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.components import find_component, words_of
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube.quantity import parse
 from quorate.model.command import get, grep, logs
+from quorate.model.components import find_component, words_of
 from quorate.model.fix import Fix
 
 ID = "storage-capacity"

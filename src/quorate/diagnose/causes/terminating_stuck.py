@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.symptoms import overdue
@@ -11,6 +11,7 @@ from quorate.kube.pod import grace_period
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, logs
 from quorate.model.fix import Fix
+from quorate.model.wording import verb
 
 ID = "terminating-stuck"
 TITLE = "A pod does not terminate"

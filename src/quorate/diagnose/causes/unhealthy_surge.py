@@ -1,10 +1,10 @@
 """The rollout is stuck: its new pods do not become available, so the old ones stay."""
 
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.model.command import describe
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 ID = "unhealthy-surge"
 TITLE = "The new pods do not become available, so the old ones stay"

@@ -5,13 +5,13 @@ import re
 from quorate.diagnose.attachments import failed_detachment
 from quorate.diagnose.case import Case
 from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.components import find_component, pod_down_on, words_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_driver
 from quorate.diagnose.mounts import MULTI_ATTACH, pods_waiting_for_volumes, start_driver, unregistered_driver
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get, grep, logs
+from quorate.model.components import find_component, pod_down_on, words_of
 from quorate.model.fix import Fix
 
 ID = "volume-attach-failed"

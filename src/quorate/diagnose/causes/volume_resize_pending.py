@@ -3,13 +3,13 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.components import find_component, words_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
 from quorate.model.command import describe, get, grep
+from quorate.model.components import find_component, words_of
 from quorate.model.events import instant
 from quorate.model.fix import Fix, ObjectRef, Patch
 

@@ -2,16 +2,10 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.placement import (
-    lost_node,
-    matches_affinity,
-    matches_selector,
-    volume_affinity_text,
-    volume_nodes,
-    volumes_of,
-)
+from quorate.diagnose.placement import lost_node, volume_affinity_text, volume_nodes, volumes_of
 from quorate.diagnose.scheduling import AFTER_VOLUMES, assess, find_unschedulable, node_names
 from quorate.kube import Obj
+from quorate.kube.selectors import matches_affinity, matches_selector
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix
 

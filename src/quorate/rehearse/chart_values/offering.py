@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from quorate.drills.deploy import check_fields
 from quorate.drills.errors import RehearsalError
+from quorate.drills.preparation import PreparedManifests
 from quorate.drills.verdict import Outcomes, by_drill, improvement, severity
 from quorate.kube import Obj
 from quorate.model.manifests import Chart, Manifest
@@ -23,7 +24,8 @@ from quorate.sources.manifests.rendering import helm_arguments
 
 if TYPE_CHECKING:
     from quorate.rehearse.chart_values.search import Found
-    from quorate.rehearse.rehearsing import PreparedManifests
+
+    pass
 
 Prepare = Callable[[Sequence[Manifest]], "PreparedManifests"]
 Play = Callable[["PreparedManifests"], Report]

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
 
+from quorate.drills.alert_rules import AlertReport
 from quorate.drills.timeline import Timeline
 from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import Outcome
@@ -11,7 +12,6 @@ from quorate.kube import go_yaml
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
 from quorate.model.wording import plural, short_duration
-from quorate.rehearse.alerts.report import AlertReport
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix
 from quorate.rehearse.report.advice import drill_name, fixes_of, snippets, what_to_do

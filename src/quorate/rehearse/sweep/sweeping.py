@@ -7,9 +7,10 @@ from typing import Protocol, TypeVar
 from quorate.drills.cluster import ClusterOptions
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
+from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
-from quorate.rehearse.rehearsing import PreparedManifests, prepare
+from quorate.rehearse.engine import rehearse_prepared
 from quorate.rehearse.sweep.grid import Case, Combination
 from quorate.rehearse.sweep.results import CaseResult, case_result
 
@@ -47,7 +48,7 @@ class CaseTask:
 def play(task: CaseTask) -> CaseResult:
     """Deploy the manifests once, and run every drill in a copy of that world."""
     try:
-        report = task.prepared.rehearse(task.drills, seed=task.seed, judgement=task.judgement, prove=False)
+        report = rehearse_prepared(task.prepared, task.drills, seed=task.seed, judgement=task.judgement, prove=False)
     except RehearsalError as error:
         return CaseResult(error=str(error), deployed=False)
     except Exception as error:  # one rehearsal must not end the others

@@ -11,6 +11,7 @@ from quorate.drills.drill import Step
 from quorate.drills.drill_file import drill_named
 from quorate.drills.errors import NotApplicableError, StepError
 from quorate.drills.runner import DrillRunner, not_ready_reason
+from quorate.drills.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
 from quorate.kube import Obj
@@ -20,7 +21,6 @@ from quorate.kube.errors import StatusError
 from quorate.kube.names import SERVER_FIELDS
 from quorate.model.wording import short_duration
 from quorate.model.workload import REHEARSED, claims_of
-from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.faults.injection.fault import FaultError
 from quorate.simulator.world import World

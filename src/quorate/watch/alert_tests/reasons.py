@@ -1,16 +1,21 @@
 """Why a rule cannot be played, and why it may fire in no drill."""
 
-import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
+from collections.abc import Mapping
+from collections.abc import Sequence
 from difflib import get_close_matches
-
+from quorate.drills.sampling import JOB
+from quorate.drills.sampling import KUBELET_JOB
+from quorate.drills.sampling import UP
+from quorate.drills.sampling import known_metrics
 from quorate.monitoring.promql import Selector
-from quorate.rehearse.alerts.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.software.entry import catalogue
 from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.rule import AlertRule
-from quorate.watch.alert_tests.series import accepts, series_labels
+from quorate.watch.alert_tests.series import accepts
+from quorate.watch.alert_tests.series import series_labels
+import re
 
 MAX_LOOKBACK_DAYS = 8
 EXPORTERS = {

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.errors import RehearsalError
+from quorate.drills.preparation import prepare
 from quorate.errors import ConfigError
 from quorate.kube import Obj, go_yaml
 from quorate.model.manifests import Manifest
@@ -17,7 +18,6 @@ from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.monitoring.slo.rules import all_groups
-from quorate.rehearse.rehearsing import prepare
 from quorate.sources.rule_files import RuleFileError, read_rules
 from quorate.system.parallel import ParallelMap, WorkerError
 from quorate.watch.alert_tests import built_in

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
+from quorate.drills.sampling import INTERVAL, is_time
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.monitoring.promql import Selector
-from quorate.rehearse.alerts.sampling import INTERVAL, is_time
 
 SCRAPE = INTERVAL // SECOND
 AGE = 24 * HOUR // SECOND

@@ -3,15 +3,13 @@
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
-from typing import Any
 
-from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_ready
+from quorate.model.disruption import ROLLED_OUT
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
-
-Obj = dict[str, Any]
 
 _GENERAL = frozenset(
     {

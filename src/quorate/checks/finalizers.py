@@ -2,15 +2,13 @@
 
 import re
 from dataclasses import dataclass
-from typing import Any
 
-from quorate.diagnose.components import Component, find_component, words_of
+from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.model.command import get, logs
+from quorate.model.components import Component, find_component, words_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Step, scale
-
-Obj = dict[str, Any]
 
 BUILT_IN = {
     "kubernetes.io/pvc-protection": "Kubernetes removes it when no pod uses the claim any more",

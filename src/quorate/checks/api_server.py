@@ -1,0 +1,69 @@
+"""An API server without controllers, which answers the requests of a check in milliseconds."""
+
+from typing import Any
+
+import orjson
+
+from quorate.kube import Obj
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import EPOCH, Clock
+from quorate.kube.errors import StatusError
+from quorate.simulator.apiserver.access.user import ADMIN, User
+from quorate.simulator.apiserver.admission import PLUGIN_NAMES
+from quorate.simulator.apiserver.handler import RequestHandler
+from quorate.simulator.apiserver.http import JSON, HttpRequest, HttpResponse
+from quorate.simulator.apiserver.negotiate import Body
+from quorate.simulator.apiserver.request import Options
+from quorate.simulator.apiserver.server import ApiServer
+from quorate.simulator.apiserver.store import Store
+from quorate.simulator.loop import RandomStreams, SimulationLoop
+
+DEFINITION = "CustomResourceDefinition"
+
+
+POLICIES = frozenset({"ValidatingAdmissionPolicy"})
+
+
+class BareServer:
+    """It has RBAC, and no admission except policies: so an object needs neither its namespace nor anything else to exist."""
+
+    def __init__(self) -> None:
+        self._server = ApiServer(
+            Store(0),
+            SimulationLoop(Clock(EPOCH)),
+            RandomStreams(0),
+            managed_fields=False,
+            authorization="rbac",
+            disabled_plugins=PLUGIN_NAMES - POLICIES,
+        )
+
+    def resource_of(self, obj: Obj) -> APIResource | None:
+        """Return the resource of the object's apiVersion and kind; None if it is not served."""
+        return self._server.rest_mapper.by_kind(obj["apiVersion"], obj["kind"])
+
+    def create(self, obj: Obj, *, dry_run: bool = False) -> None:
+        """Create an object as kubectl apply does, which refuses unknown fields. Raises StatusError."""
+        resource = self.resource_of(obj)
+        if resource is None:
+            raise StatusError("NotFound", f'no matches for kind "{obj["kind"]}" in version "{obj["apiVersion"]}"')
+        namespace = str(obj["metadata"].get("namespace") or "default") if resource.namespaced else ""
+        meta = {k: v for k, v in obj["metadata"].items() if k != "resourceVersion"}
+        options = Options(dry_run=dry_run, field_validation="Strict")
+        created = self._server.create(resource, namespace, Body({**obj, "metadata": meta}), options).obj
+        if resource.kind == DEFINITION and not dry_run:
+            established = {
+                "conditions": [{"type": "Established", "status": "True"}],
+                "acceptedNames": created["spec"]["names"],
+            }
+            self._server.put(resource, {**created, "status": {**created["status"], **established}})
+
+    def request(
+        self, method: str, path: str, body: Obj | None = None, user: User = ADMIN, **query: str
+    ) -> tuple[int, Any]:
+        """Send an HTTP request, and return the code and the body of the response."""
+        raw = orjson.dumps(body) if body is not None else b""
+        response = RequestHandler(self._server).handle(
+            HttpRequest(method, path, query, {"content-type": JSON}, raw, user)
+        )
+        assert isinstance(response, HttpResponse), path
+        return response.code, orjson.loads(response.body)

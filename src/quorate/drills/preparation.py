@@ -1,0 +1,187 @@
+"""From manifests as they were given to a simulated cluster with nodes that are big enough for them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from quorate.drills.cluster import (
+    DEFAULT_CLUSTER,
+    MAX_NODES,
+    ZONES,
+    ClusterOptions,
+    check_size,
+    node_capacity,
+    nodes_needed,
+    with_replicas,
+    zones_needed,
+)
+from quorate.drills.deployments import with_rehearsed_deployments
+from quorate.drills.errors import RehearsalError
+from quorate.drills.live_objects import to_manifests
+from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
+from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
+from quorate.kube.names import HOSTNAME, ZONE
+from quorate.model.manifests import Manifest, latest
+from quorate.model.operator_sets import with_equivalent_sets
+from quorate.model.references import DRIVER
+from quorate.model.retired_versions import read_as_successors
+from quorate.model.workload import is_rehearsed, shared_claim
+from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.sources.manifests.reader import in_common_namespace
+
+SPARE = 2
+"""Nodes per zone beyond one for each member. A drill drains two, and the pods still need room."""
+
+
+@dataclass(frozen=True, slots=True)
+class WorldFactory:
+    """Creates the world in which manifests are deployed.
+
+    nodes         None: as many as they need
+    cpu, memory   capacity of each node; "": as much as they need
+    observed      whether somebody looks at the world itself, not only at the result
+    monitored     whether it has what only monitoring sees: the Leases of the control plane, and attachments of all volumes
+    """
+
+    seed: int
+    nodes: int | None
+    zones: int
+    requirements: ClusterRequirements
+    cpu: str = ""
+    memory: str = ""
+    observed: bool = False
+    monitored: bool = False
+
+    @property
+    def has_room(self) -> bool:
+        return not (self.nodes or self.cpu or self.memory)
+
+    def __call__(self, given: tuple[Manifest, ...]) -> World:
+        capacity = node_capacity(given)
+        capacity |= {name: amount for name, amount in (("cpu", self.cpu), ("memory", self.memory)) if amount}
+        nodes = self.nodes or self._nodes_needed(given, capacity)
+        if nodes > MAX_NODES:
+            raise RehearsalError(
+                f"the cluster would have {nodes} nodes in {self.zones} zones: at most {MAX_NODES} are possible"
+            )
+        config = WorldConfig(
+            nodes=nodes,
+            zones=self.zones,
+            zone_names=self.requirements.zones,
+            cpu=capacity.pop("cpu"),
+            memory=capacity.pop("memory"),
+            heartbeats=False,
+            observed=self.observed,
+            leader_election=self.monitored,
+        )
+        world = create_world(self.seed, config)
+        self._configure(world, capacity)
+        shares = any(m.obj["kind"] == "Deployment" and is_rehearsed(m.obj) and shared_claim(m.obj) for m in given)
+        if shares or self.monitored:
+            attach_volumes(world)
+        return world
+
+    def _nodes_needed(self, given: tuple[Manifest, ...], capacity: dict[str, str]) -> int:
+        """Return how many nodes are needed so that each zone has room for all pods."""
+        kinds = max(1, len(self.requirements.node_kinds))
+        return max(len(self.requirements.hosts), (nodes_needed(given, capacity) + SPARE) * self.zones * kinds)
+
+    def _configure(self, world: World, extended_resources: dict[str, str]) -> None:
+        """Give the nodes and the default storage class what the manifests require."""
+        client = world.client()
+        for node in list(world.reader.list("nodes")):
+            name, number = node["metadata"]["name"], int(node["metadata"]["name"].rpartition("-")[2])
+            kinds = self.requirements.node_kinds or ({},)
+            labels = {k: v for k, v in kinds[number // self.zones % len(kinds)].items() if v is not None}
+            labels |= {
+                key: node["metadata"]["labels"][ZONE] if key == OLD_ZONE else name
+                for key in self.requirements.topologies
+            }
+            if number < len(self.requirements.hosts):
+                labels[HOSTNAME] = self.requirements.hosts[number]
+            if labels:
+                client.patch("nodes", "", name, {"metadata": {"labels": labels}})
+            for disk in self.requirements.disks:
+                for volume in disk.volumes(name, labels.get(HOSTNAME, name)):
+                    client.create("persistentvolumes", volume)
+            if extended_resources:
+                status = {"status": {"capacity": extended_resources, "allocatable": extended_resources}}
+                client.patch("nodes", "", name, status, subresource="status")
+        # In most clouds the default volumes belong to one zone.
+        for name, is_default in (("standard", "false"), ("topology-aware", "true")):
+            meta = {"annotations": {DEFAULT_CLASS: is_default}}
+            client.patch("storageclasses.storage.k8s.io", "", name, {"metadata": meta})
+
+
+def attach_volumes(world: World) -> None:
+    """Let a volume be on one node at a time, as cloud disks are: an update of a Deployment may start a pod on another one.
+
+    Without Deployments this changes nothing, as no pod of a StatefulSet is created before the old one is gone.
+    """
+    client = world.client()
+    client.delete(CSI_DRIVERS, "", DRIVER)  # attachRequired is immutable
+    client.create(CSI_DRIVERS, {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": DRIVER}})
+
+
+def _skipped(manifests: Sequence[Manifest]) -> list[str]:
+    """Return one warning for all documents that are not Kubernetes objects."""
+    skipped = [m for m in manifests if m.skipped]
+    if len(skipped) < 2:
+        return [m.skipped for m in skipped]
+    return [f"{skipped[0].source} and {len(skipped) - 1} more documents are skipped: not Kubernetes objects"]
+
+
+@dataclass(frozen=True, slots=True)
+class PreparedManifests:
+    """Manifests that can be rehearsed with any seed. Plain data, as another process may rehearse them.
+
+    latest     the manifests as they were given, each object once
+    skipped    the place of a document that is not an object; "" if there is none
+    warnings   what was changed or left out
+    """
+
+    manifests: tuple[Manifest, ...]
+    factory: WorldFactory
+    latest: tuple[Manifest, ...]
+    skipped: str
+    warnings: tuple[str, ...]
+
+
+def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLUSTER) -> PreparedManifests:
+    """Do once what is the same for every seed. Raises RehearsalError."""
+    successors, retired = read_as_successors([m for m in manifests if not m.skipped])
+    latest_manifests, replaced = latest(successors)
+    with_sets, equivalent = with_equivalent_sets(latest_manifests)
+    given, left_out = to_manifests(with_sets)
+    given, moved = in_common_namespace(given)
+    running = frozenset(m.source for m in latest_manifests if m.obj["metadata"].get("uid"))
+    given = with_rehearsed_deployments(given, running)
+    given = tuple(with_replicas(given, cluster.replicas)) if cluster.replicas else given
+    check_size(given)
+    requirements = cluster_requirements(given, running)
+    zones = cluster.zones
+    if zones == ZONES and (apart := zones_needed(given)) > zones:
+        requirements.warnings.append(
+            f"the cluster is assumed to have {apart} zones, as anti-affinity keeps {apart} pods apart"
+        )
+        zones = apart
+    factory = WorldFactory(
+        0,
+        cluster.nodes,
+        max(zones, len(requirements.zones)),
+        replace(requirements, manifests=()),
+        cluster.cpu,
+        cluster.memory,
+    )
+    read = [warning for m in manifests for warning in m.warnings]
+    warnings = (
+        *_skipped(manifests),
+        *read,
+        *retired,
+        *replaced,
+        *equivalent,
+        *left_out,
+        *moved,
+        *requirements.warnings,
+    )
+    skipped = next((m.source for m in manifests if m.skipped), "")
+    return PreparedManifests(requirements.manifests, factory, tuple(latest_manifests), skipped, warnings)
