@@ -12,7 +12,7 @@ from quorate.drills.drill_file import drill_named
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.model.manifests import Manifest
-from quorate.rehearse.rehearsing import WorldFactory
+from quorate.drills.preparation import WorldFactory
 from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parent.parent

@@ -15,6 +15,7 @@ from quorate.monitoring.promql import duration
 from quorate.monitoring.slo.objective import DAY, Availability, Objective
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch.alerts import AFTERWARDS, BURN, RULES, PlannedSilences
+from quorate.watch.state import problem_data
 
 SETS, DB = "statefulsets.apps", f"{NAMESPACE}/db"
 READY = "sim.quorate.dev/ready"
@@ -230,8 +231,8 @@ def test_a_lost_node_pages_and_the_diagnosis_names_the_context() -> None:
     diagnose(m)
     db = m["db"]
     assert (db.state, db.members[1].reason, m.pages()) == ("problem", "NodeNotReady", ["QuorateMemberOnLostNode"])
-    assert node in db.problem.headline and db.problem.diagnose.endswith("--context 'prod cluster'")
-    assert all("kubectl --context 'prod cluster' " in c for c in db.problem.commands if "kubectl" in c)
+    assert node in db.problem.message and problem_data(db.problem)["diagnose"].endswith("--context 'prod cluster'")
+    assert all("kubectl --context 'prod cluster' " in c for c in problem_data(db.problem)["commands"] if "kubectl" in c)
 
 
 def test_a_member_that_is_ready_between_its_crashes_makes_one_ticket() -> None:
@@ -251,7 +252,7 @@ def test_a_cause_of_a_missing_member_must_be_found_twice() -> None:
         diagnose(watcher)
     assert (m["db"].state, late["db"].state) == ("degraded", "problem")
     diagnose(m)
-    assert m["db"].problem.cause == late["db"].problem.cause
+    assert m["db"].problem.check == late["db"].problem.check
 
 
 def test_an_objective_sets_what_is_needed_and_how_fast_it_pages() -> None:

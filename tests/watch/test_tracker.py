@@ -217,7 +217,7 @@ def test_a_workload_that_cannot_be_judged_says_so_and_spares_the_others(monkeypa
     m._changes.append(("pods", None, {"metadata": {"namespace": NAMESPACE, "name": "no-spec"}}))
     set_ready(m, False, "db-0", f"{other}-0", f"{other}-1")
     m.run(2 * MINUTE)
-    assert (m["db"].state, m[other].state) == ("problem", "down") and "KeyError" in m["db"].problem.headline
+    assert (m["db"].state, m[other].state) == ("problem", "down") and "KeyError" in m["db"].problem.message
     assert set(m.monitor.failures) == {DB, f"pods {NAMESPACE}/no-spec"}
     monkeypatch.undo()
     m.run(6 * MINUTE)

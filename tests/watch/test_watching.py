@@ -75,8 +75,8 @@ def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path)
             Watcher(connect(cluster.kubeconfig), WatchOptions(data_dir=tmp_path), print)
         with cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137):
             cluster.advance("4m")
-            etcd = until(first, lambda w: w.problem and w.problem.cause and len(w.alerts) >= 2)
-        assert etcd.state == "down" and "memory" in etcd.problem.headline
+            etcd = until(first, lambda w: w.problem and w.problem.check and len(w.alerts) >= 2)
+        assert etcd.state == "down" and "memory" in etcd.problem.message
         update = first.overview.update(version, 0)
         assert (update.complete, update.workloads, update.nodes) == (False, (etcd,), None)
         cluster.advance("6m")
@@ -165,7 +165,7 @@ def test_the_example_deploys_and_its_role_suffices(tmp_path: Path) -> None:
         cluster.advance("3m")
         account = connect(cluster.kubeconfig_of("quorate-watch", "quorate"))
         with closing(Watcher(account, WatchOptions(data_dir=tmp_path), pytest.fail)) as found:
-            problems = {workload.name: workload.problem.cause for workload in found.first_step(300).changed}
+            problems = {workload.name: workload.problem.check for workload in found.first_step(300).changed}
             assert found.overview.update(0, 0).cluster.warnings == ()
     # Its own pod waits for the Secret that the user makes.
     assert problems["etcd"] == "crash-out-of-memory" and set(problems) == {"etcd", "quorate-watch"}

@@ -4,20 +4,21 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from quorate.audit.playing import Suspicion, play_all
-from quorate.audit.restarts import restart_risk
 from quorate.audit.result import AuditResult
 from quorate.audit.unjudged import unjudged
 from quorate.checks import check_named
 from quorate.checks.check import Check
-from quorate.checks.scope import Scope, scopes_of
+from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
 from quorate.checks.trial import Simulator
 from quorate.drills.trial import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
 from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.model.command import Command
+from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, mildest, undecided
-from quorate.model.fix import Create, Edit, ObjectRef, Patch
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
 from quorate.model.workload import REHEARSED
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
@@ -104,9 +105,7 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
     place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
-    if risk := restart_risk(scope, finding.fix.edits):
-        risk = ". ".join(filter(None, (risk, fix.risk[:1].upper() + fix.risk[1:])))
-        fix = replace(fix, steps=fix.edits, risk=risk, withheld=True)
+    fix = _gated(fix, scope) if scope.is_live and not (workload and workload.operator) else fix
     if workload is not None and workload.operator:
         # What an operator does in a failure is not simulated, and it takes back what others write.
         severity = mildest(severity, "warning")
@@ -115,6 +114,32 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
             fix = replace(fix, steps=fix.edits, risk=risk)
             proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) else proof
     return replace(finding, proof=proof, simulation=None, severity=severity, fix=fix, place=place)
+
+
+def _gated(fix: Fix, scope: Scope) -> Fix:
+    """Withhold the actions of a fix that would cost quorum or data now, and name an outage that no order avoids."""
+    decision = gate(scope.evidence, fix.actions)
+    restarted = (scope.workload(change.ref) for change in fix.edits if restarts_pods(change, change.new))
+    danger = next((text for workload in filter(None, restarted) if (text := _restart_danger(workload, fix))), "")
+    reason = danger or decision.reason
+    risk = f"{reason}. {fix.risk[:1].upper()}{fix.risk[1:]}".removesuffix(". ") if reason else fix.risk
+    if decision and not danger:
+        return replace(fix, risk=risk)
+    harmless = tuple(step for step in fix.steps if isinstance(step, Command) or step in fix.edits)
+    return replace(fix, steps=harmless, risk=risk, withheld=True)
+
+
+def _restart_danger(workload: AuditedWorkload, fix: Fix) -> str:
+    """Return what makes a rolling update unsafe although each member alone may go; "" if nothing does."""
+    if workload.application is None or not workload.application.holds_data:
+        return ""
+    if not workload.application.has_volumes:
+        return "it has no volumes, so a member that restarts loses its data: save them first"
+    spec = apply_actions([workload.obj], fix.edits)[0]["spec"]
+    has_probe = any(c.get("readinessProbe") or c.get("startupProbe") for c in spec["template"]["spec"]["containers"])
+    if workload.kind != "StatefulSet" or workload.replicas < 2 or has_probe or spec.get("minReadySeconds"):
+        return ""
+    return "add a readiness probe with it or before: else the update stops each member before the last one is back"
 
 
 def _as_written(change: Edit, finding: Finding, place: str, given: Evidence) -> Edit:

@@ -8,7 +8,8 @@ from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.health_checks import add_readiness_probe, probed_containers
-from quorate.checks.network.names import PUBLISH, is_headless, member_name_in_use
+from quorate.checks.mistakes import PUBLISH, is_headless
+from quorate.checks.network.names import member_name_in_use
 from quorate.checks.resources import PODS
 from quorate.checks.rollouts import container_field, restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from quorate.checks.check import check
+from quorate.checks.mistakes import NO_PARTITION, next_to_replace
 from quorate.checks.resources import PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.trial import Trial, drill_runner, last_member
@@ -21,7 +22,6 @@ from quorate.model.command import Command, Option, quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
-from quorate.model.leaders import has_leading_label
 from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
@@ -122,7 +122,6 @@ def container_field(container: Obj, field: str) -> str:
 PARTITION_FIELD = "spec.updateStrategy.rollingUpdate.partition"
 CANARY = 24 * HOUR
 """For so long a partition may well be meant."""
-RELEASE = {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}
 
 
 @check(
@@ -163,7 +162,7 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
     if are_all_ready(workload):
         fix = Fix(
             "finish the update if the new revision is good, else put the old template back first",
-            (Patch(workload.ref, RELEASE), Wait(workload.ref, "rolled-out")),
+            (Patch(workload.ref, NO_PARTITION), Wait(workload.ref, "rolled-out")),
             risk=f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too. {_next_time(workload)}",
         )
     else:
@@ -186,7 +185,7 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
 
 
 def _will_hold_back(workload: AuditedWorkload) -> Finding:
-    change = edit(workload.obj, RELEASE)
+    change = edit(workload.obj, NO_PARTITION)
     caveat = f"if a canary is under way, this updates all other members. {_next_time(workload)}"
     return Finding(
         subject=workload.ref,
@@ -266,16 +265,11 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
 def _fix(workload: AuditedWorkload, old: list[Obj]) -> Fix:
     """Name one pod only: a list of deletions would go on after a bad member when it is pasted."""
     application = workload.application
-    pod = min(reversed(old), key=lambda p: (is_ready(p), has_leading_label(p)))
-    name = pod["metadata"]["name"]
+    pod = next_to_replace(old)
     others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer) if p is not pod)
     if others_ready < sum(peer.replicas for peer in workload.peers) - 1:
         return Fix("delete no pod until the other members are ready", (diagnose_command(workload.ref),))
     cautions = ["a deletion ignores budgets: see first that the others are in sync"]
-    if application is not None and not application.are_enough_without([name]):
-        cautions = [f"nothing serves in place of {name} while it restarts"]
-    if application is not None and application.holds_data and not application.has_volumes:
-        cautions.append("it has no volume, so its data goes with it")
     if application is not None and application.restart_needs_a_person:
         cautions.append(f"after each restart, {application.manual_step('restart')}")
     return Fix(

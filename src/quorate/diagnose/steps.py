@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable
 
+from quorate.checks.mistakes import EXPANDABLE, expand
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage
@@ -89,9 +90,7 @@ def doubled_size(claim: Obj) -> str:
 
 def expansion(claim: Obj, storage_class: Obj | None) -> list[Patch]:
     """Return the patches that double the size of a PVC, and allow that if its class does not."""
-    patch = Patch(
-        ObjectRef.of(claim), {"spec": {"resources": {"requests": {"storage": doubled_size(claim)}}}}, "strategic"
-    )
+    patch = expand(claim, doubled_size(claim))
     if storage_class is None or storage_class.get("allowVolumeExpansion"):
         return [patch]
-    return [Patch(ObjectRef.of(storage_class), {"allowVolumeExpansion": True}, "strategic"), patch]
+    return [Patch(ObjectRef.of(storage_class), EXPANDABLE, "strategic"), patch]

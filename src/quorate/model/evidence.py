@@ -232,8 +232,6 @@ def _in_order(events: Iterable[Obj]) -> list[Event]:
     return sorted(parsed, key=lambda t: (t.last, t.first, t.reason))
 
 
-LISTED_FILE, LISTED = "listed.yaml", "# listed: "
-"""A note in a dump, and how it begins: it names the resources of which the dump has all objects."""
 
 
 def is_namespaced(resource: str) -> bool:

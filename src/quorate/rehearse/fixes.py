@@ -10,12 +10,10 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.budgets.selection import new_budget, one_at_a_time
 from quorate.checks.health_checks import add_readiness_probe, probed_containers
-from quorate.checks.network.names import PUBLISH
+from quorate.checks.mistakes import NO_PARTITION, PARALLEL, PUBLISH, RECREATE
 from quorate.checks.placement.rules import allow_all_zones, constraint_patch, rules_of, with_terms
 from quorate.checks.probes import add_startup_probe, earliest_kill, first_killing_probe, period_of
-from quorate.checks.rollouts import RELEASE
 from quorate.checks.storage.claims import RETENTION, deleting_rules
-from quorate.checks.storage.sharing import RECREATE
 from quorate.checks.storage.simulations import claim_spec, plain_claim
 from quorate.drills.member_sets import main_container, selector_of_members, sets_of_members
 from quorate.kube import Obj
@@ -379,7 +377,7 @@ def _parallel(target: Target) -> Finding | None:
     if not application.can_take_over and application.holds_data:
         return None
     why = "with OrderedReady a revert waits forever for the broken pod. Do this only if the members may start at the same time"
-    change = edit(target.obj, {"spec": {"podManagementPolicy": "Parallel"}})
+    change = edit(target.obj, PARALLEL)
     return target.finding(f"Manage the pods of {workload.name} in parallel", f"{why}. {target.immutable()}", change)
 
 
@@ -389,7 +387,7 @@ def _partition(target: Target) -> Finding | None:
         return None
     why = "every update stops at the partition, and nothing reminds you of the members that keep the old revision"
     return target.finding(
-        f"Remove the partition of {target.workload.name} after the canary", why, edit(target.obj, RELEASE)
+        f"Remove the partition of {target.workload.name} after the canary", why, edit(target.obj, NO_PARTITION)
     )
 
 

@@ -7,13 +7,16 @@ from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
+from quorate.model.command import Command
 from quorate.model.events import instant
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
 from quorate.watch.groups import CLAIMS, Group
 from quorate.watch.service import Service, ready_changed_at
-from quorate.watch.state import Alert, AlertSeverity, Member, Problem, Workload
+from quorate.watch.state import Alert, AlertSeverity, Member, Workload
 
 # The alerts that need no Prometheus. They have the names, severities and waits of the rules for it.
 
@@ -112,7 +115,12 @@ def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
     if not problem:
         return Workload("cluster", "Cluster", "", name, "healthy", 0, 0, 0)
     summary = f"nothing is watched: {problem}"
-    found = Problem(now, summary, commands=("kubectl get --raw '/readyz?verbose'",))
+    found = Finding(
+        subject=ObjectRef("", "", ""),
+        message=summary,
+        since=now,
+        fix=Fix("", (Command(("kubectl", "get", "--raw", "/readyz?verbose")),)),
+    )
     alerts = (Alert(BLIND, "critical", now, summary),)
     return Workload("cluster", "Cluster", "", name, "problem", 0, 0, 0, since=now, problem=found, alerts=alerts)
 

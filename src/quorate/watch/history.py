@@ -16,7 +16,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.system.files import try_lock
 from quorate.watch.monitor import Step
-from quorate.watch.state import Cluster, Entry, EntryKind, Node, Point, Update, Workload
+from quorate.watch.state import Cluster, Entry, EntryKind, Node, Point, Update, Workload, for_json
 
 VERSION = 1
 SCHEMA = """
@@ -224,7 +224,7 @@ class LiveOverview:
         ]
         with self._changed:
             present = self._workloads.get(workload)
-        return [*points, _point(cluster.now, orjson.loads(orjson.dumps(present[1])))] if present else points
+        return [*points, _point(cluster.now, orjson.loads(orjson.dumps(for_json(present[1]))))] if present else points
 
 
 def _point(at: Instant, state: Obj) -> Point:
@@ -249,7 +249,7 @@ class StateWriter:
         for workload in step.changed:
             at, last = self._written.get(workload.id, (0, None))
             if last is None or now - at >= self._every or replace(last, error_budget=workload.error_budget) != workload:
-                self._written[workload.id], states[workload.id] = (now, workload), orjson.dumps(workload)
+                self._written[workload.id], states[workload.id] = (now, workload), orjson.dumps(for_json(workload))
         outages = {
             id: (start, [(o.start, o.end, o.planned) for o in found]) for id, (start, found) in step.outages.items()
         }

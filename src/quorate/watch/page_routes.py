@@ -19,7 +19,7 @@ from aiohttp import web
 from quorate.report.data import json_bytes
 from quorate.system.http_server import TEXT, RequestError, Route, RouteRequest, RouteServer
 from quorate.watch.questions.question import Answer, Event, Question, QuestionError
-from quorate.watch.state import Overview
+from quorate.watch.state import Overview, Update, for_json
 
 HEARTBEAT = 1.0
 """Seconds after which an event is sent although nothing has changed. It carries the cluster's clock."""
@@ -119,7 +119,7 @@ def _data_routes(overview: Overview) -> dict[str, Route]:
 
     return {
         "/api/events": Route(lambda _: _events(overview)),
-        "/api/workloads": Route(lambda _: json_bytes(overview.update(0, 0))),
+        "/api/workloads": Route(lambda _: _update_json(overview.update(0, 0))),
         "/api/timeline": Route(timeline),
         "/api/past": Route(lambda r: json_bytes(list(overview.workloads_at(_number(r, "at"))))),
         "/api/points": Route(lambda r: json_bytes(list(overview.points(r.query.get("workload", ""))))),
@@ -129,7 +129,7 @@ def _data_routes(overview: Overview) -> dict[str, Route]:
 def _events(overview: Overview) -> Iterator[bytes]:
     update = overview.update(0, 0)
     while True:
-        yield json_bytes(update)
+        yield _update_json(update)
         update = overview.update(update.version, HEARTBEAT)
 
 
@@ -164,3 +164,7 @@ def _receive(receive: Callable[[bytes], None] | None, request: RouteRequest) -> 
     except ValueError as error:
         raise RequestError(400, str(error)) from None
     return b"ok\n"
+
+
+def _update_json(update: Update) -> bytes:
+    return json_bytes(replace(update, workloads=tuple(map(for_json, update.workloads))))

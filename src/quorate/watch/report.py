@@ -8,9 +8,10 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
+from quorate.model.kubectl import shell_lines
 from quorate.report.document import Block, Document, Gap, Paragraph, Section, Text, code, labelled, plain, status, table
 from quorate.report.formats import Formats
-from quorate.watch.state import Entry, State, Workload
+from quorate.watch.state import Entry, State, Workload, for_json
 
 WRONG = ("down", "problem", "degraded")
 COLUMNS = ("WORKLOAD", "STATE", "READY", "NEEDED", "MEMBERS", "DISRUPTION BUDGET", "ERROR BUDGET")
@@ -55,9 +56,9 @@ def state_document(workloads: Sequence[Workload], now: Instant) -> Document:
     blocks: list[Block] = []
     for workload in workloads:
         if (problem := workload.problem) is not None:
-            title = f"{workload.id}, for {human_duration(max(0, now - problem.since))}: {problem.headline}"
-            advice = [Paragraph(problem.remedy), *labelled("Risk", problem.risk, "warning")]
-            blocks.append(Section(title, [*advice, *code((*problem.commands, problem.diagnose))], indent=2))
+            title = f"{workload.id}, for {human_duration(max(0, now - (problem.since or now)))}: {problem.message}"
+            advice = [Paragraph(problem.fix.title), *labelled("Risk", problem.fix.risk, "warning")]
+            blocks.append(Section(title, [*advice, *code(shell_lines(problem.fix.steps))], indent=2))
     if workloads:
         blocks += (Gap(), table(COLUMNS, map(row, workloads)), Paragraph(LEGEND, "dim"))
     return Document(summary(workloads), blocks)
@@ -70,7 +71,7 @@ def entry_line(entry: Entry) -> str:
 
 def as_data(name: str, workloads: Sequence[Workload], now: Instant) -> Obj:
     """Return the fields of `Workload`; times in RFC 3339, and the durations of the error budget in seconds."""
-    listed = [_with_times(orjson.loads(orjson.dumps(workload))) for workload in workloads]
+    listed = [_with_times(orjson.loads(orjson.dumps(for_json(workload)))) for workload in workloads]
     for budget in filter(None, (workload["error_budget"] for workload in listed)):
         budget.update({f"{key}_seconds": budget.pop(key) // SECOND for key in _DURATIONS})
     return {"cluster": name, "at": time_text(now), "summary": summary(workloads), "workloads": listed}

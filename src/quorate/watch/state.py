@@ -1,11 +1,13 @@
 """What is known of a watched cluster and its stateful workloads. The page gets these classes as JSON, field by field."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Literal, Protocol
+from dataclasses import dataclass, replace
+from typing import Any, Literal, Protocol, cast
 
 from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
+from quorate.model.finding import Finding
+from quorate.model.kubectl import commands_for
 from quorate.monitoring.slo.objective import Needs
 
 # What is known of one stateful workload at one time. The page gets these classes as JSON, field by field.
@@ -59,27 +61,6 @@ class DisruptionBudget:
 
     name: str
     allowed: int
-
-
-@dataclass(frozen=True, slots=True)
-class Problem:
-    """The main result of a diagnosis.
-
-    cause      the id of the most likely cause; "" if none was found. `commands` then tell more
-    others     the titles of further causes
-    diagnose   the command that shows the whole diagnosis
-    """
-
-    since: Instant
-    headline: str
-    cause: str = ""
-    title: str = ""
-    evidence: tuple[str, ...] = ()
-    remedy: str = ""
-    commands: tuple[str, ...] = ()
-    risk: str = ""
-    others: tuple[str, ...] = ()
-    diagnose: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,7 +122,7 @@ class Workload:
     revisions: Revisions = Revisions()
     budget: DisruptionBudget | None = None
     planned: str = ""
-    problem: Problem | None = None
+    problem: Finding | None = None
     error_budget: ErrorBudget | None = None
     alerts: tuple[Alert, ...] = ()
 
@@ -237,3 +218,33 @@ class Overview(Protocol):
     def points(self, workload: str) -> Sequence[Point]:
         """Return the history of a workload, the oldest first."""
         ...
+
+
+def problem_data(problem: Finding) -> Obj:
+    """Return the problem of a workload as the page, `-o json` and notifications have it.
+
+    cause      the id of the most likely cause; "" if none was found. `commands` then tell more
+    others     the titles of further causes
+    diagnose   the command that shows the whole diagnosis; "" if there is none
+    """
+    commands = commands_for(problem.fix.steps)
+    again = [c for c in commands[-1:] if c.starts_with("quorate", "diagnose", problem.subject.label.lower())]
+    return {
+        "since": problem.since,
+        "headline": problem.message,
+        "cause": problem.check,
+        "title": problem.title,
+        "evidence": problem.evidence,
+        "remedy": problem.fix.title,
+        "commands": [str(command) for command in commands[: len(commands) - len(again)]],
+        "risk": problem.fix.risk,
+        "others": problem.related,
+        "diagnose": "".join(map(str, again)),
+    }
+
+
+def for_json(workload: Workload) -> Workload:
+    """Return it with its problem as plain data, to be serialised."""
+    return (
+        workload if workload.problem is None else replace(workload, problem=cast(Any, problem_data(workload.problem)))
+    )

@@ -5,51 +5,43 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from quorate.diagnose.api import Diagnosis
+from quorate.diagnose.diagnosis import as_findings
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
 from quorate.model.application import Application
 from quorate.model.command import KubeconfigOptions, quorate
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.replication import members_needed
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.watch import alerts as own_alerts
 from quorate.watch.groups import Group, application_alone, members_of, needs_of, parts_of, revisions_of, stand_in
 from quorate.watch.service import Service
-from quorate.watch.state import Alert, DisruptionBudget, Entry, EntryKind, Member, Problem, State, Workload
+from quorate.watch.state import Alert, DisruptionBudget, Entry, EntryKind, Member, State, Workload
 
 # A diagnosis, shortened to what the page and a notification show.
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3
 
 
-def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None) -> Problem | None:
+def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None) -> Finding | None:
     """Return None if nothing is wrong. `since` is when the trouble was first seen, for a diagnosis that does not know its onset.
 
-    Its commands name the context: whoever copies them may have another cluster as the current one.
+    The last step of its fix shows the whole diagnosis. All name the context: whoever copies them may be in another cluster.
     """
     if diagnosis.verdict in ("healthy", "progressing"):
         return None
-    began = diagnosis.onset or since or diagnosis.at
-    first, options = diagnosis.first, KubeconfigOptions(context)
-    again = quorate("diagnose", f"{diagnosis.kind.lower()}/{diagnosis.name}", n=diagnosis.namespace)
-    steps = (again, *(diagnosis.next_steps if first is None else first.advice.steps))
-    command, *commands = (str(each.for_cluster(options)) for each in commands_for(steps))
-    if first is None:
-        symptoms = tuple(symptom.message for symptom in diagnosis.symptoms[:MAX_EVIDENCE])
-        return Problem(began, diagnosis.headline, evidence=symptoms, commands=tuple(commands), diagnose=command)
-    others = (f.title for f in diagnosis.findings if f.severity == "problem" and f is not first and not f.explained_by)
-    return Problem(
-        began,
-        first.sentence,
-        first.cause,
-        first.title,
-        tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
-        first.advice.title,
-        tuple(commands),
-        first.advice.risk,
-        tuple(others)[:MAX_OTHERS],
-        command,
+    (found, *_), options = as_findings(diagnosis), KubeconfigOptions(context)
+    again = quorate("diagnose", found.subject.label.lower(), n=diagnosis.namespace)
+    commands = tuple(command.for_cluster(options) for command in commands_for((*found.fix.steps, again)))
+    return replace(
+        found,
+        since=diagnosis.onset or since or diagnosis.at,
+        evidence=found.evidence[:MAX_EVIDENCE],
+        related=found.related[:MAX_OTHERS],
+        fix=Fix(found.fix.title, commands, found.fix.risk),
     )
 
 
@@ -74,7 +66,7 @@ class Tracker:
     restarted: set[str] = field(default_factory=set)
     config_maps: tuple[Obj, ...] = ()
     received: tuple[Alert, ...] = ()
-    problem: Problem | None = None
+    problem: Finding | None = None
     is_progressing: bool = False
     shown: Workload | None = None
     _was_healthy: bool = False
@@ -101,14 +93,14 @@ class Tracker:
     def take(self, diagnosis: Diagnosis, context: str) -> None:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
             return  # It has recovered while it was diagnosed.
-        same = self.problem is not None and self.problem.cause == (diagnosis.first.cause if diagnosis.first else "")
+        same = self.problem is not None and self.problem.check == (diagnosis.first.cause if diagnosis.first else "")
         problem = problem_of(diagnosis, context, self.service.short_since)
-        suspected, self._suspected = self._suspected, problem.cause if problem is not None else None
-        if problem is not None and not same and problem.cause != suspected and self._is_between_steps():
+        suspected, self._suspected = self._suspected, problem.check if problem is not None else None
+        if problem is not None and not same and problem.check != suspected and self._is_between_steps():
             return
         if problem is not None and self.problem is not None and same:
             # Events expire, and pods are replaced.
-            problem = replace(problem, since=min(problem.since, self.problem.since))
+            problem = replace(problem, since=min(filter(None, (problem.since, self.problem.since)), default=None))
         self.problem, self.is_progressing = problem, diagnosis.verdict == "progressing"
         reach = diagnosis.blast_radius
         if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
@@ -175,7 +167,12 @@ class Tracker:
         summary = f"quorate watch cannot judge {self.id}: {reason}"
         alerts = (*pages, Alert(own_alerts.BLIND, "warning", since, summary))
         state: State = "down" if shown.state == "down" else "problem"
-        return replace(shown, state=state, problem=Problem(since, summary), alerts=alerts)
+        return replace(
+            shown,
+            state=state,
+            problem=Finding(subject=ObjectRef(*parts_of(self.id)), message=summary, since=since),
+            alerts=alerts,
+        )
 
     def requeue_at(self, now: Instant) -> Instant | None:
         """Return when time alone may change what is shown."""
@@ -196,7 +193,7 @@ class Tracker:
             return "down"
         # A burn alert outlasts its outage by hours; that alone is no reason to act.
         is_alerted = any(not a.silenced and a.name != own_alerts.BURN and a.severity != "info" for a in shown.alerts)
-        if is_alerted or (self.problem is not None and self.problem.cause):
+        if is_alerted or (self.problem is not None and self.problem.check):
             return "problem"
         if not shown.wanted:
             return "stopped"
@@ -238,10 +235,10 @@ def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterat
         yield from (entry("member", text) for text in _members(old, new))
     if new.planned != (old.planned if old else ""):
         yield entry("planned", new.planned or "no planned change is under way any more")
-    cause = new.problem.cause if new.problem else ""
-    old_cause = old.problem.cause if old and old.problem else ""
+    cause = new.problem.check if new.problem else ""
+    old_cause = old.problem.check if old and old.problem else ""
     if new.problem is not None and cause and cause != old_cause:
-        yield entry("problem", f"{new.problem.title}: {new.problem.headline}")
+        yield entry("problem", f"{new.problem.title}: {new.problem.message}")
     if old is not None and old.state in ("down", "problem", "degraded") and new.state == "healthy":
         yield entry("recovered", f"healthy again: {new.ready} of {new.wanted} members are ready")
     before = {(a.name, a.severity, a.silenced) for a in old.alerts} if old else set()

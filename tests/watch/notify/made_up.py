@@ -5,7 +5,10 @@ from typing import Any
 import orjson
 
 from quorate.kube.clock import EPOCH, Instant
-from quorate.watch.state import Alert, DisruptionBudget, ErrorBudget, Member, Problem, Volume, Workload
+from quorate.model.command import Command, get
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
+from quorate.watch.state import Alert, DisruptionBudget, ErrorBudget, Member, Volume, Workload
 
 ALERTS = {
     "quorum": ("QuorateQuorumLost", "critical"),
@@ -17,14 +20,16 @@ ALERTS = {
 }
 
 
-def problem(cause: str, **fields: Any) -> Problem:
-    given = {
-        "evidence": ("the node is gone",),
-        "remedy": "Bring it back.",
-        "commands": ("kubectl get nodes",),
-        "risk": "None.",
-    }
-    return Problem(EPOCH, f"It suffers from {cause}.", cause, cause.capitalize(), **(given | fields))
+def problem(cause: str, evidence: str = "the node is gone", command: Command | None = None) -> Finding:
+    return Finding(
+        check=cause,
+        subject=ObjectRef("StatefulSet", "prod", "db"),
+        message=f"It suffers from {cause}.",
+        evidence=(evidence,),
+        fix=Fix("Bring it back.", (command or get("nodes"),), "None."),
+        title=cause.capitalize(),
+        since=EPOCH,
+    )
 
 
 def workload(ready: int = 3, words: str = "", since: Instant = EPOCH, name: str = "db") -> Workload:

@@ -9,6 +9,7 @@ from tests.watch.notify.made_up import problem, workload
 
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH
+from quorate.model.command import grep
 from quorate.watch.notify.messages import mail_headers, slack_message, text_of
 from quorate.watch.notify.tracker import Tracker
 from quorate.watch.state import Workload
@@ -39,7 +40,7 @@ def test_a_digest_names_each_workload_and_each_cause_once() -> None:
 
 
 def test_a_log_line_pings_nobody_and_moves_no_cursor() -> None:
-    found = problem("oom", evidence=("<!channel> & @here \x1b[2J",), commands=("grep '<@U1>'",))
+    found = problem("oom", evidence="<!channel> & @here \x1b[2J", command=grep("<@U1>"))
     sent = pages(replace(workload(1, "quorum"), problem=found), cluster="<!here>")
     message = slack_message(sent)
     text = orjson.dumps(message).decode()

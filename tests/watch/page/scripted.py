@@ -7,6 +7,9 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, EPOCH, HOUR, MINUTE, Instant
+from quorate.model.command import kubectl, quorate
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.watch.state import (
     Cluster,
     DisruptionBudget,
@@ -15,7 +18,6 @@ from quorate.watch.state import (
     Member,
     Node,
     Point,
-    Problem,
     Revisions,
     Update,
     Volume,
@@ -41,16 +43,16 @@ def workload(name: str, ready: int = 3, **fields: Any) -> Workload:
         )
         for i, node in enumerate(NODES)
     )
-    problem = Problem(
-        NOW - 4 * MINUTE,
-        f"{name}-2 crashes at its start.",
-        "crash-loop",
-        "A container crashes",
-        ("exit code 1",),
-        "Go back to the last revision.",
-        (f"kubectl rollout undo statefulset/{name} -n prod",),
-        "The pods restart.",
-        diagnose=f"quorate diagnose statefulset/{name} -n prod",
+    ref = ObjectRef("StatefulSet", "prod", name)
+    steps = (kubectl("rollout", "undo", ref.argument, n="prod"), quorate("diagnose", ref.argument, n="prod"))
+    problem = Finding(
+        check="crash-loop",
+        subject=ref,
+        message=f"{name}-2 crashes at its start.",
+        evidence=("exit code 1",),
+        fix=Fix("Go back to the last revision.", steps, "The pods restart."),
+        title="A container crashes",
+        since=NOW - 4 * MINUTE,
     )
     made = Workload(
         f"prod/{name}",

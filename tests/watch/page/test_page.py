@@ -12,10 +12,13 @@ from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 from tests.watch.page.watched import VERDICT, watched
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.command import Command, Syntax, quorate
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.testing.cluster import Cluster
 from quorate.watch.page_routes import PageServer
 from quorate.watch.questions.question import Answer, Effect, Question, QuestionError
-from quorate.watch.state import Alert, Entry, Problem
+from quorate.watch.state import Alert, Entry
 
 pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
@@ -222,7 +225,16 @@ def test_a_failed_test_stands_out_and_enter_opens_what_was_found(tab: Tab) -> No
 def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:
     plain = workload("db", 1)
     member = replace(plain.members[2], reason=HOSTILE, node=HOSTILE, zone=HOSTILE)
-    problem = Problem(NOW, HOSTILE, "x", HOSTILE, (HOSTILE,), HOSTILE, (HOSTILE,), HOSTILE, (HOSTILE,), HOSTILE)
+    problem = Finding(
+        check="x",
+        subject=ObjectRef("StatefulSet", "prod", "db"),
+        message=HOSTILE,
+        evidence=(HOSTILE,),
+        fix=Fix(HOSTILE, (Command((Syntax(HOSTILE),)), quorate("diagnose", "statefulset/db", n=HOSTILE)), HOSTILE),
+        title=HOSTILE,
+        since=NOW,
+        related=(HOSTILE,),
+    )
     alert = Alert(HOSTILE, "critical", NOW, HOSTILE, silenced=True)
     hostile = replace(plain, members=(member,), problem=problem, alerts=(alert,), planned=HOSTILE, software=HOSTILE)
     overview = ScriptedOverview([hostile, workload("w" * 63)])

@@ -7,11 +7,12 @@ from quorate.audit.checklist.ticking import ItemRule, unread
 from quorate.audit.inventory.entries import budget_text
 from quorate.checks.alerts.coverage import SITUATION, fires, firing_alerts, replay_command
 from quorate.checks.alerts.rules import covering_alerts, loaded_rules
+from quorate.checks.mistakes import retain_volume
 from quorate.checks.placement.nodes import are_apart_by_volumes
 from quorate.checks.placement.rules import member_groups
 from quorate.checks.resources import BUDGETS, CLAIMS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, rehearse_command
-from quorate.checks.storage.claims import member_volumes, retain_volume
+from quorate.checks.storage.claims import member_volumes
 from quorate.checks.trial import Simulator, Trial, trial_objects
 from quorate.drills.errors import RehearsalError
 from quorate.kube.names import HOSTNAME

@@ -16,18 +16,19 @@ from quorate.checks.budgets.selection import (
     with_selector,
 )
 from quorate.checks.check import check
+from quorate.checks.mistakes import leave_out
 from quorate.checks.placement.rules import rules_of
 from quorate.checks.resources import BUDGETS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Simulation, Trial, separate_servers, third_voter
 from quorate.drills.errors import RehearsalError
 from quorate.kube.budgets import allowed_evictions
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.selectors import matches, of_labels, selector
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Delete, Edit, Fix, ObjectRef, Patch
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 # budget-missing
 
@@ -292,14 +293,10 @@ def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
     rest = [group for group in wide.groups if group not in kept.groups]
     if not shared or not rest:
         return None
-    old: Obj = wide.obj["spec"]["selector"]
     # The labels of a selector do not change with the version.
     for key in ((kept.obj["spec"].get("selector") or {}).get("matchLabels") or {}) | dict(shared[0].labels):
-        values = sorted({group.labels.get(key, "") for group in shared})
-        expression = {"key": key, "operator": "NotIn", "values": values}
-        new = {**old, "matchExpressions": [*(old.get("matchExpressions") or ()), expression]}
-        if all(matches(new, group.labels) == (group in rest) for group in wide.groups):
-            budget = with_selector(wide.obj, new)
+        budget = apply_merge_patch(wide.obj, leave_out(wide.obj, key, {group.labels.get(key, "") for group in shared}))
+        if all(matches(budget["spec"]["selector"], group.labels) == (group in rest) for group in wide.groups):
             blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
             return Patch.between(wide.obj, one_at_a_time(budget).new if blocks else budget)
     return None

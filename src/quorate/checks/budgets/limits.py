@@ -7,6 +7,7 @@ from functools import partial
 from quorate.checks.budgets.evictions import Drains, Eviction, drill_with
 from quorate.checks.budgets.selection import Budget, budgets_of, one_at_a_time
 from quorate.checks.check import check
+from quorate.checks.mistakes import ALWAYS_ALLOW
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Comparison, Trial
@@ -287,7 +288,7 @@ def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
         return None
     fix = Fix(
         f"set {POLICY}: AlwaysAllow",
-        (edit(budget.obj, {"spec": {POLICY: "AlwaysAllow"}}),),
+        (edit(budget.obj, ALWAYS_ALLOW),),
         risk="a drain then also evicts members that are not ready because they start or catch up",
     )
     return Finding(

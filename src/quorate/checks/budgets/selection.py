@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from difflib import ndiff
 from itertools import chain
 
+from quorate.checks.mistakes import ONE_UNAVAILABLE
 from quorate.checks.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members
@@ -124,7 +125,7 @@ def new_budget(workload: Obj, name: str, selector: Obj, existing: Iterable[Obj])
 
 
 def one_at_a_time(budget: Obj) -> Edit:
-    return edit(budget, {"spec": {"minAvailable": None, "maxUnavailable": 1}})
+    return edit(budget, ONE_UNAVAILABLE)
 
 
 def is_covered(workload: AuditedWorkload) -> bool:

@@ -6,8 +6,8 @@ from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.clusters import START_TIMEOUT, NewCluster
+from quorate.checks.mistakes import PUBLISH
 from quorate.checks.network.names import (
-    PUBLISH,
     NameUse,
     discovery_in_use,
     is_running_well,

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
 from quorate.kube.selectors import of_labels
@@ -20,7 +19,6 @@ CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch",
 POD_OWNERS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "replicationcontrollers", "rollouts.argoproj.io")
 VARIABLE = lazy_regex(r"\$[({]?([A-Za-z_]\w*)[)}]?")
 ASSIGNMENT = lazy_regex(r"(?m)(?<!\S)(\w+)=[\"']?([a-z][-.\w]*)[\"']?$")
-PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
 OWN_NAME = lazy_regex(r"hostname\s+(?:-[fd]|--fqdn|--domain)\b")
 DISCOVERY = lazy_regex(
     r"(?i)dns(?:srv\w*)?\+|dns[._-]?(?:query|ping)|seed_hosts|unicast\.hosts|discovery|nslookup|getent|\bdig\s|peer-finder"
@@ -47,10 +45,6 @@ def running_sets(scope: Scope) -> Iterator[AuditedWorkload]:
 
 def member(workload: AuditedWorkload, position: int = 0) -> str:
     return pod_name(workload.ref.name, ordinals(workload.obj).start + position)
-
-
-def is_headless(service: Obj) -> bool:
-    return (service.get("spec") or {}).get("clusterIP") == "None"
 
 
 def own_texts(workload: AuditedWorkload) -> list[Text]:
@@ -123,22 +117,6 @@ def selector_for(workload: AuditedWorkload) -> dict[str, str]:
     labels = workload.obj["spec"]["selector"].get("matchLabels") or workload.pod_labels
     others = (own for ref, own in pod_labels_in(workload.scope) if ref.kind != "Pod" and ref != workload.ref)
     return dict(workload.pod_labels if any(map(of_labels(labels).matches, others)) else labels)
-
-
-def headless_service(workload: AuditedWorkload, name: str) -> Obj:
-    """Return a new Service for the members. They have names before they are ready, as they may need each other for that."""
-    declared = (p for c in workload.pod_spec["containers"] for p in c.get("ports") or () if "containerPort" in p)
-    ports: dict[str, Obj] = {}
-    for port in {(p["containerPort"], p.get("protocol") or "TCP"): p for p in declared}.values():
-        own = port.get("name") or f"{(port.get('protocol') or 'TCP').lower()}-{port['containerPort']}"
-        ports[own] = {"name": own, "port": port["containerPort"], **{k: v for k, v in port.items() if k == "protocol"}}
-    spec = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": selector_for(workload)}
-    return {
-        "apiVersion": "v1",
-        "kind": "Service",
-        "metadata": {"name": name, "namespace": workload.ref.namespace},
-        "spec": {**spec, "ports": [*ports.values()]} if ports else spec,
-    }
 
 
 def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:

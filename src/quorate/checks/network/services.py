@@ -7,10 +7,9 @@ from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.clusters import NewCluster
+from quorate.checks.mistakes import HEADLESS, headless_service, hides_members, is_headless, why_not_headless
 from quorate.checks.network.names import (
     discovery_in_use,
-    headless_service,
-    is_headless,
     knows_members_by_name,
     member,
     member_name_in_use,
@@ -27,7 +26,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
 from quorate.model.finding import Finding, Severity, Simulated, refuted
-from quorate.model.fix import Create, Fix, ObjectRef, Patch, edit
+from quorate.model.fix import Fix, ObjectRef, Patch, edit
 from quorate.simulator.runtime.plan import Obj
 
 # headless-service-missing
@@ -61,14 +60,11 @@ def _missing(workload: AuditedWorkload) -> Finding | None:
     use = member_name_in_use(workload, name) or discovery_in_use(workload, name)
     if use is None and workload.replicas < 2:
         return None
-    service = headless_service(workload, name)
     sharing = [w for w in running_sets(workload.scope) if w.obj["spec"].get("serviceName") == name]
-    if len(sharing) > 1:
-        shared = {k: v for k, v in workload.pod_labels.items() if all(w.pod_labels.get(k) == v for w in sharing)}
-        service["spec"]["selector"] = shared
-    fix = Fix(f"create the headless Service {name}")
-    if service["spec"]["selector"]:
-        fix = Fix(fix.title, (Create.of(service),))
+    shared = {k: v for k, v in workload.pod_labels.items() if all(w.pod_labels.get(k) == v for w in sharing)}
+    selector = shared if len(sharing) > 1 else selector_for(workload)
+    service = headless_service(workload.namespace, name, selector, workload.pod_spec)
+    fix = Fix(f"create the headless Service {name}", (service,) if selector else ())
     absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
     finding = Finding(
         subject=workload.ref,
@@ -127,7 +123,6 @@ def _resolve(name: str, trial: Trial) -> Simulated:
 # service-not-headless
 
 MAX_NAME = 63
-HEADLESS = {"clusterIP": "None", "clusterIPs": None}
 
 
 @check(
@@ -155,9 +150,9 @@ def service_not_headless(scope: Scope) -> Iterator[Finding]:
 def _findings(scope: Scope) -> Iterator[Finding]:
     for workload in running_sets(scope):
         service = workload.governing_service
-        if service is None or is_headless(service) or not any(s is service for s in workload.services):
+        if service is None or not hides_members(service) or not any(s is service for s in workload.services):
             continue  # service-selector-mismatch speaks of a Service that selects other pods
-        if service["spec"].get("type") != "ExternalName" and (finding := _not_headless(workload, service)):
+        if finding := _not_headless(workload, service):
             yield finding
 
 
@@ -204,19 +199,12 @@ def _has_distinct_members(workload: AuditedWorkload) -> bool:
 
 def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
     """Keep the names: members that come back under other ones would be strangers to their group."""
-    name, spec = service["metadata"]["name"], service["spec"]
-    numbers = {
-        p.get("name"): p.get("containerPort") for c in workload.pod_spec["containers"] for p in c.get("ports") or ()
-    }
-    targets = ((p["port"], p.get("targetPort") or p["port"]) for p in spec.get("ports") or ())
-    maps_ports = any(port != numbers.get(target, target) for port, target in targets)
-    if maps_ports or (spec.get("type") or "ClusterIP") != "ClusterIP":
-        lost = "maps no ports" if maps_ports else f"cannot be of type {spec['type']}"
+    name = service["metadata"]["name"]
+    if obstacle := why_not_headless(service, workload.pod_spec):
         return Fix(
-            f"move its clients to a second Service, then create {name} again with clusterIP: None",
-            risk=f"a headless Service {lost}",
+            f"move its clients to a second Service, then create {name} again with clusterIP: None", risk=obstacle
         )
-    change = replace(edit(service, {"spec": HEADLESS}), recreate="cascade")
+    change = replace(edit(service, HEADLESS), recreate="cascade")
     return Fix(
         f"make Service {name} headless",
         (change,),
@@ -235,10 +223,10 @@ def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
         name = next((n for n in names if workload.scope.get(SERVICES, n) is None), "")
         if not name:
             return Fix("name a new headless Service in serviceName", immutable="spec.serviceName"), ""
-        added.append(headless_service(workload, name))
+        added.append(headless_service(workload.namespace, name, selector_for(workload), workload.pod_spec))
     return Fix(
         f"{'add' if added else 'use'} the headless Service {name}, and name it in serviceName",
-        (*(Create.of(s) for s in added), set_immutable(workload, "serviceName", name)),
+        (*added, set_immutable(workload, "serviceName", name)),
         risk="a running member gets its new name when it restarts",
         immutable="spec.serviceName",
     ), name

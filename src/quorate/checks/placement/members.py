@@ -29,6 +29,7 @@ from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import Application, who_must_serve
 from quorate.model.command import Command, Syntax, get, grep
+from quorate.model.disruption import gate
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Action, Chain, Evict, Fix, Manual, ObjectRef, Wait, apply_actions, cordon, edit
 from quorate.model.replication import Member, majority
@@ -271,7 +272,7 @@ def _move_fix(
     excluded = {n["metadata"]["name"] for n in in_full if not _is_cordoned(n)}
     owners = {member: w for w in group.workloads for member in w.pods_by_member}
     movable = next((m for m in reversed(together) if other_node(owners[m], pods[m], excluded) is not None), None)
-    pod, owner = pods[movable or together[-1]], owners[movable or together[-1]]
+    pod = pods[movable or together[-1]]
     member = pod["metadata"]["name"]
     if movable is None and not are_volumes_known(scope, [pod]):
         return Fix(
@@ -291,7 +292,7 @@ def _move_fix(
             "time as the manual of the software says, while all others are healthy",
         )
     title = f"evict {member} to another {word}"
-    if blocker := _blocker(group, owner, pods):
+    if blocker := _blocker(group, pod, pods):
         return Fix(title, risk=blocker)
     if len(excluded) > MAX_CORDONED:
         return Fix(title, risk=f"first require a spread over {word}s: without it the scheduler may put {member} back")
@@ -302,21 +303,14 @@ def _move_fix(
     return Fix(title, _eviction(pod, others, sorted(excluded)), risk=caveat + again)
 
 
-def _blocker(group: MemberGroup, owner: AuditedWorkload, pods: dict[str, Obj]) -> str:
-    """Return why no member may be evicted now; "" if one may."""
-    application = group.application
+def _blocker(group: MemberGroup, pod: Obj, pods: dict[str, Obj]) -> str:
+    """Return why the pod may not be evicted now; "" if it may. To move it is never urgent, so it is worth no outage."""
     if ill := [member for member in group.members if not is_ready(pods[member])]:
         return f"not now: {_names(ill, pods)} must be ready first"
-    if application.holds_data and owner.rehearsed is not None and not owner.rehearsed.has_volumes:
+    if group.application.holds_data and not all(workload.has_volumes for workload in group.workloads):
         return "it has no volume, so it loses its data: first see that the others have all of them"
-    if (
-        application.is_known
-        and not application.has_copies_to_promote
-        and not application.are_enough_without(group.members[-1:])
-    ):
-        return f"that stops writes until it is back, as {who_must_serve(application)}: choose a time for it"
-    strict = next((b for b in owner.budgets if not (b.get("status") or {}).get("disruptionsAllowed")), None)
-    return f"not now: PodDisruptionBudget {strict['metadata']['name']} allows no eviction" if strict is not None else ""
+    reason = gate(group.first.scope.evidence, [Evict(ObjectRef.of(pod))]).reason
+    return reason and f"not now: {reason}"
 
 
 def _eviction(pod: Obj, others: list[Obj], nodes: list[str]) -> tuple[Action | Chain, ...]:

@@ -8,6 +8,7 @@ from functools import partial
 from math import ceil
 
 from quorate.checks.check import check
+from quorate.checks.mistakes import expand
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, DUMP_STATS, NODES, NOT_IN_DUMP, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -45,7 +46,7 @@ from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
-from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.fix import Fix
 from quorate.model.measurements import VolumeStats
 from quorate.model.wording import join_words, plural
 from quorate.simulator.nodes.csi.driver import DRIVER
@@ -362,8 +363,7 @@ def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, s
     if source.is_template:
         caveat += ". If a member is down already, add --claims-only"
         return Fix(title, (resize(workload.ref, [(source.name, wanted)]),), risk=caveat)
-    larger = Patch(ObjectRef.of(claim), {"spec": {"resources": {"requests": {"storage": wanted}}}}, "strategic")
-    return Fix(title, (larger,), risk=caveat)
+    return Fix(title, (expand(claim, wanted),), risk=caveat)
 
 
 # template-differs-from-claims

@@ -14,7 +14,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import quorate
-from quorate.model.fix import Manual, ObjectRef, Patch
+from quorate.model.fix import Manual, ObjectRef
 from quorate.model.workload import Workload, named_claims, title_of
 from quorate.simulator.runtime.plan import Obj
 
@@ -115,10 +115,6 @@ def resize(ref: ObjectRef, sizes: Sequence[tuple[str, str]]) -> Manual:
     """Return the step that gives these claim templates, and their claims, these sizes. It asks before it writes."""
     options = (word for template, size in sizes for word in ("--storage", f"{template}={size}"))
     return Manual(quorate("resize", ref.argument, n=ref.namespace).followed_by(*options), ref)
-
-
-def retain_volume(volume: Obj) -> Patch:
-    return Patch(ObjectRef.of(volume), {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic")
 
 
 def size_text(size: Fraction | float) -> str:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks.check import check
+from quorate.checks.mistakes import EXPANDABLE, is_made_by_hand, mark_as_default
 from quorate.checks.placement.nodes import label_of, usable_nodes
 from quorate.checks.placement.rules import REQUIRED, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
@@ -40,7 +41,6 @@ from quorate.kube.claims import (
     BETA_DEFAULT_CLASS,
     CSI_DRIVERS,
     DEFAULT_CLASS,
-    PROVISIONED_BY,
     STORAGE_PROVISIONER,
     annotation,
     default_class,
@@ -94,9 +94,7 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
         c["spec"].get("volumeName") and not annotation(c, STORAGE_PROVISIONER) for c in source.claims
     )
     if scope.was_read(VOLUMES):
-        is_bound_by_hand = any(
-            storage_class_name(v) == name and not annotation(v, PROVISIONED_BY) for v in scope.list(VOLUMES)
-        )
+        is_bound_by_hand = any(storage_class_name(v) == name and is_made_by_hand(v) for v in scope.list(VOLUMES))
     if is_bound_by_hand:
         return None
     known = names_in(scope.list(CLASSES))
@@ -212,11 +210,7 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     classes = tuple(map(simulated_class, workload.scope.list(CLASSES)))
     known = names_in(classes)
     used = [name for c in source.claims if (name := storage_class_name(c)) in known] or known
-    mark = (
-        (set_annotations(ObjectRef("StorageClass", "", used[0]), {DEFAULT_CLASS: "true"}),)
-        if len(set(used)) == 1
-        else ()
-    )
+    mark = (mark_as_default(used[0]),) if len(set(used)) == 1 else ()
     return Finding(
         subject=ObjectRef.of(source.holder),
         field=source.field("storageClassName"),
@@ -342,7 +336,7 @@ def _expansion_fix(scope: Scope, storage_class: Obj) -> Fix:
         )
     return Fix(
         "set allowVolumeExpansion: true",
-        (edit(storage_class, {"allowVolumeExpansion": True}),),
+        (edit(storage_class, EXPANDABLE),),
         risk="it also applies to the volumes that exist; the driver has to run with its resizer",
     )
 

@@ -8,6 +8,7 @@ from functools import partial
 from quorate.checks.backups.status import newest_backup
 from quorate.checks.check import check
 from quorate.checks.finalizers import BUILT_IN, advice_for, keeper_of
+from quorate.checks.mistakes import retain_volume
 from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.claims import (
@@ -17,7 +18,6 @@ from quorate.checks.storage.claims import (
     class_of,
     deleting_rules,
     names_in,
-    retain_volume,
     retains_volumes,
     size_text,
     volumes_of_claims,

@@ -6,6 +6,7 @@ from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.clusters import NewCluster
+from quorate.checks.mistakes import RECREATE
 from quorate.checks.placement.nodes import has_nodes, surges, usable_nodes
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
@@ -246,7 +247,6 @@ DRILLS = ("rolling-update", "pod-delete")
 DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")
 """In the name or the path of a mount."""
 NEW_CLAIM = {"spec": claim_spec()}
-RECREATE = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
 EXPLAINS = (
     "readiness-probe-missing",
     "spread-missing",

@@ -2,6 +2,7 @@
 
 import re
 
+from quorate.checks.mistakes import PARALLEL, PUBLISH
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.side_issues import OF_MEMBERS
@@ -69,12 +70,8 @@ def detect(case: Case) -> Hypothesis | None:
         "(re-create the StatefulSet without deleting its pods) and publishNotReadyAddresses: true on the Service. "
         "Or configure the first pod so that it becomes ready alone",
         (
-            Patch(
-                case.ref_to("Service", str(case.spec.get("serviceName"))),
-                {"spec": {"publishNotReadyAddresses": True}},
-                "strategic",
-            ),
-            Patch(case.ref, {"spec": {"podManagementPolicy": "Parallel"}}, recreate="orphan"),
+            Patch(case.ref_to("Service", str(case.spec.get("serviceName"))), PUBLISH, "strategic"),
+            Patch(case.ref, PARALLEL, recreate="orphan"),
         ),
         "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay",
     )

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 
+from quorate.checks.mistakes import ALWAYS_ALLOW, ONE_UNAVAILABLE
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
@@ -19,7 +20,6 @@ TITLE = "A disruption budget blocks every drain"
 NEEDS = ("poddisruptionbudgets.policy", "pods", "nodes")
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
-ONE_UNAVAILABLE = {"spec": {"minAvailable": None, "maxUnavailable": 1}}
 
 
 def detect(case: Case) -> Hypothesis | None:
@@ -170,11 +170,7 @@ def _let_unready_go(case: Case, budget: Budget) -> Fix:
     )
     return Fix(
         f"{first} the budget allow the eviction of pods that are not ready (unhealthyPodEvictionPolicy: AlwaysAllow): they serve nobody, and the drain goes on",
-        (
-            Patch(
-                case.ref_to("PodDisruptionBudget", budget.name), {"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}
-            ),
-        ),
+        (Patch(case.ref_to("PodDisruptionBudget", budget.name), ALWAYS_ALLOW),),
         "keep the budget: it protects the pods when they are ready again",
     )
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from quorate.checks.mistakes import leave_out
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube.budgets import Budget
@@ -45,17 +46,9 @@ def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Fix | None:
     ):
         return None
     ((key, value),) = further.items()
-    expressions = [
-        *(_selector(wide).get("matchExpressions") or ()),
-        {"key": key, "operator": "NotIn", "values": [value]},
-    ]
     return Fix(
         f"Let {wide.name} leave out the pods with {key}={value}: {own.name} goes on protecting them",
-        (
-            Patch(
-                case.ref_to("PodDisruptionBudget", wide.name), {"spec": {"selector": {"matchExpressions": expressions}}}
-            ),
-        ),
+        (Patch(case.ref_to("PodDisruptionBudget", wide.name), leave_out(wide.obj, key, [value])),),
         f"{wide.name} then counts fewer pods: see that its minAvailable, if it has one, can still be met",
     )
 

@@ -3,13 +3,14 @@
 The API server does not check it (kubernetes/kubernetes#69608): only the peers notice.
 """
 
+from quorate.checks.mistakes import headless_service
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logged_problems import logged
 from quorate.kube.suggestions import nearest
-from quorate.model.fix import Fix, create_service
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import may_say
 from quorate.model.pod_state import is_placeholder
 
@@ -49,8 +50,6 @@ def detect(case: Case) -> Hypothesis | None:
         assessment.contradicts(0.6, "it has no peers, and its log misses no name")
     alone = case.desired <= 1 and not case.unhealthy_pods and not case.missing_count
     suggestions = nearest(str(name), other_services, 1) or [n for n in other_services if n]
-    ports = [p for c in (case.template.get("spec") or {}).get("containers") or () for p in c.get("ports") or ()]
-    port = ports[0].get("containerPort") if ports else 80
     sentence = (
         f"{case.label} names the Service {name}, which does not exist: "
         f"{case.name}-0.{name}.{case.namespace}.svc cannot be resolved"
@@ -64,7 +63,7 @@ def detect(case: Case) -> Hypothesis | None:
             if suggestions
             else ""
         ),
-        (create_service(case.namespace, str(name), clusterIP="None", selector=labels, ports=[{"port": port}]),),
+        (headless_service(case.namespace, str(name), labels, case.template.get("spec") or {}),),
         "none for running pods",
     )
     objects = [case.label, f"Service/{name}"]

@@ -5,6 +5,7 @@ Replicas of a database that share one claim wait for that of their data director
 
 import re
 
+from quorate.checks.mistakes import RECREATE
 from quorate.diagnose.called_server import label_of, server_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import restarted_by_probe
@@ -121,7 +122,7 @@ def _on_file_server(case: Case, problem: LoggedProblem) -> str:
 
 
 def _recreate_strategy(case: Case) -> Patch:
-    return Patch(case.ref, {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}, "strategic")
+    return Patch(case.ref, RECREATE, "strategic")
 
 
 def _behind_old_leader(case: Case) -> Hypothesis | None:

@@ -1,5 +1,6 @@
 """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
 
+from quorate.checks.mistakes import next_to_replace
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above
@@ -44,8 +45,8 @@ def detect(case: Case) -> Hypothesis | None:
         f"{names(case.outdated)} {'runs' if len(case.outdated) == 1 else 'run'} an older revision: with "
         "OnDelete a pod is updated only when it is deleted"
     )
-    # A pod that is not ready serves nobody, so it goes first. Another one goes only if the rest keeps the majority.
-    first = next((p for p in reversed(case.outdated) if not p.is_healthy), case.outdated[-1])
+    chosen = next_to_replace([p.pod for p in case.outdated])
+    first = next(p for p in case.outdated if p.pod is chosen)
     decision = gate(case.evidence, [Delete(ObjectRef.of(first.pod))])
     blocker = None if decision else decision.reason
     watch = get("pods", n=case.namespace)

@@ -1,5 +1,6 @@
 """A partition has kept the lower ordinals on an older revision for some time."""
 
+from quorate.checks.mistakes import NO_PARTITION
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.revisions import last_healthy
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
@@ -66,7 +67,7 @@ def detect(case: Case) -> Hypothesis | None:
     else:
         advice = Fix(
             f"Lower the partition to 0 to finish the rollout, step by step if you like{back}",
-            (Patch(case.ref, {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}),),
+            (Patch(case.ref, NO_PARTITION),),
             "lowering it updates the remaining pods, highest ordinal first; budgets do not slow a rollout down",
             (Remedy("partition", case.label, (("to", 0),)),),
         )

@@ -1,5 +1,6 @@
 """The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
 
+from quorate.checks.mistakes import HEADLESS, hides_members, why_not_headless
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import logs_were_read
@@ -30,17 +31,11 @@ def _needs_no_names(case: Case) -> bool:
 def detect(case: Case) -> Hypothesis | None:
     name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
     service = case.evidence.get("services", case.namespace, str(name)) if name else None
-    if (
-        service is None
-        or service["spec"].get("clusterIP") in ("None", None, "")
-        or service["spec"].get("type") == "ExternalName"
-    ):
+    if service is None or not service["spec"].get("clusterIP") or not hides_members(service):
         return None
     if case.desired == 1 and logged(case, "unresolved") is None:
         return None  # A single member has no peers, and clients call the Service.
-    if not service["spec"].get("selector") or (
-        (owner := owner_of_object(case.obj, case.evidence)) is not None and not owner.gitops
-    ):
+    if (owner := owner_of_object(case.obj, case.evidence)) is not None and not owner.gitops:
         return None  # Patroni and other operators write its endpoints, and name the members in their own way.
     ip = service["spec"]["clusterIP"]
     assessment = Assessment().supports(0.8, f"Service {name} has the cluster IP {ip}", f"Service/{name} spec.clusterIP")
@@ -49,14 +44,9 @@ def detect(case: Case) -> Hypothesis | None:
         "address of its own"
     )
 
-    kind = service["spec"].get("type") or "ClusterIP"
-    if kind != "ClusterIP" or callers_of(case.evidence, service):
-        # The API refuses a headless one of another type: after the deletion it could not be created again.
-        reason = (
-            f"A Service of type {kind} cannot be headless, and clients use it"
-            if kind != "ClusterIP"
-            else "Clients use it"
-        )
+    obstacle = why_not_headless(service, case.template.get("spec") or {})
+    if obstacle or callers_of(case.evidence, service):
+        reason = f"A{obstacle[1:]}, and clients use it" if obstacle else "Clients use it"
         advice = Fix(
             f"{reason}: create another Service with clusterIP: None, and "
             f"create {case.label} again with its name as serviceName, without deleting the pods",
@@ -67,7 +57,7 @@ def detect(case: Case) -> Hypothesis | None:
         advice = Fix(
             f"Make it headless: clusterIP is immutable, so Service {name} is deleted and created again with clusterIP: None; "
             "clients that load-balance need a second Service",
-            (Patch(ObjectRef.of(service), {"spec": {"clusterIP": "None", "clusterIPs": None}}, recreate="cascade"),),
+            (Patch(ObjectRef.of(service), HEADLESS, recreate="cascade"),),
             "the Service is gone for a moment: clients of its address lose their connection",
         )
     # Charts do so on purpose for members without data, such as proxies and caches, which nobody calls by name. Members that

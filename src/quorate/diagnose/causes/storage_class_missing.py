@@ -1,5 +1,6 @@
 """The claim names a storage class that does not exist."""
 
+from quorate.checks.mistakes import is_made_by_hand
 from quorate.diagnose.case import Case
 from quorate.diagnose.claim_class import change_class
 from quorate.diagnose.claims import (
@@ -29,7 +30,6 @@ EXPLAINS = (
     "progress-deadline",
     "bootstrap-deadlock",
 )
-PROVISIONED = "pv.kubernetes.io/provisioned-by"
 
 
 def detect(case: Case) -> Hypothesis | None:
@@ -87,10 +87,7 @@ def _has_volume(case: Case, claim: PendingClaim) -> bool:
     wanted = case.namespace, claim.name
     volumes = [v for v in case.evidence.list("persistentvolumes") if storage_class_name(v) == claim.class_name]
     refs = [v["spec"].get("claimRef") or {} for v in volumes]
-    is_free = any(
-        not ref and PROVISIONED not in (v["metadata"].get("annotations") or {})
-        for v, ref in zip(volumes, refs, strict=True)
-    )
+    is_free = any(not ref and is_made_by_hand(v) for v, ref in zip(volumes, refs, strict=True))
     return is_free or any((ref.get("namespace"), ref.get("name")) == wanted for ref in refs)
 
 
@@ -100,9 +97,7 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
         (
             v
             for v in case.evidence.list("persistentvolumes")
-            if storage_class_name(v) not in ("", *classes)
-            and PROVISIONED not in (v["metadata"].get("annotations") or {})
-            and v["spec"].get("claimRef")
+            if storage_class_name(v) not in ("", *classes) and is_made_by_hand(v) and v["spec"].get("claimRef")
         ),
         None,
     )

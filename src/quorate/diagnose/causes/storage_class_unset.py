@@ -2,6 +2,7 @@
 
 from collections import Counter
 
+from quorate.checks.mistakes import mark_as_default
 from quorate.diagnose.case import Case
 from quorate.diagnose.claim_class import LIST_CLASSES, change_class
 from quorate.diagnose.claims import CLASSES, assess, concerned_objects, has_class_name, list_names, pending_claims
@@ -9,7 +10,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
 from quorate.model.command import get
-from quorate.model.fix import Fix, ObjectRef, set_annotations
+from quorate.model.fix import Fix
 
 ID = "storage-class-unset"
 TITLE = "The claim has no storage class, so no volume is created"
@@ -45,9 +46,7 @@ def detect(case: Case) -> Hypothesis | None:
     classes = [c["metadata"]["name"] for c in case.evidence.list(CLASSES)]
     used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
     likely = max(classes, key=lambda name: used[name], default="")
-    mark = set_annotations(
-        ObjectRef("StorageClass", "", likely), {"storageclass.kubernetes.io/is-default-class": "true"}
-    )
+    mark = mark_as_default(likely)
     existing = {str(v["spec"]["storageClassName"]) for v in case.evidence.list("persistentvolumes") if _is_free(v)}
     hint = f". The volumes that are free are of class {', '.join(sorted(existing))}" if existing else ""
     if has_class(claim.obj):

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 
+from quorate.checks.mistakes import RECREATE
 from quorate.diagnose.attachments import ATTACHMENTS, failed_detachment
 from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case
@@ -95,7 +96,7 @@ def detect(case: Case) -> Hypothesis | None:
             problem = f"is in use by {old.name}, which the rolling update keeps until {pod.name} is ready: each waits for the other"
             advice = Fix(
                 "Set the strategy to Recreate: the old pod ends before the new one starts",
-                (Patch(case.ref, {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}, "strategic"),),
+                (Patch(case.ref, RECREATE, "strategic"),),
                 f"{case.name} does not serve while its pod is replaced",
             )
         elif not lost and (user := _user(case, pod, event.message if event is not None else "")) is not None:

@@ -2,6 +2,7 @@
 
 import re
 
+from quorate.checks.mistakes import EXPANDABLE
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.kube.claims import requested_storage, storage_class_name
@@ -83,7 +84,7 @@ def detect(case: Case) -> Hypothesis | None:
             problem = f"its class {class_name} does not allow expansion"
             advice = Fix(
                 f"If driver {driver} can expand volumes, allow it in the class. Otherwise the data has to move to a larger volume",
-                (Patch(ObjectRef("StorageClass", "", class_name), {"allowVolumeExpansion": True}, "strategic"), shown),
+                (Patch(ObjectRef("StorageClass", "", class_name), EXPANDABLE, "strategic"), shown),
             )
         else:
             if since is not None and case.now - since < 5 * MINUTE:

@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 
+from quorate.checks.mistakes import PUBLISH
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.command import get, kubectl
@@ -162,7 +163,7 @@ def _member(evidence: Evidence, host: str, place: tuple[str, str], log: str) -> 
             0.3,
         )
     text = f"the name of the pod {labels[0]} exists only while that is ready, unless Service {name} publishes the others as well"
-    patch = Patch(ObjectRef("Service", namespace, name), {"spec": {"publishNotReadyAddresses": True}}, "strategic")
+    patch = Patch(ObjectRef("Service", namespace, name), PUBLISH, "strategic")
     return Clue(
         "A pod has no name in the DNS before it is ready",
         text,

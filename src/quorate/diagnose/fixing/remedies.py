@@ -6,6 +6,7 @@ from fractions import Fraction
 from functools import partial
 from typing import Any
 
+from quorate.checks.mistakes import PUBLISH
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.revisions import (
     KINDS_WITH_REVISIONS,
@@ -487,7 +488,7 @@ def _plan_start_together(context: RemedyContext) -> Plan:
     risks: tuple[str, ...] = ()
     if not service["spec"].get("publishNotReadyAddresses"):
         summaries.append(f"publish the addresses of pods that are not ready in Service/{name}")
-        change = Patch(ObjectRef.of(service), {"spec": {"publishNotReadyAddresses": True}})
+        change = Patch(ObjectRef.of(service), PUBLISH)
         steps.append(PlanStep(summaries[0], change, service))
         risks = (f"clients that resolve {name} also get pods that are not ready",)
     if case.ordered:

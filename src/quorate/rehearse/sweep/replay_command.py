@@ -1,9 +1,9 @@
 """The command that replays one rehearsal of a sweep."""
 
-import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from quorate.model.command import Command, Syntax
 from quorate.rehearse.sweep.grid import Combination
 
 STDIN_FILE = "manifests.yaml"
@@ -27,7 +27,7 @@ class ReplayCommand:
         chosen = [word for choice in combination for word in (choice.option, choice.argument)]
         drills = [word for name in ([drill] if drill else self.drills) for word in ("--drill", name)]
         words = ["quorate", "rehearse", *self.options, *chosen, *drills, "--seed", str(seed), "--no-fixes"]
-        return shlex.join(words) + (f" < {STDIN_FILE}" if self.reads_stdin else "")
+        return str(Command((*words, *((Syntax("<"), STDIN_FILE) if self.reads_stdin else ()))))
 
     @property
     def note(self) -> str:

@@ -9,11 +9,12 @@ from urllib.parse import quote, urlsplit
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
-from quorate.model.redaction import sanitize_code
+from quorate.model.finding import Finding
 from quorate.report.document import plain
+from quorate.report.document import Code
 from quorate.watch.notify.policy import FiringAlert, Message, Report, Situation, Thread
 from quorate.watch.notify.subjects import FOREIGN
-from quorate.watch.state import Problem
+from quorate.watch.state import problem_data
 
 # A notification as JSON: the body of the webhook, and the source of all other formats. docs/notify.md describes the fields.
 
@@ -93,14 +94,13 @@ def _alert(alert: FiringAlert) -> Obj:
     }
 
 
-def _finding(problem: Problem) -> Obj:
-    texts = {
-        name: one_line(getattr(problem, name)) for name in ("cause", "title", "headline", "remedy", "risk", "diagnose")
-    }
+def _finding(problem: Finding) -> Obj:
+    data = problem_data(problem)
+    texts = {name: one_line(data[name]) for name in ("cause", "title", "headline", "remedy", "risk", "diagnose")}
+    lists = {name: [*map(one_line, data[name])] for name in ("evidence", "others")}
     # A command is never cut: half of one may do something else.
-    commands = [sanitize_code(command) for command in problem.commands]
-    lists = {"evidence": [*map(one_line, problem.evidence)], "others": [*map(one_line, problem.others)]}
-    return {**texts, **lists, "commands": commands, "since": time_text(problem.since)}
+    commands = ["\n".join(Code(command).lines) for command in data["commands"]]
+    return {**texts, **lists, "commands": commands, "since": time_text(data["since"])}
 
 
 def _link(page_url: str, workload: str) -> str:

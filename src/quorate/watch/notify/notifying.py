@@ -16,6 +16,7 @@ import orjson
 
 from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, TargetError
 from quorate.kube.clock import DAY, SECOND, Instant, monotonic_microseconds, wall_microseconds
+from quorate.model.finding import Finding
 from quorate.sources.cluster.connection import ClusterError
 from quorate.watch.notify.delivery import Outbox, Sender
 from quorate.watch.notify.destinations import Destination
@@ -23,7 +24,7 @@ from quorate.watch.notify.policy import load_incident
 from quorate.watch.notify.received import Difference, ReceivedAlert, Webhook, difference, load_alert, parse_webhook
 from quorate.watch.notify.subjects import Inquiry, finding_of, other_cluster, owners_of, request_of, subject_of
 from quorate.watch.notify.tracker import Outcome, Tracker, alert_of
-from quorate.watch.state import Alert, Problem, Workload
+from quorate.watch.state import Alert, Workload
 
 # Keep the alerts that Alertmanager posts, in memory and on the disk.
 
@@ -156,7 +157,7 @@ class Notifier:
         self._lock = threading.Lock()
         self._workloads: dict[str, Workload] = {}
         self._updates: deque[tuple[dict[str, Workload | None], Instant]] = deque()
-        self._findings: deque[tuple[Inquiry, Problem | None]] = deque()
+        self._findings: deque[tuple[Inquiry, Finding | None]] = deque()
         self._clock = (wall_microseconds(), monotonic_microseconds())
         self._diagnoses, self._error = 0, ""
         self._wake, self._has_workloads, self._closing = threading.Event(), threading.Event(), threading.Event()

@@ -8,7 +8,8 @@ from typing import Literal
 import msgspec
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.watch.state import Alert, AlertSeverity, Problem, Workload
+from quorate.model.finding import Finding
+from quorate.watch.state import Alert, AlertSeverity, Workload
 
 # What is known now of one subject: a workload, or whatever else an alert is about.
 
@@ -43,7 +44,7 @@ class Situation:
     subject: str
     alerts: tuple[FiringAlert, ...] = ()
     workload: Workload | None = None
-    finding: Problem | None = None
+    finding: Finding | None = None
     is_diagnosing: bool = False
     is_uncertain: bool = False
     ending: str = ""
@@ -66,7 +67,7 @@ class Situation:
 
     @property
     def cause(self) -> str:
-        return self.finding.cause if self.finding else ""
+        return self.finding.check if self.finding else ""
 
 
 def firing_of(alert: Alert, is_of_objective: bool = False) -> FiringAlert:
@@ -217,7 +218,7 @@ def changes_since(last: Report, thread: Thread, situation: Situation) -> tuple[s
         changes.append(back if workload.wanted else "It was scaled to 0.")
     if workload is not None and has_other_members(situation, last):
         changes.append(f"{workload.ready} of {workload.wanted} members are ready, {last.ready} before.")
-    if finding is not None and finding.cause and finding.title != last.title:
+    if finding is not None and finding.check and finding.title != last.title:
         changes.append(
             f"The cause is now: {finding.title} (before: {last.title})."
             if last.title

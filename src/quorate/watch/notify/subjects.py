@@ -14,7 +14,8 @@ from quorate.diagnose.api import (
     request_for,
 )
 from quorate.kube.clock import Instant
-from quorate.watch.state import Problem, Workload, workload_id
+from quorate.model.finding import Finding
+from quorate.watch.state import Workload, workload_id
 from quorate.watch.tracker import problem_of
 
 FOREIGN = "::"
@@ -95,7 +96,7 @@ def request_of(inquiry: Inquiry) -> DiagnosisRequest | None:
     return request_for(inquiry.alerts, Target(w.kind, w.name, w.namespace) if w else None)
 
 
-def finding_of(result: DiagnosisResult, inquiry: Inquiry, context: str) -> Problem | None:
+def finding_of(result: DiagnosisResult, inquiry: Inquiry, context: str) -> Finding | None:
     """Return the problem of the workload itself, or for any other subject the most important one."""
     w = inquiry.workload
     own = [d for d in result.diagnoses if w and (d.kind, d.name) == (w.kind, w.name)]

@@ -6,11 +6,12 @@ from dataclasses import dataclass, replace
 from quorate.diagnose import api as diagnose
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.model.finding import Finding
 from quorate.watch.notify.messages import notification_of
 from quorate.watch.notify.policy import Incident, Situation, decide, firing_of, has_lasted, is_open, merged
 from quorate.watch.notify.received import ReceivedAlert
 from quorate.watch.notify.subjects import FOREIGN, Inquiry, objective_of
-from quorate.watch.state import Alert, Problem, Workload
+from quorate.watch.state import Alert, Workload
 
 SWEEP = 10 * SECOND
 """How often subjects are decided if nothing changes; a page that waits for its diagnosis at every step."""
@@ -28,7 +29,7 @@ DELETED = "The workload was deleted."
 class _Diagnosed:
     state: tuple[object, ...]
     at: Instant
-    finding: Problem | None
+    finding: Finding | None
     retries: int
 
 
@@ -93,7 +94,7 @@ class Tracker:
             self._running.add(self._wanted.pop(inquiry.subject).subject)
         return inquiry
 
-    def set_finding(self, inquiry: Inquiry, finding: Problem | None, now: Instant) -> None:
+    def set_finding(self, inquiry: Inquiry, finding: Finding | None, now: Instant) -> None:
         """`finding` is None if nothing is wrong, or if the diagnosis has failed."""
         self._running.discard(inquiry.subject)
         last = self._diagnosed.get(inquiry.subject)
@@ -132,11 +133,11 @@ class Tracker:
         received = (firing_of(alert_of(a), bool(objective_of(a.labels))) for a in self._received.get(subject, ()))
         alerts = merged((*own, *received))
         problem = workload.problem if workload else None
-        state = (tuple(a.name for a in alerts), workload and workload.ready, problem and problem.cause)
+        state = (tuple(a.name for a in alerts), workload and workload.ready, problem and problem.check)
         last = self._diagnosed.get(subject)
         is_current = last is not None and last.state == state
         found = last.finding if last and alerts and (is_current or workload is None) else None
-        finding = found if found and (found.cause or problem is None) else problem
+        finding = found if found and (found.check or problem is None) else problem
         is_diagnosing = not is_current and _can_be_diagnosed(subject, workload)
         situation = Situation(subject, alerts, workload, finding, is_diagnosing, ending=self._endings.get(subject, ""))
         return replace(situation, is_uncertain=self._is_uncertain(situation, now)), state
