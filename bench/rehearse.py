@@ -9,10 +9,10 @@ from statistics import median
 from quorate.drills.cluster import ZONES
 from quorate.drills.deploy import deploy
 from quorate.drills.drill_file import drill_named
+from quorate.drills.preparation import WorldFactory
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.model.manifests import Manifest
-from quorate.drills.preparation import WorldFactory
 from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parent.parent

@@ -6,8 +6,8 @@ python tools/make_checks.py
 from collections.abc import Iterator
 from pathlib import Path
 
-from quorate.checks import load
 from quorate.checks.check import Check
+from quorate.checks.registry import load
 from quorate.diagnose.causes import load as load_causes
 from quorate.model.finding import SEVERITIES
 

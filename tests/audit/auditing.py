@@ -7,8 +7,8 @@ from typing import Any
 
 from quorate.audit.auditing import run_audit
 from quorate.audit.result import AuditResult
-from quorate.checks import check_named
 from quorate.checks.check import MALFORMED
+from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, Instant

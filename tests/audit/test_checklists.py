@@ -29,7 +29,7 @@ from quorate.audit.checklists import RULES, fill_in
 from quorate.audit.configuration import Configuration
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
-from quorate.checks import load
+from quorate.checks.registry import load
 from quorate.cli.main import main
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR, MINUTE

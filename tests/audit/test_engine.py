@@ -10,7 +10,7 @@ from tests.audit.auditing import audited, example, manifests
 from quorate.audit.engine import audit
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial
 from quorate.drills.errors import RehearsalError

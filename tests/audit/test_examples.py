@@ -3,8 +3,8 @@
 import pytest
 from tests.audit.auditing import audited, example_file, input_of_file, manifests
 
-from quorate.checks import load
 from quorate.checks.check import Check
+from quorate.checks.registry import load
 from quorate.model.fix import apply_actions
 
 CHECKS = pytest.mark.parametrize("check", load(), ids=lambda check: check.id)

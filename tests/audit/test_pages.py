@@ -4,7 +4,7 @@ import re
 import runpy
 from pathlib import Path
 
-from quorate.checks import load
+from quorate.checks.registry import load
 from quorate.checks.resources import DUMP_COMMAND
 
 ROOT = Path(__file__).parents[2]

@@ -9,10 +9,10 @@ import pytest
 from tests.audit.auditing import example
 from tests.simulator.apiserver.admission.dynamic.conftest import Api
 
-from quorate import checks
 from quorate.audit import policies
 from quorate.audit.policies.admission import admission_objects
 from quorate.change.resize import frozen
+from quorate.checks import registry as checks
 from quorate.cli.main import main
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind

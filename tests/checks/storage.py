@@ -4,7 +4,7 @@ from copy import deepcopy
 
 from tests.audit.auditing import cluster, example_file, manifests
 
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import DAY, EPOCH

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, commands, example, manifests
 
-from quorate.checks import load
+from quorate.checks.registry import load
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, HOUR, MINUTE

@@ -4,7 +4,7 @@ from copy import deepcopy
 
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Assuming
 from quorate.kube import Obj

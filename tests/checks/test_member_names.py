@@ -10,7 +10,7 @@ from tests.audit.results import result
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.report import Report
 from quorate.audit.simulator import WorldSimulator
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial
 from quorate.kube import Obj

@@ -5,7 +5,8 @@ from collections.abc import Callable, Sequence
 from quorate.audit.engine import audit, ignore_progress
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
-from quorate.checks import Check, load
+from quorate.checks.check import Check
+from quorate.checks.registry import load
 from quorate.model.evidence import Evidence
 from quorate.system.parallel import ParallelMap
 

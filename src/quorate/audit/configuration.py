@@ -8,7 +8,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from quorate.checks import load, no_such_check
+from quorate.checks.registry import load, no_such_check
 from quorate.kube.config import Field, Section, Texts, document, listed
 from quorate.model.finding import Severity
 from quorate.model.fix import ObjectRef

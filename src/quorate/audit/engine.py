@@ -6,8 +6,8 @@ from dataclasses import replace
 from quorate.audit.playing import Suspicion, play_all
 from quorate.audit.result import AuditResult
 from quorate.audit.unjudged import unjudged
-from quorate.checks import check_named
 from quorate.checks.check import Check
+from quorate.checks.registry import check_named
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
 from quorate.checks.trial import Simulator
 from quorate.drills.trial import Mapper

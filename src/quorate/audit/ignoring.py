@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.audit.configuration import Configuration, IgnoreRule
 from quorate.audit.result import AuditResult, Ignored
-from quorate.checks import load, no_such_check
+from quorate.checks.registry import load, no_such_check
 from quorate.checks.resources import SETS
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from itertools import chain
 from typing import Literal
 
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.model.finding import Finding, Severity, by_severity, is_at_least
 from quorate.model.fix import ObjectRef
 

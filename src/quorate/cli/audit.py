@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from quorate.audit.baseline import Baseline
     from quorate.audit.configuration import Configuration
     from quorate.audit.fixing.combination import Combination
-    from quorate.checks import Check
+    from quorate.checks.check import Check
 
 SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
 """The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
@@ -56,7 +56,7 @@ config_option = option(
 
 
 def _check_ids(_: Typed) -> list[str]:
-    from quorate.checks import load
+    from quorate.checks.registry import load
 
     return [check.id for check in load()]
 
@@ -224,7 +224,7 @@ def audit(
 
 def _named_check(id: str) -> Check:
     """Raises UsageError."""
-    from quorate.checks import check_named, no_such_check
+    from quorate.checks.registry import check_named, no_such_check
 
     try:
         return check_named(id)
@@ -234,7 +234,7 @@ def _named_check(id: str) -> Check:
 
 def _chosen_checks(only: Sequence[str], skip: Sequence[str]) -> list[Check]:
     """Each value is an id, or several with commas between them. Raises UsageError."""
-    from quorate.checks import load
+    from quorate.checks.registry import load
 
     wanted, unwanted = (
         {_named_check(id.strip()).id for ids in given for id in ids.split(",")} for given in (only, skip)
@@ -291,7 +291,7 @@ def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:
 def _print_policies(checks: Sequence[Check], are_named: bool, enforce: bool, namespace: str, output: str) -> None:
     """Print them with their bindings. Raises UsageError if a check that the user has named has none."""
     from quorate.audit.policies.admission import admission_objects, has_policy
-    from quorate.checks import load
+    from quorate.checks.registry import load
     from quorate.kube import go_yaml
 
     refuse_if(output not in ("table", "yaml", "json"), f"--policies are printed as yaml or json, not as {output}")

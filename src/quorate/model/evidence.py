@@ -232,8 +232,6 @@ def _in_order(events: Iterable[Obj]) -> list[Event]:
     return sorted(parsed, key=lambda t: (t.last, t.first, t.reason))
 
 
-
-
 def is_namespaced(resource: str) -> bool:
     """Whether the objects of a resource, such as "statefulsets.apps", are in namespaces. Unknown ones are assumed to be."""
     known = api_resources.by_resource(resource)

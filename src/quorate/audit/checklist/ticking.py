@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.result import AuditResult
-from quorate.checks import load
 from quorate.checks.check import Check
+from quorate.checks.registry import load
 from quorate.checks.resources import DUMP_AGAIN
 from quorate.checks.scope import AuditedWorkload, scopes_of, sources_of
 from quorate.checks.trial import Simulator

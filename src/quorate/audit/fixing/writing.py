@@ -13,7 +13,7 @@ from quorate.audit.fixing.regressions import worse_drill
 from quorate.audit.ignoring import configured
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
-from quorate.checks import Check
+from quorate.checks.check import Check
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.sources.manifests.files import ManifestFile, ManifestFileError, read_for_writing, replace_texts

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from quorate.audit.ignoring import ANNOTATION, NO_REASONS
 from quorate.audit.policies import Policy, load
 from quorate.audit.policies.terms import expanded
-from quorate.checks import Check
+from quorate.checks.check import Check
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.kube import Obj
 from quorate.kube.stateful_sets import FROZEN

@@ -18,7 +18,7 @@ from quorate.audit.report.report import (
     summary_line,
 )
 from quorate.audit.report.rows import MAX_FIXES, FindingRow, fixes_to_show, more_fixes, rows_of
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.model.finding import Finding
 from quorate.model.wording import plural
 from quorate.report.document import (

@@ -22,7 +22,7 @@ from quorate.audit.report.report import (
     statement,
     why_ignored,
 )
-from quorate.checks import check_named
+from quorate.checks.registry import check_named
 from quorate.model.finding import Finding, Severity, is_at_least
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites

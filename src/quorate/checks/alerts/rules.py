@@ -1,26 +1,19 @@
 """The alerting rules of an audit, and which of them would tell that a workload is in trouble."""
 
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from quorate.checks.alerts.routing import Delivery
-from quorate.checks.alerts.routing import delivery
-from quorate.checks.alerts.routing import matcher_holds
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
+
+from quorate.checks.alerts.routing import Delivery, delivery, matcher_holds
+from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.alert_rules import QUIET_SEVERITIES
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.finding import Finding
-from quorate.model.finding import undecided
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.monitoring.promql import Selector
-from quorate.monitoring.promql import selectors
+from quorate.model.finding import Finding, undecided
+from quorate.model.fix import Fix, ObjectRef
+from quorate.monitoring.promql import Selector, selectors
 from quorate.software.entry import catalogue
-import re
 
 RULES = "prometheusrules.monitoring.coreos.com"
 HEALTH = lazy_regex(

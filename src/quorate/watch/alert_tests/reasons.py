@@ -1,21 +1,16 @@
 """Why a rule cannot be played, and why it may fire in no drill."""
 
+import re
 from collections import Counter
-from collections.abc import Iterable
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
-from quorate.drills.sampling import JOB
-from quorate.drills.sampling import KUBELET_JOB
-from quorate.drills.sampling import UP
-from quorate.drills.sampling import known_metrics
+
+from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.monitoring.promql import Selector
 from quorate.software.entry import catalogue
 from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.rule import AlertRule
-from quorate.watch.alert_tests.series import accepts
-from quorate.watch.alert_tests.series import series_labels
-import re
+from quorate.watch.alert_tests.series import accepts, series_labels
 
 MAX_LOOKBACK_DAYS = 8
 EXPORTERS = {

@@ -10,8 +10,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.finding import Finding
-from quorate.report.document import plain
-from quorate.report.document import Code
+from quorate.report.document import Code, plain
 from quorate.watch.notify.policy import FiringAlert, Message, Report, Situation, Thread
 from quorate.watch.notify.subjects import FOREIGN
 from quorate.watch.state import problem_data
