@@ -6,10 +6,10 @@ from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
+from quorate.kube.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.kube.errors import not_found
 from quorate.kube.ports import Subresource
 from quorate.kube.selectors import parse
-from quorate.kube.string_formats import RESOURCE as SIGNING_REQUESTS
 from quorate.simulator.apiserver.access.user import user_named
 from quorate.simulator.apiserver.http import not_served
 from quorate.simulator.apiserver.listing import field_filter, field_terms

@@ -24,9 +24,9 @@ from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain, without
 from quorate.simulator.apiserver.admission.dynamic.configurations import RESOURCES as CONFIGURATIONS
 from quorate.simulator.apiserver.admission.dynamic.configurations import AdmissionConfigurations
-from quorate.simulator.apiserver.admission.dynamic.expressions import WebhookFunctions
 from quorate.simulator.apiserver.admission.dynamic.phases import DynamicAdmission, MutatingPhase, ValidatingPhase
 from quorate.simulator.apiserver.admission.simulated_webhooks import WebhookRule
+from quorate.simulator.apiserver.admission.webhook_client import WebhookFunctions
 from quorate.simulator.apiserver.conversion import is_converted, stored_kind, to_served
 from quorate.simulator.apiserver.custom.registry import CustomResources, Registry
 from quorate.simulator.apiserver.decoding import convert_to_stored, decode_body, decode_patched, duplicate_warnings

@@ -21,8 +21,13 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.simulator.apiserver.admission.dynamic.expressions import ALLOWED, WebhookFunctions
-from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError, WebhookPending
+from quorate.simulator.apiserver.admission.webhook_client import (
+    ALLOWED,
+    WebhookCall,
+    WebhookCallError,
+    WebhookFunctions,
+    WebhookPending,
+)
 from quorate.simulator.loop import RandomStreams, SimulationLoop
 
 # Verify the certificate of a webhook's server. Errors have Go's messages (crypto/x509, crypto/tls).

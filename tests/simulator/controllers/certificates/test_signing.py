@@ -10,8 +10,8 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
+from quorate.kube.certificate_request import RESOURCE
 from quorate.kube.clock import HOUR, SECOND
-from quorate.kube.string_formats import RESOURCE
 from quorate.simulator.server.credentials import CertificateAuthority
 from quorate.simulator.world import World, WorldConfig, create_world
 

@@ -3,8 +3,8 @@
 (Kubernetes: CertificateApproval, CertificateSigning, CertificateSubjectRestriction, pkg/certauthorization.)
 """
 
+from quorate.kube.certificate_request import RESOURCE, request_of
 from quorate.kube.ports import Reader
-from quorate.kube.string_formats import RESOURCE, request_of
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.user import MASTERS
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

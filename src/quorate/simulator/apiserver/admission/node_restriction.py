@@ -6,9 +6,9 @@ A kubelet is a user "system:node:NAME" in the group system:nodes.
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.certificate_request import request_of
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
-from quorate.kube.string_formats import request_of
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
 from quorate.simulator.apiserver.admission.service_account import MIRROR_POD

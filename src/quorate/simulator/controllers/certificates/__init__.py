@@ -1,6 +1,6 @@
 """The signers of kube-controller-manager, and the end of old requests (Kubernetes: pkg/controller/certificates)."""
 
-from quorate.kube.string_formats import RESOURCE
+from quorate.kube.certificate_request import RESOURCE
 from quorate.simulator.controllers.certificates import cleaning, signing
 from quorate.simulator.runtime.controller import Controller, Watch, own_key
 

@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.certificate_request import RESOURCE
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.ports import Reader
-from quorate.kube.string_formats import RESOURCE
 from quorate.kube.times import parse_time
 from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, Delete, Key, Plan, Ref
 

@@ -7,9 +7,9 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.certificate_request import RESOURCE, CertificateRequest, request_of
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
-from quorate.kube.string_formats import RESOURCE, CertificateRequest, request_of
 from quorate.kube.times import time_text
 from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, NOTHING, Key, Plan, SignCertificate, Update
 

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from quorate.kube import Obj
 from quorate.kube.cel import compiler as messages
 from quorate.kube.cel import kubernetes as authorization
 from quorate.kube.cel.kubernetes import AccessCheck
@@ -16,7 +15,6 @@ from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.authorizer import Authorizer
 from quorate.simulator.apiserver.access.user import User, service_account_username, user_named
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError
 
 VARIABLES = "variables"
 MADE = frozenset({messages.OBJECT, messages.PATCH})
@@ -95,49 +93,6 @@ class Values(dict[str, Any]):
 
     def __len__(self) -> int:
         return len(self._work)
-
-
-# Webhooks in the same process: Python functions, by the name of the webhook.
-
-Function = Callable[[Obj], Obj]
-"""From the AdmissionRequest to the AdmissionResponse, which need not repeat the uid; its patch may be a plain list.
-
-A function of a module, or anything else that can be pickled. It may raise WebhookCallError with the reason alone, e.g.
-"context deadline exceeded".
-"""
-
-ALLOWED: Obj = {"allowed": True}
-
-
-class WebhookFunctions:
-    """Answers webhook calls with Python functions.
-
-    A webhook without a function allows every request: a rehearsed cluster has the configurations, but not the servers.
-    """
-
-    def __init__(self) -> None:
-        self._of: dict[str, Function] = {}
-
-    def serve(self, webhook: str, function: Function) -> None:
-        """Answer the calls of a webhook with this function from now on."""
-        self._of[webhook] = function
-
-    def serves(self, webhook: str) -> bool:
-        return webhook in self._of
-
-    def call(self, calls: Sequence[WebhookCall]) -> list[Obj | WebhookCallError]:
-        return [self._answer(call) for call in calls]
-
-    def _answer(self, call: WebhookCall) -> Obj | WebhookCallError:
-        function = self._of.get(call.webhook)
-        request = call.review["request"]
-        try:
-            response: Any = ALLOWED if function is None else function(request)
-        except WebhookCallError as error:
-            return WebhookCallError(f'Post "{call.url}": {error}')
-        if not isinstance(response, dict):
-            return {**call.review, "response": response}
-        return {**call.review, "response": {"uid": request["uid"], **response}}
 
 
 # The `authorizer` variable of CEL expressions: permission checks with the API server's own authorizer.
