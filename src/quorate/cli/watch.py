@@ -172,7 +172,6 @@ def watch(
     from quorate.monitoring.routing import is_url
     from quorate.sources.alertmanager import Alertmanager
     from quorate.watch.notify.destinations import parse_destination
-    from quorate.watch.serving import ServingOptions
     from quorate.watch.watching import WatchOptions
 
     refuse_if(output != "text" and not once, "-o is for --once: give that, too")
@@ -189,6 +188,8 @@ def watch(
     )
     if once:
         return _print_once(kube, options, output)
+    from quorate.watch.serving import ServingOptions  # loads aiohttp
+
     token, is_new = token_of(token_file)
     with watch_monitoring.about("--notify"):
         destinations = [parse_destination(text) for text in notify]

@@ -5,7 +5,7 @@ A simulated world answers them with functions (`apiserver.admission`); `quorate 
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Any, Protocol
 
 from quorate.kube import Obj
 
