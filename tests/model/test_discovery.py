@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.model.discovery import application_of, applications_in, can_lose
+from quorate.model.discovery import application_of, can_lose, namespace_in
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]
@@ -163,7 +163,7 @@ def members(states: str) -> list[Obj]:
 )
 def test_the_software_decides(image: str, states: str, lost: list[int], allowed: bool, reason: str) -> None:
     found = evidence(owner(len(states), image=image), *members(states))
-    (application,) = applications_in(found, "prod")
+    (application,) = namespace_in(found, "prod").applications
     decision = application.can_lose([f"db-{i}" for i in lost])
     assert decision.allowed == allowed and reason in decision.reason and bool(reason) == bool(decision.reason)
     assert can_lose(found, [pod(i, states[i] == "+") for i in lost]) == decision
@@ -178,7 +178,7 @@ def test_the_only_copy_of_data_stays() -> None:
 
 def test_what_was_not_read_allows_nothing() -> None:
     partly = evidence(owner(3, image="memcached"), pod(0), pod(1, ready=False), read=frozenset({"statefulsets.apps"}))
-    (application,) = applications_in(partly, "prod")
+    (application,) = namespace_in(partly, "prod").applications
     assert not application.can_lose(["db-0"]) and not application.can_lose(["db-2"])
     assert application.can_lose(["db-1"]) and not application.can_lose(["other-0"])
     assert "is not known" in can_lose(evidence(*ALL), [pod(0)]).reason

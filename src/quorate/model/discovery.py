@@ -24,11 +24,6 @@ MOST_MEMBERS = 1000
 """A larger number is mostly a typo, and comparing that many members takes minutes."""
 
 
-def applications_in(evidence: Evidence, namespace: str) -> list[Application]:
-    """Return the applications of a namespace, with their pods and budgets as the evidence has them."""
-    return namespace_in(evidence, namespace).applications
-
-
 def application_of(evidence: Evidence, obj: Obj) -> Application | None:
     """Return the application of a StatefulSet, a Deployment or a pod; None if it has no members or is not stateful."""
     return namespace_in(evidence, namespace_of(obj)).application_of(obj)
@@ -58,6 +53,7 @@ def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, bu
 
 
 def namespace_in(evidence: Evidence, name: str) -> "Namespace":
+    """Return the namespace with this name. What it has found out is kept as long as the evidence."""
     namespaces: dict[str, Namespace] = evidence.cache.setdefault("namespaces", {})
     return namespaces.get(name) or namespaces.setdefault(name, Namespace(evidence, name))
 

@@ -89,7 +89,7 @@ class Workload:
     context         the objects that tell how its software is set up: Services, ConfigMaps and Secrets
     is_equivalent   whether `obj` only stands for pods that an operator makes without a StatefulSet
 
-    Known for a cluster, see `applications_in`:
+    Known for a cluster, see `discovery.Namespace`:
 
     is_live         whether it runs; the members of manifests are taken to be ready
     pods            those that were read; `pods_read`: whether there are no others

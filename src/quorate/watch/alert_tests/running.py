@@ -20,8 +20,7 @@ from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.monitoring.slo.rules import all_groups
 from quorate.sources.rule_files import RuleFileError, read_rules
 from quorate.system.parallel import ParallelMap, WorkerError
-from quorate.watch.alert_tests import built_in
-from quorate.watch.alert_tests import verdicts as expectations
+from quorate.watch.alert_tests import built_in, verdicts
 from quorate.watch.alert_tests.drills import HEALTHY, ONE_UNREADY, ROLLOUT, alert_drills
 from quorate.watch.alert_tests.evaluation import Case, engine_task
 from quorate.watch.alert_tests.rule import AlertRule, alert_rules, definitions_of, groups_of
@@ -194,7 +193,7 @@ def read_suite(selection: Selection, *, is_built_in: bool = True) -> Suite:
     if not rules:
         raise AlertTestError(f"{', '.join(selection.rules)}: there are only recording rules, and no alert to test")
     for name in selection.drills:
-        expectations.check_drill(name, "--drill")
+        verdicts.check_drill(name, "--drill")
     drills = tuple(d for d in alert_drills() if not selection.drills or d.name in (HEALTHY, *selection.drills))
     expected = _expected(rules, selection, is_built_in)
     return Suite(definitions, _named(rules, selection.only), expected, drills, selection.is_strict)
@@ -203,7 +202,7 @@ def read_suite(selection: Selection, *, is_built_in: bool = True) -> Suite:
 def _named(rules: tuple[AlertRule, ...], patterns: Sequence[str]) -> tuple[AlertRule, ...]:
     for pattern in patterns:
         if not any(fnmatchcase(rule.name, pattern) for rule in rules):
-            expectations.check_names([pattern], [rule.name for rule in rules], "--only")
+            verdicts.check_names([pattern], [rule.name for rule in rules], "--only")
     return tuple(rule for rule in rules if not patterns or any(fnmatchcase(rule.name, p) for p in patterns))
 
 
@@ -215,12 +214,12 @@ def _expected(rules: Sequence[AlertRule], selection: Selection, is_built_in: boo
             text = selection.expect.read_text("utf-8", "replace")
         except OSError as error:
             raise AlertTestError(f"{selection.expect}: {error.strerror}") from None
-        stated = expectations.parse_expectations(text, str(selection.expect))
-        expectations.check_names(stated, [n for rule in rules for n in (rule.name, rule.title)], str(selection.expect))
-    ours = expectations.our_expectations() if is_built_in else {}
+        stated = verdicts.parse_expectations(text, str(selection.expect))
+        verdicts.check_names(stated, [n for rule in rules for n in (rule.name, rule.title)], str(selection.expect))
+    ours = verdicts.our_expectations() if is_built_in else {}
     out = {}
     for rule in rules:
-        expected = stated.get(rule.title) or stated.get(rule.name) or expectations.annotated(rule)
+        expected = stated.get(rule.title) or stated.get(rule.name) or verdicts.annotated(rule)
         if expected is None and rule.definition.source == OURS and "slo" not in rule.definition.labels:
             expected = ours.get(rule.name) or ours.get(f"{rule.name} ({rule.severity})")
         if expected is not None:
