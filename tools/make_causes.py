@@ -7,6 +7,7 @@ rules of the playbooks, and the statements in tools/causes_statements.yaml.
 """
 
 import ast
+import inspect
 import json
 import sys
 from collections.abc import Iterator
@@ -38,7 +39,6 @@ from quorate.sources.dump.reader import Dump
 
 PAGE = ROOT / "docs" / "causes.md"
 STATEMENTS = ROOT / "tools" / "causes_statements.yaml"
-CAUSES = ROOT / "src" / "quorate" / "diagnose" / "causes"
 CASES = ROOT / "tests" / "diagnose" / "cases"
 PASTED = ROOT / "tests" / "diagnose" / "pasted"
 ONLY_PASTED = (
@@ -58,7 +58,7 @@ ONLY_PASTED = (
 
 HEAD = """# What a diagnosis looks for
 
-Every cause that `quorate diagnose` knows is a file in [causes/](../src/quorate/diagnose/causes). `python tools/make_causes.py`
+Every cause that `quorate diagnose` knows is a function in [causes/](../src/quorate/diagnose/causes). `python tools/make_causes.py`
 generates this page from them. For each cause the tests have faults that produce it, recorded dumps of these, and similar
 clusters without it ([tests/diagnose](../tests/diagnose/test_catalogue.py)), or recorded clusters with an expert's answer.
 Most also have variants with other kinds of workloads and other resources. `FIRST=3000 python -m bench diagnosis` measures the
@@ -149,14 +149,26 @@ def sources(cause: str, books: tuple[Playbook, ...]) -> list[str]:
 
 
 def texts_of(cause: str, method: str) -> list[str]:
-    """The texts that a cause's file passes to `method` of Assessment, with "..." for inserted values."""
+    """The texts that a cause passes to `method` of Assessment, with "..." for inserted values."""
     return list(dict.fromkeys(t for call in _calls_in(cause) if (t := _text(call, method))))
 
 
 @cache
 def _calls_in(cause: str) -> list[ast.Call]:
-    tree = ast.parse((CAUSES / f"{cause.replace('-', '_')}.py").read_text())
-    return [node for node in ast.walk(tree) if isinstance(node, ast.Call)]
+    """The calls in the cause's function, and in those of its module that it uses."""
+    function = next(one.function for one in load() if one.id == cause)
+    defined = _definitions(inspect.getfile(function))
+    names = [function.__name__]
+    for name in names:
+        used = (node.id for node in ast.walk(defined[name]) if isinstance(node, ast.Name))
+        names += [other for other in dict.fromkeys(used) if other in defined and other not in names]
+    return [n for name, body in defined.items() if name in names for n in ast.walk(body) if isinstance(n, ast.Call)]
+
+
+@cache
+def _definitions(file: str) -> dict[str, ast.AST]:
+    body = ast.parse(Path(file).read_text()).body
+    return {node.name: node for node in body if isinstance(node, ast.FunctionDef | ast.ClassDef)}
 
 
 def _text(call: ast.Call, method: str) -> str:

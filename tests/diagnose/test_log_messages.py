@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes.requests_fail import ANSWERED
+from quorate.diagnose.causes.servers import ANSWERED
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time, time_text

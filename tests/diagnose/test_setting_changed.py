@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.diagnose.causes.setting_changed import is_raised_limit
+from quorate.diagnose.causes.configuration import is_raised_limit
 from quorate.diagnose.template_changes import TemplateChange
 
 

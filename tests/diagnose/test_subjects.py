@@ -6,7 +6,8 @@ import pytest
 
 from quorate.diagnose import detection
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import Cause, autoscalers_conflict, load
+from quorate.diagnose.causes import Cause, load
+from quorate.diagnose.causes.autoscaling import autoscalers_conflict
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.data import report
 from quorate.diagnose.report.formats import diagnosis_formats
@@ -154,16 +155,14 @@ def test_two_objects_that_blame_each_other(evidence: Evidence, monkeypatch: pyte
     def detect(case: Case) -> Hypothesis | None:
         other = {"web": "caller", "caller": "web"}.get(case.name)
         found = Assessment().supports(0.9, "it was seen")
-        return (
-            found.finding("other-fails", "t", "s", caused_by=ObjectRef("Deployment", "shop", other)) if other else None
-        )
+        return found.finding("s", caused_by=ObjectRef("Deployment", "shop", other)) if other else None
 
     def detect_crash(case: Case) -> Hypothesis | None:
-        return Assessment().supports(0.7, "it was seen").finding("crash", "t", "s") if case.name == "web" else None
+        return Assessment().supports(0.7, "it was seen").finding("s") if case.name == "web" else None
 
     causes = (
-        Cause("x", "", "", (), frozenset(), True, detect),
-        Cause("y", "", "", (), frozenset(), True, detect_crash),
+        Cause("other-fails", "t", (), frozenset(), True, detect),
+        Cause("crash", "t", (), frozenset(), True, detect_crash),
     )
     monkeypatch.setattr(detection, "load", lambda: causes[:1])
     assert not any(d.findings for d in diagnose_evidence(evidence, DiagnosisRequest(namespace="shop")).diagnoses)

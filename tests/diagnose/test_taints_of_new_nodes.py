@@ -3,7 +3,7 @@
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import taints_untolerated
+from quorate.diagnose.causes.placement import taints_untolerated
 from quorate.model.evidence import Evidence, collect
 
 

@@ -11,6 +11,7 @@ from quorate.checks.api_server import DEFINITION, BareServer
 from quorate.checks.check import check
 from quorate.checks.scope import Scope
 from quorate.drills.deploy import PLACEHOLDER
+from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.errors import StatusError
 from quorate.kube.lazy_regex import lazy_regex
@@ -21,7 +22,6 @@ from quorate.model.finding import Finding, Observed, Severity, Simulated
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.retired_versions import read_as_successors, removed_in
-from quorate.simulator.runtime.plan import Obj
 
 # The manifests as they were written, and the typos in them that can be corrected without a guess.
 

@@ -17,6 +17,7 @@ from quorate.checks.trial import Comparison, Simulation, Trial, drill_runner, la
 from quorate.drills import steps
 from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, grace_period, is_ready
@@ -29,7 +30,6 @@ from quorate.model.pod_state import exit_of
 from quorate.model.wording import join_words, plural, short_duration
 from quorate.model.workload import SETTINGS, is_rehearsed, title_of
 from quorate.simulator.nodes.simulated import sync
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Tells
 

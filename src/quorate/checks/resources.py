@@ -1,10 +1,10 @@
 """The resources that checks read, and the command that makes a dump of all of them."""
 
+from quorate.kube import Obj
 from quorate.model.command import Command, Syntax
 from quorate.model.evidence import LISTED
 from quorate.model.fix import Fix
 from quorate.simulator.apiserver.access.user import service_account_username
-from quorate.simulator.runtime.plan import Obj
 
 SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.apps", "pods", "services", "nodes"
 BUDGETS = "poddisruptionbudgets.policy"

@@ -12,7 +12,7 @@ from quorate.checks.trial import Trial, drill_runner, last_member
 from quorate.drills import steps
 from quorate.drills.errors import RehearsalError
 from quorate.drills.members import BAD, revision_hash, revision_of
-from quorate.kube import stateful_sets
+from quorate.kube import Obj, stateful_sets
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.stateful_sets import RECORD_PREFIX, ordinals
@@ -25,7 +25,6 @@ from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
-from quorate.simulator.runtime.plan import Obj
 
 # What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.
 

@@ -16,6 +16,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.runner import DrillRunner
 from quorate.drills.verdict import Outcome, severity, verdict_texts
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.patch.json_patch import apply_merge_patch
@@ -25,7 +26,6 @@ from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spe
 from quorate.model.wording import short_duration
 from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
 from quorate.simulator.nodes.simulated.images import name_error
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World
 
 # Playing a finding: the objects of its application, with and without its fix, in simulated clusters.

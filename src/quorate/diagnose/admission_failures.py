@@ -59,7 +59,7 @@ def missing_pods(case: Case) -> list[str]:
     return [case.label, *(f"Pod/{n}" for n in case.missing)]
 
 
-def retried_soon(case: Case, cause: str, failure: CreationFailure, gone: str, where: str) -> Hypothesis | None:
+def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) -> Hypothesis | None:
     """Return that a refusal is over and the controller has only not tried again yet; None if it should have by now."""
     if failure.last is None or case.now - failure.last > LONGEST_RETRY:
         return None
@@ -68,4 +68,4 @@ def retried_soon(case: Case, cause: str, failure: CreationFailure, gone: str, wh
     sentence = f"{case.label} waits for the next try of its controller: {gone}"
     advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
     title = "What refused its pods is fixed"
-    return assessment.finding(cause, title, sentence, objects=[case.label], severity="progress", advice=advice)
+    return assessment.finding(sentence, title=title, objects=[case.label], severity="progress", advice=advice)

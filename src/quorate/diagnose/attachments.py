@@ -16,7 +16,7 @@ DETACHING = 2 * MINUTE
 """Drivers report errors, and try again, while a cloud is still at a detachment that will succeed."""
 
 
-def failed_detachment(case: Case, pod: PodState, cause: str) -> Hypothesis | None:
+def failed_detachment(case: Case, pod: PodState) -> Hypothesis | None:
     """Find an attachment that stays with an error. Until it is gone, no node gets the volume, not even the same one."""
     claims = (case.evidence.get("persistentvolumeclaims", case.namespace, n) for n in claim_names(pod.pod))
     volumes = {c["spec"].get("volumeName") for c in claims if c is not None} - {None}
@@ -34,7 +34,7 @@ def failed_detachment(case: Case, pod: PodState, cause: str) -> Hypothesis | Non
         assessment.supports(0.8, f"the detachment fails: {error}", f"{label} status.detachError")
         sentence = f"{pod.name} cannot start: {text}, as {spec.get('attacher')} does not detach volume {volume} from {node}: {error}"
         title = "The volume cannot be detached"
-        return assessment.finding(cause, title, sentence, objects=[label, pod.label], advice=_advice(attachment))
+        return assessment.finding(sentence, title=title, objects=[label, pod.label], advice=_advice(attachment))
     return None
 
 

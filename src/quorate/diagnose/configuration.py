@@ -88,7 +88,7 @@ def pods_waiting_for_config(case: Case) -> list[tuple[PodState, str]]:
     return out
 
 
-def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> Hypothesis | None:
+def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
     """Find pods whose ConfigMap or Secret does not exist."""
     resource = RESOURCES[holder]
     pods: list[PodState] = []
@@ -183,11 +183,11 @@ def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> H
             [*objects, source],
         )
     return assessment.finding(
-        cause, title, sentence, objects=objects, advice=remedy, suspect=by or operator_down(case.evidence, case.obj)
+        sentence, objects=objects, advice=remedy, suspect=by or operator_down(case.evidence, case.obj)
     )
 
 
-def find_missing_key(case: Case, cause: str, title: str) -> Hypothesis | None:
+def find_missing_key(case: Case) -> Hypothesis | None:
     """Find pods whose ConfigMap or Secret exists, but lacks a key."""
     for pod, message in pods_waiting_for_config(case):
         if match := _KEY.search(message):
@@ -221,9 +221,7 @@ def find_missing_key(case: Case, cause: str, title: str) -> Hypothesis | None:
                 case.ref_to(holder, name), {"stringData" if holder == "Secret" else "data": {key: VALUE}}, "strategic"
             ),
         )
-        return assessment.finding(
-            cause, title, sentence, objects=[*(p.label for p in pods), f"{holder}/{name}"], advice=remedy
-        )
+        return assessment.finding(sentence, objects=[*(p.label for p in pods), f"{holder}/{name}"], advice=remedy)
     return None
 
 

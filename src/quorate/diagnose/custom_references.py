@@ -20,9 +20,9 @@ ANNOTATION = "cert-manager.io/issuer"
 LOCAL = lazy_regex(r"(?:^|//|@)(?:localhost|127\.0\.0\.1)(?::\d+)?(?:[/,]|$)")
 
 
-def wrong_reference(case: Case, cause: str) -> Hypothesis | None:
+def wrong_reference(case: Case) -> Hypothesis | None:
     """Return what is wrong with what an object refers to, as a finding of the cause."""
-    return _other_scope(case, cause) or _own_pod(case, cause)
+    return _other_scope(case) or _own_pod(case)
 
 
 def _references(obj: Obj) -> Iterator[tuple[str, str, str, str]]:
@@ -39,7 +39,7 @@ def _references(obj: Obj) -> Iterator[tuple[str, str, str, str]]:
         yield f"annotation {ANNOTATION}", "Issuer", str(name), right
 
 
-def _other_scope(case: Case, cause: str) -> Hypothesis | None:
+def _other_scope(case: Case) -> Hypothesis | None:
     """Find a reference to an object of the namespace where only one for the whole cluster has this name."""
     for field, kind, name, right in _references(case.obj):
         if kind.startswith("Cluster") or find_custom(case.evidence, kind, case.namespace, name) is not None:
@@ -47,7 +47,7 @@ def _other_scope(case: Case, cause: str) -> Hypothesis | None:
         # Pasted text does not say that these have no namespace.
         others = kinds_of_custom_resources(case.evidence).get(f"cluster{kind}".lower(), ())
         if not any(o["metadata"]["name"] == name for resource in others for o in case.evidence.list(resource)):
-            if (finding := _other_name(case, cause, field, kind, name)) is not None:
+            if (finding := _other_name(case, field, kind, name)) is not None:
                 return finding
             continue
         label = f"Cluster{kind}/{name}"
@@ -58,11 +58,11 @@ def _other_scope(case: Case, cause: str) -> Hypothesis | None:
         if field.startswith("spec."):
             commands.append(Patch(case.ref, {"spec": {field[5:]: {"kind": f"Cluster{kind}"}}}))
         advice = Fix(f"Write {right}", tuple(commands))
-        return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
+        return assessment.finding(sentence, title=TITLE, objects=[case.label, label], advice=advice)
     return None
 
 
-def _other_name(case: Case, cause: str, field: str, kind: str, name: str) -> Hypothesis | None:
+def _other_name(case: Case, field: str, kind: str, name: str) -> Hypothesis | None:
     """Find a reference of a failing object to one that does not exist, while others of that kind were read."""
     resources = list(kinds_of_custom_resources(case.evidence).get(kind.lower(), ()))
     present = [str(o["metadata"]["name"]) for r in resources for o in case.evidence.list(r, case.namespace)]
@@ -72,11 +72,11 @@ def _other_name(case: Case, cause: str, field: str, kind: str, name: str) -> Hyp
     sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
     advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (get(resources[0], n=case.namespace),))
     return assessment.finding(
-        cause, "A custom resource refers to one that does not exist", sentence, objects=[case.label], advice=advice
+        sentence, title="A custom resource refers to one that does not exist", objects=[case.label], advice=advice
     )
 
 
-def _own_pod(case: Case, cause: str) -> Hypothesis | None:
+def _own_pod(case: Case) -> Hypothesis | None:
     """Find a trigger of KEDA that asks localhost, which is the pod of KEDA's operator."""
     if not is_custom(case.obj) or "keda.sh" not in str(case.obj["apiVersion"]):
         return None
@@ -90,5 +90,5 @@ def _own_pod(case: Case, cause: str) -> Hypothesis | None:
                 assessment = Assessment().supports(0.88, f"{place} is {value}", f"{case.label} spec.triggers")
                 sentence = f"{case.label} cannot measure the load: {place} is {value}, which is the pod of KEDA itself"
                 advice = Fix(f"Give it the address of the server in the cluster: {right}", (get("svc", A=True),))
-                return assessment.finding(cause, TITLE, sentence, objects=[case.label], advice=advice)
+                return assessment.finding(sentence, title=TITLE, objects=[case.label], advice=advice)
     return None

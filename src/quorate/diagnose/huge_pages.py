@@ -20,7 +20,7 @@ _OTHER_REASON = lazy_regex(r"(?i)/dev/shm|out of shared memory|no space left")
 """A mapped file on a full file system gives the same signal."""
 
 
-def denied_huge_pages(case: Case, crash: Crash, cause: str) -> Hypothesis | None:
+def denied_huge_pages(case: Case, crash: Crash) -> Hypothesis | None:
     pod = crash.first
     ending = "\n".join(line.text for line in log_of(case.evidence, pod.pod, pod.container)[-LAST_LINES:])
     is_bus_error = _BUS_ERROR.search(ending) or (crash.exit is not None and crash.exit.code == EXIT_OF_SIGBUS)
@@ -43,4 +43,4 @@ def denied_huge_pages(case: Case, crash: Crash, cause: str) -> Hypothesis | None
         (log_command(case, pod), describe("node", pod.node)),
     )
     title = "It may not use the huge pages of its node"
-    return assessment.finding(cause, title, sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, title=title, objects=[p.label for p in crash.pods], advice=advice)

@@ -152,10 +152,9 @@ class Assessment:
 
     def finding(
         self,
-        cause: str,
-        title: str,
         sentence: str,
         *,
+        title: str = "",
         objects: Sequence[str] = (),
         since: Instant | None = None,
         severity: Severity = "problem",
@@ -164,12 +163,12 @@ class Assessment:
         suspect: ObjectRef | None = None,
         waits_for: Sequence[str] = (),
     ) -> Hypothesis | None:
-        """Return the finding; None without supporting evidence."""
+        """Return the finding; None without supporting evidence. Its `Cause` adds the id, and the title if there is none."""
         if not self.supporting or self.confidence <= 0:
             return None
         times = [p.at for p in self.supporting if p.at is not None]
         return Hypothesis(
-            cause=cause,
+            cause="",
             title=title,
             sentence=readable(sentence),
             confidence=self.confidence,

@@ -96,7 +96,7 @@ class Meaning:
     risk: str = ""
     kind: str = ""
 
-    def title(self, title: str) -> str:
+    def title(self, title: str = "") -> str:
         """Return its text as a title if it says more than this one."""
         return f"{self.text[0].upper()}{self.text[1:]}" if self.is_exact else title
 

@@ -308,10 +308,10 @@ def advice_of(problem: LoggedProblem, summary: str, *commands: Step, risk: str =
     return Fix(summary, commands, risk)
 
 
-def title_of(problem: LoggedProblem, title: str) -> str:
+def title_of(problem: LoggedProblem, title: str = "") -> str:
     """Return the meaning that the phrase has for exactly this message as a title, or else this one."""
     meaning = problem.message.meaning if problem.message.phrase.meaning else title
-    return f"{meaning[0].upper()}{meaning[1:]}"
+    return f"{meaning[:1].upper()}{meaning[1:]}"
 
 
 def sentence_of(problem: LoggedProblem, sentence: str) -> str:
@@ -320,9 +320,7 @@ def sentence_of(problem: LoggedProblem, sentence: str) -> str:
     return f"{state_of_pods(problem)}: {message.meaning}: {message.text}" if message.phrase.meaning else sentence
 
 
-def explained(
-    case: Case, problem: LoggedProblem, cause: str, title: str, risk: str = "", server: str = ""
-) -> Hypothesis | None:
+def explained(case: Case, problem: LoggedProblem, risk: str = "", server: str = "") -> Hypothesis | None:
     """Return the finding for a message whose phrase says by itself what to do; None if that is for the cause to find out.
 
     `server`: the label of the workload that the message is about.
@@ -331,9 +329,8 @@ def explained(
     if not message.phrase.advice:
         return None
     return assess(case, problem).finding(
-        cause,
-        title_of(problem, title),
         f"{state_of_pods(problem)}: {message.meaning}{f' ({server})' if server else ''}: {message.text}",
+        title=title_of(problem),
         objects=[*problem.labels, case.label, *([server] if server else [])],
         advice=advice_of(problem, "", log_command(case, problem), risk=risk),
     )

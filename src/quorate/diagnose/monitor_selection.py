@@ -18,15 +18,15 @@ FIELDS = {"ServiceMonitor": "serviceMonitorSelector", "PodMonitor": "podMonitorS
 """The field of a Prometheus that says which monitors it takes."""
 
 
-def without_targets(case: Case, cause: str) -> Hypothesis | None:
+def without_targets(case: Case) -> Hypothesis | None:
     """Return why a monitor leads to no targets, as a finding of the cause."""
     if case.kind not in FIELDS or not str(case.obj.get("apiVersion")).startswith(GROUP):
         return None
-    found = _not_taken(case, cause)
-    return found or (_no_service(case, cause) if case.kind == "ServiceMonitor" else None)
+    found = _not_taken(case)
+    return found or (_no_service(case) if case.kind == "ServiceMonitor" else None)
 
 
-def _not_taken(case: Case, cause: str) -> Hypothesis | None:
+def _not_taken(case: Case) -> Hypothesis | None:
     """Find a monitor without the labels that every Prometheus asks for."""
     field, labels = FIELDS[case.kind], _labels(case.obj)
     resources = kinds_of_custom_resources(case.evidence).get("prometheus", ())
@@ -44,10 +44,10 @@ def _not_taken(case: Case, cause: str) -> Hypothesis | None:
         f"Give it the labels that {server} asks for, in the values of its chart if Helm made it. To have kube-prometheus-stack take every one, set {field}NilUsesHelmValues: false",
         (set_labels(case.ref, missing),) if missing else (),
     )
-    return assessment.finding(cause, TITLE, sentence, objects=[case.label, server], advice=advice)
+    return assessment.finding(sentence, title=TITLE, objects=[case.label, server], advice=advice)
 
 
-def _no_service(case: Case, cause: str) -> Hypothesis | None:
+def _no_service(case: Case) -> Hypothesis | None:
     """Find a monitor that selects a Service by labels which only its pods have, or names a port that the Service does not have."""
     wanted = case.spec.get("selector")
     # Tables tell no names of ports, and most of them no labels.
@@ -57,14 +57,14 @@ def _no_service(case: Case, cause: str) -> Hypothesis | None:
     selected = [s for s in services if matches(wanted, _labels(s))]
     if not selected:
         meant = next((s for s in services if _is_meant(s, case, wanted)), None)
-        return None if meant is None else _other_labels(case, cause, meant, text(wanted))
+        return None if meant is None else _other_labels(case, meant, text(wanted))
     names = {name for s in selected for name in _ports(s)}
     if not names and any(is_from_text(s) for s in selected):
         return None
     ports = [str(e.get("port") or "") for e in case.spec.get("endpoints") or () if isinstance(e, dict)]
     # Charts also name ports that only some settings open.
     is_wrong = ports and not any(p in names or not p for p in ports)
-    return _other_port(case, cause, selected[0], ports[0]) if is_wrong else None
+    return _other_port(case, selected[0], ports[0]) if is_wrong else None
 
 
 def _services(case: Case) -> Iterator[Obj]:
@@ -88,7 +88,7 @@ def _is_meant(service: Obj, case: Case, wanted: dict[str, Any]) -> bool:
     )
 
 
-def _other_labels(case: Case, cause: str, service: Obj, wanted: str) -> Hypothesis | None:
+def _other_labels(case: Case, service: Obj, wanted: str) -> Hypothesis | None:
     label, has = f"Service/{service['metadata']['name']}", _shown(_labels(service))
     assessment = Assessment().supports(0.88, f"it selects Services with {wanted}", f"{case.label} spec.selector")
     assessment.supports(0.4, f"its labels: {has}", f"{label} metadata.labels")
@@ -97,10 +97,10 @@ def _other_labels(case: Case, cause: str, service: Obj, wanted: str) -> Hypothes
         f"Give {label} itself these labels (metadata.labels, not spec.selector, which is about its pods), or select by the labels that it has",
         (get("service", n=service["metadata"].get("namespace", case.namespace), show_labels=True),),
     )
-    return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
+    return assessment.finding(sentence, title=TITLE, objects=[case.label, label], advice=advice)
 
 
-def _other_port(case: Case, cause: str, service: Obj, port: str) -> Hypothesis | None:
+def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
     label = f"Service/{service['metadata']['name']}"
     names = _ports(service)
     has = f"only {', '.join(names)}" if names else "no names for its ports"
@@ -112,7 +112,7 @@ def _other_port(case: Case, cause: str, service: Obj, port: str) -> Hypothesis |
         f"{right}: a monitor knows ports by the name that the Service gives them, not by number",
         (get("service", service["metadata"]["name"], n=case.namespace, o="jsonpath={.spec.ports}"),),
     )
-    return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
+    return assessment.finding(sentence, title=TITLE, objects=[case.label, label], advice=advice)
 
 
 def _ports(service: Obj) -> list[str]:

@@ -37,7 +37,7 @@ WAY_OUT = Fix(
 _SILENT = lazy_regex(r"i/o timeout|timed out|no route to host")
 
 
-def one_node_only(case: Case, cause: str) -> Hypothesis | None:
+def one_node_only(case: Case) -> Hypothesis | None:
     """Return that the DNS answers some lookups of a text and not others, as a finding of the cause."""
     event = next(reversed(case.events_of(case.obj, ONE_NODE)), None)
     if event is None:
@@ -46,12 +46,12 @@ def one_node_only(case: Case, cause: str) -> Hypothesis | None:
     assessment = Assessment().supports(0.6 if is_unheard else 0.8, event.message, "the lookups in the text", event.last)
     if is_unheard:
         sentence = f"{event.message}: what pods send to those on other nodes gets lost, or kube-proxy does not run on the node of the client"
-        return assessment.finding(cause, UNREACHED, sentence, objects=[case.label], advice=ADVICE)
+        return assessment.finding(sentence, title=UNREACHED, objects=[case.label], advice=ADVICE)
     sentence = f"{event.message}: it works, but the network between the nodes does not carry what pods send to those on other nodes"
-    return assessment.finding(cause, TITLE, sentence, objects=[case.label], advice=ADVICE)
+    return assessment.finding(sentence, title=TITLE, objects=[case.label], advice=ADVICE)
 
 
-def several_unreached(case: Case, problem: LoggedProblem, cause: str) -> Hypothesis | None:
+def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Return that several addresses within the cluster give no answer, as a finding of the cause: one server alone may be down."""
     found = [p for p in logged_problems(case) if p.message.kind == "refused" and _SILENT.search(p.message.text)]
     hosts = list(dict.fromkeys(p.named("host") for p in found if _is_private(p.named("host"))))
@@ -63,10 +63,10 @@ def several_unreached(case: Case, problem: LoggedProblem, cause: str) -> Hypothe
     )
     if all(p.named("port") == "53" and p.message.phrase.software == "CoreDNS" for p in found):
         sentence = f"neither {' nor '.join(hosts[:3])} answers the DNS of the cluster: pods seem to reach nothing outside of the cluster"
-        return assessment.finding(cause, CLOSED, sentence, objects=[case.label], advice=WAY_OUT)
+        return assessment.finding(sentence, title=CLOSED, objects=[case.label], advice=WAY_OUT)
     assessment.missing("on which nodes their pods run")
     sentence = f"{' and '.join(hosts[:3])} give no answer at all: mostly not the servers are at fault, but the network in between"
-    return assessment.finding(cause, LOST, sentence, objects=[case.label], advice=ADVICE)
+    return assessment.finding(sentence, title=LOST, objects=[case.label], advice=ADVICE)
 
 
 def _is_private(host: str) -> bool:

@@ -40,17 +40,17 @@ OF_THE_UNREACHED = lazy_regex(
 )
 
 
-def slip_of(case: Case, cause: str, title: str) -> Hypothesis | None:
+def slip_of(case: Case) -> Hypothesis | None:
     """Return what is wrong with the rules of this policy, as a finding of the cause."""
     return (
-        _own_namespace_only(case, cause, title)
-        or _without_dns(case, cause)
-        or _unlabelled_namespace(case, cause)
-        or _without_ingress_controller(case, cause)
+        _own_namespace_only(case)
+        or _without_dns(case)
+        or _unlabelled_namespace(case)
+        or _without_ingress_controller(case)
     )
 
 
-def _own_namespace_only(case: Case, cause: str, title: str) -> Hypothesis | None:
+def _own_namespace_only(case: Case) -> Hypothesis | None:
     """Find a rule for pods of another namespace that means those of the policy's own, for want of a namespaceSelector.
 
     It shows by another policy, which admits all pods of the namespace already, or by whose labels these are, and as no pod there has them.
@@ -93,11 +93,11 @@ def _own_namespace_only(case: Case, cause: str, title: str) -> Hypothesis | None
                 Patch(case.ref, [{"op": "add", "path": f"{place}/namespaceSelector", "value": value}], "json"),
             ),
         )
-        return assessment.finding(cause, title, sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, objects=[case.label], advice=advice)
     return None
 
 
-def _without_dns(case: Case, cause: str) -> Hypothesis | None:
+def _without_dns(case: Case) -> Hypothesis | None:
     """Find a policy that closes port 53 for its pods, if the text tells of names without an address."""
     message = OF_NAMES.search(case.evidence.text)
     chosen = case.spec.get("podSelector") or {}
@@ -123,11 +123,11 @@ def _without_dns(case: Case, cause: str) -> Hypothesis | None:
     )
     sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
     return assessment.finding(
-        cause, "A NetworkPolicy keeps pods from the DNS", sentence, objects=[case.label], advice=advice
+        sentence, title="A NetworkPolicy keeps pods from the DNS", objects=[case.label], advice=advice
     )
 
 
-def _without_ingress_controller(case: Case, cause: str) -> Hypothesis | None:
+def _without_ingress_controller(case: Case) -> Hypothesis | None:
     """Find a policy that admits nobody from other namespaces, if the text tells of visitors, who come through the ingress controller."""
     message = OF_VISITORS.search(case.evidence.text)
     types, rules = case.spec.get("policyTypes"), case.spec.get("ingress") or []
@@ -159,11 +159,11 @@ def _without_ingress_controller(case: Case, cause: str) -> Hypothesis | None:
     )
     sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
     return assessment.finding(
-        cause, "A NetworkPolicy keeps out the ingress controller", sentence, objects=[case.label], advice=advice
+        sentence, title="A NetworkPolicy keeps out the ingress controller", objects=[case.label], advice=advice
     )
 
 
-def _unlabelled_namespace(case: Case, cause: str) -> Hypothesis | None:
+def _unlabelled_namespace(case: Case) -> Hypothesis | None:
     """Find a policy that admits namespaces by a label of which the text says that pods have it, if pods are not reached."""
     peers = [peer for field, _, peer in _peers(case.spec) if field == "ingress"]
     labels = [(peer.get("namespaceSelector") or {}).get("matchLabels") or {} for peer in peers]
@@ -189,7 +189,7 @@ def _unlabelled_namespace(case: Case, cause: str) -> Hypothesis | None:
             (set_labels(ObjectRef("Namespace", "", case.namespace), {key: value}),),
         )
         title = "A NetworkPolicy asks for a label of namespaces that only pods have"
-        return assessment.finding(cause, title, sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, title=title, objects=[case.label], advice=advice)
     return None
 
 

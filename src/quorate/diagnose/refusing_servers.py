@@ -41,7 +41,7 @@ _HANDSHAKE = (
 )
 
 
-def refusing_server(case: Case, cause: str, kinds: tuple[str, ...]) -> Hypothesis | None:
+def refusing_server(case: Case, kinds: tuple[str, ...]) -> Hypothesis | None:
     """Return the finding for a server whose log ends with a refusal of these kinds, if nothing else says why it is not ready."""
     late = [p for p in case.in_stage("unready") if p.in_stage_for(case.now, case.startup_limit(p))]
     problem = next(filter(None, (_refusal(case, p) for p in late)), None) if not logged_problems(case) else None
@@ -55,7 +55,7 @@ def refusing_server(case: Case, cause: str, kinds: tuple[str, ...]) -> Hypothesi
     assessment.contradicts(0.15, "a client that calls the pod by its own address may be the one that is refused")
     advice = Fix(summary, (log_command(case, problem),), risk)
     objects = [*problem.labels, case.label]
-    return assessment.finding(cause, title_of(problem, title), sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, title=title_of(problem, title), objects=objects, advice=advice)
 
 
 def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:

@@ -22,7 +22,7 @@ FILTER = Fix(
 )
 
 
-def dead_address(case: Case, cause: str) -> Hypothesis | None:
+def dead_address(case: Case) -> Hypothesis | None:
     """Return that only the pods of the DNS answer, and not its Service, as a finding of the cause."""
     event = next(reversed(case.events_of(case.obj, BYPASSED)), None)
     if event is None:
@@ -33,7 +33,7 @@ def dead_address(case: Case, cause: str) -> Hypothesis | None:
             f"{event.message}: between pods of one node the answer comes back over the bridge, past the rules that give it the address of the Service, "
             "as br_netfilter is not on"
         )
-        return assessment.finding(cause, BRIDGED, sentence, objects=[case.label], advice=FILTER)
+        return assessment.finding(sentence, title=BRIDGED, objects=[case.label], advice=FILTER)
     sentence = (
         f"{event.message}: the DNS itself works. The node of the client does not pass on the address of the Service"
     )
@@ -47,4 +47,4 @@ def dead_address(case: Case, cause: str) -> Hypothesis | None:
         ),
         "a restart of the DNS does not help",
     )
-    return assessment.finding(cause, TITLE, sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, title=TITLE, objects=[case.label], advice=advice)

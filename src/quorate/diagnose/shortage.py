@@ -23,7 +23,7 @@ from quorate.model.pod_state import PodState
 from quorate.model.wording import plural
 
 
-def shortage(case: Case, cause: str, title: str, resource: str, reason: str = "") -> Hypothesis | None:
+def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothesis | None:
     reason = reason or f"Insufficient {resource}"
     blocked_pods = find_unschedulable(case, reason)
     if blocked_pods is None:
@@ -122,7 +122,7 @@ def shortage(case: Case, cause: str, title: str, resource: str, reason: str = ""
         sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node offers {resource}"
         advice = _advice_for_devices(resource, plugin)
         down = down if plugin is None else ObjectRef.of(plugin)
-    return assessment.finding(cause, title, sentence, objects=objects, advice=advice, suspect=down)
+    return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=down)
 
 
 def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity) -> str:

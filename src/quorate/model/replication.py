@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
-from quorate.kube.pod import Obj
 from quorate.model.workload import CHOSEN, TAKEOVER, Judgement, Workload, with_template
 from quorate.software.entry import Leadership, Loss, Software, Time, catalogue
 from quorate.software.recognition import Recognised

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes.call_port_wrong import detect
+from quorate.diagnose.causes.ports import call_port_wrong
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]
@@ -41,7 +41,7 @@ def test_blames_the_one_that_differs(port: int, target: int, blamed: str, others
         "spec": spec,
     }
     evidence = Evidence(collect([web, tills, service]), 0)
-    of_caller, of_service = detect(Case(evidence, web)), detect(Case(evidence, service))
+    of_caller, of_service = call_port_wrong.detect(Case(evidence, web)), call_port_wrong.detect(Case(evidence, service))
     assert of_caller is not None
     by = of_caller.caused_by.label if of_caller.caused_by is not None else "Deployment/web"
     assert by == blamed

@@ -9,13 +9,13 @@ from quorate.checks.scope import AuditedWorkload, Scope, rehearse_command
 from quorate.checks.trial import Trial, built_in_drill
 from quorate.drills.alert_rules import QUIET_SEVERITIES, Alert
 from quorate.drills.errors import RehearsalError
+from quorate.kube import Obj
 from quorate.model.command import TO_FILE, Command, Syntax, get, kubectl, quorate
 from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted, undecided
 from quorate.model.fix import Fix, Manual, ObjectRef
 from quorate.model.wording import short_duration
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promql import selectors
-from quorate.simulator.runtime.plan import Obj
 
 # Plays a drill in which a member is away for long, and asks Prometheus' engine which alerts fire.
 

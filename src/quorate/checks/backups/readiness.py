@@ -31,6 +31,7 @@ from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.claims import member_volumes
 from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.selectors import matches
 from quorate.kube.times import human_duration
@@ -40,7 +41,6 @@ from quorate.model.finding import Finding, Observed, Simulated, Unknown, refuted
 from quorate.model.fix import Create, Fix, Manual, ObjectRef, Patch
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.runtime.plan import Obj
 
 # backup-missing
 

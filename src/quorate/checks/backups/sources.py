@@ -7,6 +7,7 @@ from typing import Literal
 
 from quorate.checks.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS, pod_template
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
@@ -19,7 +20,6 @@ from quorate.model.command import describe, grep, kubectl
 from quorate.model.events import instant
 from quorate.model.finding import NO_FIX
 from quorate.model.fix import Fix, ObjectRef
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of, image_name
 
 # The CronJobs that back up a workload, and the signs of backup tools whose results cannot be seen.

@@ -15,6 +15,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
 from quorate.drills.verdict import Outcome, verdict_texts
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.schema import minor_version
@@ -24,7 +25,6 @@ from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Edit, Fix, Patch, edit
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 # budget-blocks
 

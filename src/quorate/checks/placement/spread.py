@@ -50,6 +50,7 @@ from quorate.checks.placement.simulations import (
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, separate_servers, third_voter
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.model.application import who_must_serve
@@ -57,7 +58,6 @@ from quorate.model.command import get
 from quorate.model.finding import Finding, Severity, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions, edit_pod_spec
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 # spread-missing
 

@@ -35,7 +35,7 @@ from quorate.checks.storage.simulations import (
 )
 from quorate.checks.trial import Trial
 from quorate.drills.errors import RehearsalError
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
 from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
@@ -50,7 +50,6 @@ from quorate.model.fix import Fix
 from quorate.model.measurements import VolumeStats
 from quorate.model.wording import join_words, plural
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES
 from quorate.simulator.world import World
 

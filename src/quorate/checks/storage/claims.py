@@ -8,6 +8,7 @@ from fractions import Fraction
 from quorate.checks.backups.sources import member_claims
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
@@ -16,7 +17,6 @@ from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef
 from quorate.model.workload import Workload, named_claims, title_of
-from quorate.simulator.runtime.plan import Obj
 
 # Where the volumes of a workload come from: its claim templates, the claims that it names, and their classes.
 

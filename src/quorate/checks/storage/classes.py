@@ -37,6 +37,7 @@ from quorate.checks.storage.simulations import (
 )
 from quorate.checks.trial import Trial
 from quorate.drills.errors import RehearsalError
+from quorate.kube import Obj
 from quorate.kube.claims import (
     BETA_DEFAULT_CLASS,
     CSI_DRIVERS,
@@ -58,7 +59,6 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, edit, set_annotations
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 # storage-class-missing
 

@@ -25,7 +25,7 @@ from quorate.checks.storage.claims import (
 from quorate.checks.storage.simulations import NAMESPACE, bound_claim, new_class, plain_claim, plain_set, started
 from quorate.checks.trial import Trial, built_in_drill, consequence
 from quorate.drills.errors import RehearsalError
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
 from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
@@ -39,7 +39,6 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, Manual, ObjectRef, edit
 from quorate.model.wording import join_words, plural, verb
-from quorate.simulator.runtime.plan import Obj
 
 # reclaim-deletes
 

@@ -16,6 +16,7 @@ from quorate.checks.trial import Trial, built_in_drill, consequence, trial_objec
 from quorate.drills.drill_file import drill_named
 from quorate.drills.members import hosts_of_volume
 from quorate.drills.verdict import Outcome, verdict_texts
+from quorate.kube import Obj
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import HOSTNAME
@@ -24,7 +25,6 @@ from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit
 from quorate.model.workload import named_claims
-from quorate.simulator.runtime.plan import Obj
 
 # Claims that a pod template names, so that all its pods share them, but that only one node can attach.
 

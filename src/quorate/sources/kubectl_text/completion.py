@@ -4,9 +4,10 @@ import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import chain
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.indexer import Obj, key_of
+from quorate.kube.indexer import key_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import is_ready

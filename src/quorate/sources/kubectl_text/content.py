@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
 from quorate.model.evidence import LogKey

@@ -5,8 +5,8 @@ from collections.abc import Callable
 from itertools import pairwise
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import NO_ENDPOINTS
 from quorate.sources.kubectl_text.descriptions import Section, cells_of, pod, template

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import chain, pairwise, repeat
 
-from quorate.kube.indexer import Obj
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.sources.kubectl_text.fields import container_status, described_time, given, number_or_text
 

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.logs.quoted_errors import is_known

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from quorate.kube.indexer import Obj
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
 from quorate.model.operator_status import complaints

@@ -6,9 +6,8 @@ from typing import Any
 
 import orjson
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.go_yaml import YamlError
-from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.descriptions import Section, indented, parse_sections

@@ -3,9 +3,10 @@
 import re
 from collections.abc import Iterator
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Obj, key_of
+from quorate.kube.indexer import key_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.well_formed import well_formed

@@ -1,0 +1,584 @@
+"""Causes for which the API server refuses an object."""
+
+import re
+from dataclasses import replace
+
+from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods, retried_soon
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.connections.listening import declared_ports, ready_behind, servers_of
+from quorate.diagnose.connections.policies import closed_from_outside
+from quorate.diagnose.connections.ports import ports_of
+from quorate.diagnose.creation_failures import CreationFailure
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.log_advice import meaning_of
+from quorate.diagnose.security_context_constraints import advice_for, refused_fields
+from quorate.kube import Obj
+from quorate.kube.clock import MINUTE
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
+from quorate.model.command import VALUE, command, describe, get, grep, placeholder
+from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED
+from quorate.model.fix import Create, Delete, Fix, Manual, ObjectRef, Patch, Step
+
+KNOWN_MESSAGES = (
+    "quota",
+    " per Container",
+    " per Pod",
+    "per PersistentVolumeClaim",
+    "webhook",
+    "PodSecurity",
+    "service account",
+    "PriorityClass",
+    "ValidatingAdmissionPolicy",
+    "max limit to request",
+)
+
+
+@cause(
+    "creation-refused",
+    "The API server refuses the pods",
+    needs=("events",),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged"),
+)
+def creation_refused(case: Case) -> Hypothesis | None:
+    """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
+    for refusal in case.creation_failures:
+        if refusal.what in ("replicaset", "revision") or any(w in refusal.message for w in KNOWN_MESSAGES):
+            continue
+        if not refusal.message.strip():
+            return _untold(case, refusal)
+        assessment = Assessment().supports(0.85, refusal.message.strip(), refusal.where, refusal.first)
+        if fields := refused_fields(refusal.message):
+            account = str((case.template.get("spec") or {}).get("serviceAccountName") or "")
+            sentence = f"OpenShift allows its pods no {' and no '.join(fields[:3])}: no SecurityContextConstraints that their service account may use does"
+            title = "The security rules of OpenShift refuse the pods"
+            advice = advice_for(fields, case.namespace, account)
+            return assessment.finding(sentence, title=title, objects=missing_pods(case), advice=advice)
+        what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
+        advice = Fix("Correct the template as the message says", (describe(case.resource, n=case.namespace),))
+        sentence = f"{what} cannot be created: {refusal.message.strip()}"
+        return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+    return None
+
+
+def _untold(case: Case, refusal: CreationFailure) -> Hypothesis | None:
+    """Say where the reason stands, if only the condition was read."""
+    assessment = Assessment().supports(0.6, "its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
+    assessment.missing("the message of the refusal was not read")
+    advice = Fix(
+        "Read the reason in the events of its ReplicaSet. Often it is a quota, a LimitRange, a Pod Security level or a webhook",
+        (describe("replicasets", n=case.namespace), get("resourcequotas,limitranges", n=case.namespace)),
+    )
+    sentence = f"the API server refuses the pods of {case.label}, and the reason was not read"
+    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+
+
+RETRIES = 30 * MINUTE
+"""A controller that is still refused has tried again within this time."""
+EVICTION = "disruption budget"
+OTHER_FIELDS = "updates to statefulset spec for fields other than"
+
+
+@cause(
+    "change-refused",
+    "The API server refuses a change",
+    needs=("events",),
+    explains=("progress-deadline", "controller-backlogged"),
+)
+def change_refused(case: Case) -> Hypothesis | None:
+    """The API server refuses a change of an object, as the output of kubectl or Helm says, while the object itself runs on.
+
+    Or it refuses that a controller deletes an old pod.
+    """
+    event = next(reversed(case.events_of(case.obj, REFUSED)), None)
+    if event is None:
+        return _of_controller(case)
+    if EVICTION in event.message:
+        return None  # The budget is a cause of its own.
+    meaning = meaning_of(case.evidence, event.message)
+    assessment = Assessment().supports(0.88, event.message, "the output of the command", event.last)
+    why = f"{meaning.text}: " if meaning is not None else ""
+    commands: tuple[Step, ...] = (get(case.resource, n=case.namespace, o="yaml"),)
+    if OTHER_FIELDS in event.message:
+        commands = (Delete(case.ref, orphan=True),)
+    advice = Fix(
+        meaning.advice
+        if meaning is not None and meaning.advice
+        else "Correct what the message names, and apply it again",
+        commands,
+    )
+    change = next(iter(case.events_of(case.obj, CHANGED)), None)
+    if change is not None:
+        assessment.supports(0.3, f"the diff changes {change.message}", "the diff")
+    what = f" ({change.message})" if change is not None else ""
+    sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+def _of_controller(case: Case) -> Hypothesis | None:
+    """Find a rollout or a scale-down that waits because the controller may not delete a pod."""
+    if not case.outdated and len(case.pods) <= case.desired:
+        return None
+    events = [
+        e for e in case.events if e.reason == "FailedDelete" and ("denied" in e.message or "webhook" in e.message)
+    ]
+    if not events or case.now - events[-1].last > RETRIES:
+        return None
+    event = events[-1]
+    assessment = Assessment().supports(0.88, event.message, f"event on {event.regarding}", event.first)
+    advice = Fix(
+        "Find out from the owner of this webhook or policy what it protects, and meet its condition, or get it to answer. The controller tries again by itself",
+        (get("validatingwebhookconfigurations"),),
+        "operators refuse it while a member must not stop: do not remove the webhook",
+    )
+    sentence = f"{case.label} cannot remove an old pod: {event.message}"
+    return assessment.finding(
+        sentence, title="The API server refuses to delete a pod", objects=[case.label], advice=advice
+    )
+
+
+ENFORCE = "pod-security.kubernetes.io/enforce"
+_MESSAGE = lazy_regex(r'violates PodSecurity "([^"]+)": (.*)', re.S)
+
+
+@cause(
+    "pod-security-refused",
+    "Pod Security refuses the pods",
+    needs=("events", "namespaces", "pods"),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+)
+def pod_security_refused(case: Case) -> Hypothesis | None:
+    """Pod Security refuses the pods: their namespace enforces a level that they do not meet."""
+    failure = find_creation_failure(case, _MESSAGE)
+    namespace = case.evidence.get("namespaces", "", case.namespace)
+    level = ((namespace or {"metadata": {}})["metadata"].get("labels") or {}).get(ENFORCE)
+    if failure is not None:
+        assessment, message = assess(failure), failure.match[2].strip()
+        level = level or failure.match[1].partition(":")[0]
+    else:
+        violated = violations(case.template.get("spec") or {}, str(level or "privileged"))
+        if not violated or not case.missing_count or case.waits_for_earlier_pod or case.creation_failures:
+            return None
+        assessment, message = (
+            Assessment().supports(0.8, f"the template has {violated[0]}", f"{case.label} spec.template"),
+            ", ".join(violated),
+        )
+        assessment.missing("no event shows the refusal: events expire after an hour, and repeated ones are suppressed")
+    if namespace is not None and level:
+        assessment.supports(
+            0.3, f"namespace {case.namespace} enforces {level}", f"Namespace/{case.namespace} metadata.labels"
+        )
+    sentence = f"Pod Security ({level}) refuses {failure.subject if failure else 'its pods'}: {message}"
+    advice = Fix(
+        f"Give the pods the security context that {level} requires, or label the namespace with a level that allows them",
+        (get(case.resource, n=case.namespace, o="yaml"), get("namespace", case.namespace, show_labels=True)),
+        "a weaker level applies to every pod of the namespace: whoever answers for its security decides",
+    )
+    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+
+
+def violations(spec: Obj, level: str) -> list[str]:
+    """Return what the pod spec has and the level forbids. Covers the common rules, not all."""
+    if level not in ("baseline", "restricted"):
+        return []
+    out = [f"{field}: true" for field in ("hostNetwork", "hostPID", "hostIPC") if spec.get(field)]
+    out += [f"a hostPath volume {v.get('name')}" for v in spec.get("volumes") or () if v.get("hostPath")]
+    whole = spec.get("securityContext") or {}
+    for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+        own = container.get("securityContext") or {}
+        name = container.get("name")
+        if own.get("privileged"):
+            out.append(f"a privileged container {name}")
+        out += [f"a hostPort in container {name}" for p in container.get("ports") or () if p.get("hostPort")]
+        if level != "restricted":
+            continue
+        if own.get("allowPrivilegeEscalation") is not False:
+            out.append(f"allowPrivilegeEscalation in container {name}")
+        if own.get("runAsNonRoot") is not True and whole.get("runAsNonRoot") is not True:
+            out.append(f"no runAsNonRoot for container {name}")
+        if "ALL" not in ((own.get("capabilities") or {}).get("drop") or ()):
+            out.append(f"capabilities that container {name} does not drop")
+        if not (own.get("seccompProfile") or whole.get("seccompProfile")):
+            out.append(f"no seccompProfile for container {name}")
+    return out
+
+
+_POLICY_REFUSED_MESSAGE = lazy_regex(
+    r"ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request: (.*)", re.S
+)
+
+
+@cause(
+    "policy-refused",
+    "An admission policy refuses the pods",
+    needs=("events",),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+)
+def policy_refused(case: Case) -> Hypothesis | None:
+    """A ValidatingAdmissionPolicy refuses what the controller tries to create."""
+    failure = find_creation_failure(case, _POLICY_REFUSED_MESSAGE)
+    if failure is None:
+        return None
+    sentence = f"policy {failure.match[1]} refuses {failure.subject}: {failure.match[3].strip()}"
+    advice = Fix(
+        "Change the template as the policy requires, or change the policy's binding",
+        (get("validatingadmissionpolicy", failure.match[1], o="yaml"),),
+    )
+    return assess(failure).finding(sentence, objects=missing_pods(case), advice=advice)
+
+
+CLASSES = "priorityclasses.scheduling.k8s.io"
+_PRIORITY_CLASS_MISSING_MESSAGE = lazy_regex(r"no PriorityClass with name (\S+) was found")
+
+
+@cause(
+    "priority-class-missing",
+    "The priority class does not exist",
+    needs=("events", "priorityclasses.scheduling.k8s.io"),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+)
+def priority_class_missing(case: Case) -> Hypothesis | None:
+    """The pods name a PriorityClass that does not exist."""
+    failure = find_creation_failure(case, _PRIORITY_CLASS_MISSING_MESSAGE)
+    name = (
+        failure.match[1]
+        if failure is not None
+        else str((case.template.get("spec") or {}).get("priorityClassName") or "")
+    )
+    is_missing = bool(name) and case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", name) is None
+    if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
+        return None
+    assessment = assess(failure) if failure is not None else Assessment()
+    if is_missing:
+        assessment.supports(
+            0.85, f"there is no priority class {name}", f"{case.label} spec.template.spec.priorityClassName"
+        )
+    sentence = f"{failure.subject if failure else 'its pods'} cannot be created: priority class {name} does not exist"
+    advice = Fix(
+        f"Create the priority class {name}, or name one that exists",
+        (
+            get("priorityclass"),
+            Create.of(
+                {
+                    "apiVersion": "scheduling.k8s.io/v1",
+                    "kind": "PriorityClass",
+                    "metadata": {"name": name},
+                    "value": VALUE,
+                }
+            ),
+        ),
+    )
+    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+
+
+_SERVICE_ACCOUNT_MISSING_MESSAGE = lazy_regex(
+    r'error looking up service account \S+?/(\S+): serviceaccount "?([^" ]+)"? not found'
+)
+
+
+@cause(
+    "service-account-missing",
+    "The service account does not exist",
+    needs=("events", "serviceaccounts"),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+)
+def service_account_missing(case: Case) -> Hypothesis | None:
+    """The pods run as a ServiceAccount that does not exist."""
+    failure = find_creation_failure(case, _SERVICE_ACCOUNT_MISSING_MESSAGE)
+    spec = case.template.get("spec") or {}
+    name = failure.match[2] if failure is not None else str(spec.get("serviceAccountName") or "default")
+    accounts_read = case.evidence.was_read("serviceaccounts", case.namespace)
+    is_missing = accounts_read and case.evidence.get("serviceaccounts", case.namespace, name) is None
+    if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
+        return None
+    assessment = assess(failure) if failure is not None else Assessment()
+    if is_missing:
+        assessment.supports(
+            0.85,
+            f"there is no service account {name} in {case.namespace}",
+            f"{case.label} spec.template.spec.serviceAccountName",
+        )
+    elif accounts_read:
+        gone, where = f"service account {name} exists by now", f"ServiceAccount/{name}"
+        if failure is not None and (over := retried_soon(case, failure.failure, gone, where)) is not None:
+            return over
+        assessment.contradicts(
+            0.4, f"service account {name} exists by now: the next try should succeed", f"ServiceAccount/{name}"
+        )
+    suggestions = nearest(
+        name, (s["metadata"]["name"] for s in case.evidence.list("serviceaccounts", case.namespace)), 1
+    )
+    sentence = f"{failure.subject if failure else 'its pods'} cannot be created: service account {name} does not exist"
+    advice = Fix(
+        f"Create the service account {name}"
+        + (f", or name {suggestions[0]}" if suggestions else ", or name one that exists"),
+        (
+            Create.of(
+                {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": case.namespace}}
+            ),
+        ),
+    )
+    return assessment.finding(sentence, objects=[*missing_pods(case), f"ServiceAccount/{name}"], advice=advice)
+
+
+_WEBHOOK_REFUSED_MESSAGE = lazy_regex(
+    r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)', re.S
+)
+
+
+@cause(
+    "webhook-refused",
+    "An admission webhook refuses the pods",
+    needs=("events", "validatingwebhookconfigurations.admissionregistration.k8s.io"),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+)
+def webhook_refused(case: Case) -> Hypothesis | None:
+    """An admission webhook refuses what the controller tries to create."""
+    failure = find_creation_failure(case, _WEBHOOK_REFUSED_MESSAGE)
+    if failure is None:
+        return None
+    webhook, message = failure.match[1], failure.match[2].strip()
+    sentence = f"webhook {webhook} refuses {failure.subject}: {message or 'it gives no reason'}"
+    advice = Fix(
+        f"Change the template as {webhook} requires, or ask its owner to allow it",
+        (get("validatingwebhookconfigurations,mutatingwebhookconfigurations", o="yaml") | grep(webhook, B=20),),
+    )
+    return assess(failure).finding(sentence, objects=missing_pods(case), advice=advice)
+
+
+_WEBHOOK_UNREACHABLE_MESSAGE = lazy_regex(r'failed calling webhook "([^"]+)": (.*)', re.S)
+_CALL = lazy_regex(r'()(Post "?https://.*)', re.S)
+"""The same without its beginning, which Helm and some logs leave out."""
+_SERVICE = lazy_regex(r"https://([a-z0-9-]+)\.([a-z0-9-]+)\.svc")
+
+
+_PROBLEMS = (
+    (
+        r"current time \S+ is before",
+        "has a certificate that is not valid yet",
+        "Compare the clocks of the control plane and of whoever issued it",
+    ),
+    (
+        "certificate has expired",
+        "has a certificate that has expired",
+        "Renew its certificate, and see why that did not happen by itself",
+    ),
+    (
+        "unknown authority",
+        "has a certificate that the API server does not trust",
+        "Put the authority that signed its certificate into caBundle of its configuration; cert-manager's cainjector or its operator does that",
+    ),
+    (
+        "certificate is (not )?valid for|doesn't contain any IP SANs|not valid for any names|relies on legacy Common Name",
+        "has a certificate for another name",
+        "Issue its certificate for SERVICE.NAMESPACE.svc",
+    ),
+    ("no endpoints available|connection refused", "has no ready pod", "Bring {where} back"),
+    (
+        'service "[^"]+" not found',
+        "names a Service that does not exist",
+        "Install {where} again, or remove its configuration if it is not used any more",
+    ),
+    (
+        "could not find the requested resource|status code 404|404 page not found",
+        "answers on another path",
+        "Correct the path in clientConfig of its configuration",
+    ),
+    (
+        "deadline exceeded|timeout|timed out",
+        "does not answer in time: most often the control plane cannot reach the port of its pod",
+        "Let the control plane reach the port on which the pods of {where} listen (its targetPort): on private GKE by a firewall rule, as only 443 and "
+        "10250 are open; on EKS in the security group of the nodes; with a network of its own for pods by hostNetwork. See as well that they run, and "
+        "that no NetworkPolicy is in the way",
+    ),
+)
+"""What the API server says, what it means, and what to do."""
+GKE = lazy_regex(r"\bGKE\b|Google Kubernetes Engine")
+ALLOW = Manual(
+    command(
+        "gcloud",
+        "compute",
+        "firewall-rules",
+        "create",
+        "allow-webhooks",
+        allow=f"tcp:{placeholder('port-of-the-pod')}",
+        source_ranges=placeholder("range-of-the-control-plane"),
+        target_tags=placeholder("tag-of-the-nodes"),
+        network=placeholder("network"),
+    )
+)
+CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
+
+
+@cause(
+    "webhook-unreachable",
+    "An admission webhook cannot be called",
+    needs=("events", "validatingwebhookconfigurations.admissionregistration.k8s.io", "services", "pods"),
+    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+)
+def webhook_unreachable(case: Case) -> Hypothesis | None:
+    """An admission webhook cannot be called, and nothing is created without its answer."""
+    failure = find_creation_failure(case, _WEBHOOK_UNREACHABLE_MESSAGE)
+    if failure is not None:
+        assessment, match, subject = assess(failure), failure.match, f"{failure.subject} cannot be created"
+    else:
+        event = next(reversed(case.events_of(case.obj, WEBHOOK_FAILED)), None)
+        found_message = (
+            _WEBHOOK_UNREACHABLE_MESSAGE.search(event.message) or _CALL.search(event.message)
+            if event is not None
+            else None
+        )
+        if event is None or found_message is None:
+            return None
+        match = found_message
+        assessment = Assessment().supports(0.93, event.message, "the output of the command", event.last)
+        subject = "what it checks can be neither created nor changed"
+    message = match[2].strip()
+    service = _SERVICE.search(message)
+    name = match[1] or (f"of Service {service[1]}" if service else "")
+    where = f"service {service[2]}/{service[1]}" if service else "its server"
+    problem, summary = next(
+        ((text, help_) for pattern, text, help_ in _PROBLEMS if re.search(pattern, message, re.I)),
+        ("does not answer", "Bring {where} back"),
+    )
+    called = case.evidence.get("services", service[2], service[1]) if service else None
+    if problem == "has no ready pod" and called is not None and ready_behind(case.evidence, called):
+        problem, summary = (
+            "refuses the connection, although its pods are ready",
+            "Let {where} forward to the port on which they listen",
+        )
+    found = [
+        c
+        for resource in CONFIGURATIONS
+        for c in case.evidence.list(f"{resource}.admissionregistration.k8s.io")
+        if any(w.get("name") == name for w in c.get("webhooks") or ())
+    ]
+    commands: list[Step] = [get(c["kind"].lower(), c["metadata"]["name"], o="yaml") for c in found] or [
+        get(",".join(CONFIGURATIONS), o="yaml") | grep(match[1] or (service[1] if service else ""), B=20)
+    ]
+    if problem.startswith("does not answer in time") and GKE.search(case.evidence.text):
+        commands = [ALLOW, get("nodes", o="wide")]
+    if service:
+        commands.insert(0, get("endpoints,pods", n=service[2]) | grep(service[1]))
+    sentence = f"webhook {name} {problem}, so {subject}: {message}"
+    objects = [
+        *(missing_pods(case) if failure is not None else [case.label]),
+        *(f"{c['kind']}/{c['metadata']['name']}" for c in found),
+    ]
+    suspect = _server(case, service[2], service[1]) if service else None
+    if (
+        failure is not None
+        and suspect is not None
+        and (suspect.kind, suspect.namespace, suspect.name) == (case.kind, case.namespace, case.name)
+    ):
+        return _of_itself(case, name, found, assessment)
+    advice = Fix(
+        summary.format(where=where),
+        tuple(commands),
+        "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide",
+    )
+    title = f"Webhook {name} {problem}"
+    if (
+        called is not None
+        and problem.startswith("does not answer")
+        and (closed := _closed_by(case, called)) is not None
+    ):
+        label, port = f"NetworkPolicy/{closed[0]['metadata']['name']}", closed[1]
+        title, namespace = "A NetworkPolicy keeps the API server from a webhook", called["metadata"]["namespace"]
+        sentence = f"{label} in {namespace} does not let the API server reach webhook {name} on port {port}, so {subject}: {message}"
+        advice = replace(
+            advice,
+            title=f"Admit port {port} of its pods from the addresses of the control plane (ipBlock), which no selector of pods means",
+            steps=(get(label.lower(), n=namespace, o="yaml"), get("endpointslice", "kubernetes", n="default")),
+        )
+        objects = [label, *objects]
+    return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=suspect)
+
+
+def _closed_by(case: Case, service: Obj) -> tuple[Obj, int] | None:
+    """Return the policy that admits no address outside of the pods to the port of a webhook, and that port."""
+    for pod in ready_behind(case.evidence, service)[:1]:
+        for port in ports_of(service)[:1]:
+            named = (p.number for p in declared_ports(pod["spec"]) if p.name == port.target)
+            number = port.target if isinstance(port.target, int) else next(named, None)
+            if number is not None and (policy := closed_from_outside(case.evidence, pod, number)) is not None:
+                return policy, number
+    return None
+
+
+def _server(case: Case, namespace: str, name: str) -> ObjectRef | None:
+    """Return the workload that answers the webhook, or its Service if that selects none; None if neither was read."""
+    service = case.evidence.get("services", namespace, name)
+    if service is None:
+        return None
+    # If its pods are ready, the Service may lead to the wrong port.
+    server = (
+        service if ready_behind(case.evidence, service) else next(iter(servers_of(case.evidence, service)), service)
+    )
+    return ObjectRef(server["kind"], namespace, server["metadata"]["name"])
+
+
+def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessment) -> Hypothesis | None:
+    """Explain a webhook that keeps its own pods from being created: nobody is left who could admit them."""
+    sentence = f"{case.label} answers webhook {webhook}, which also concerns its own pods: as none of them runs, none can be created"
+    commands = [Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found]
+    advice = Fix(
+        f"Let the webhook pass what it cannot check (failurePolicy: Ignore) until {case.label} runs, then set it back. To prevent it, exclude "
+        f"namespace {case.namespace} in its namespaceSelector",
+        tuple(commands),
+        "meanwhile everything is created without its check: that is for its owner to decide",
+    )
+    objects = [case.label, *(f"{c['kind']}/{c['metadata']['name']}" for c in found)]
+    return assessment.finding(sentence, objects=objects, advice=advice)
+
+
+_NAME_TOO_LONG_MESSAGE = lazy_regex(r'Invalid value: "([^"]+)": must be no more than (\d+) (?:bytes|characters)')
+_HOST_NAME = lazy_regex(r'spec\.hostname: Invalid value: "([^".]+\.[^"]+)"')
+HASH = 11
+"""Length of the hash, with its hyphen, that the StatefulSet controller appends for the label controller-revision-hash."""
+
+
+@cause(
+    "name-too-long",
+    "The workload's name is too long",
+    needs=("events",),
+    explains=(
+        *ROLLOUT_STALLS,
+        "creation-refused",
+        "headless-service-missing",
+        "controller-backlogged",
+        "controller-down",
+    ),
+)
+def name_too_long(case: Case) -> Hypothesis | None:
+    """The name of the workload is too long: the API server refuses the labels or names that its controller makes from it."""
+    failure = find_creation_failure(case, _NAME_TOO_LONG_MESSAGE, pods_only=False)
+    if failure is None or not failure.match[1].startswith(case.name[:40]):
+        return _with_dot(case)
+    value, max_ = failure.match[1], int(failure.match[2])
+    longest = max_ - max(len(value) - len(case.name), HASH if case.kind == "StatefulSet" else 0)
+    sentence = (
+        f"the name of {case.label} has {len(case.name)} characters, and {failure.subject} cannot be created: {value}, which is made "
+        f"from it, has {len(value)}, and {max_} are allowed"
+    )
+    advice = Fix(
+        f"Create the {case.kind} again with a name of at most {longest} characters: a name cannot be changed",
+        (get(case.resource, n=case.namespace, o="yaml"),),
+        "claims are named after their StatefulSet: keep those that have data until it is moved",
+    )
+    return assess(failure).finding(sentence, objects=missing_pods(case), advice=advice)
+
+
+def _with_dot(case: Case) -> Hypothesis | None:
+    """Find a name that is valid for the workload, but not as the host name of its pods."""
+    failure = find_creation_failure(case, _HOST_NAME, pods_only=False)
+    if failure is None or not failure.match[1].startswith(case.name):
+        return None
+    sentence = f"the name of {case.label} has a dot, and {failure.subject} cannot be created: its host name {failure.match[1]} must have none"
+    advice = Fix(
+        f"Create the {case.kind} again with a name without dots, such as {case.name.replace('.', '-')}: a name cannot be changed",
+        (get(case.resource, n=case.namespace, o="yaml"),),
+    )
+    title = "The workload's name is no host name"
+    return assess(failure).finding(sentence, title=title, objects=missing_pods(case), advice=advice)

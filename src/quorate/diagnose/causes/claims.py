@@ -1,0 +1,667 @@
+"""Causes for which a PVC has no volume."""
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.claims import (
+    CLASSES,
+    NO_PROVISIONER,
+    PendingClaim,
+    assess,
+    concerned_objects,
+    list_names,
+    pending_claims,
+    waits_for_node,
+)
+from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.scheduling import scheduling_failure
+from quorate.diagnose.symptoms import overdue
+from quorate.kube import Obj
+from quorate.kube.claims import (
+    access_modes_match,
+    capacity,
+    default_class,
+    has_class,
+    is_volume_bound_to,
+    requested_storage,
+    storage_class_name,
+    volume_mode,
+)
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import claim_names
+from quorate.kube.quantity import compare
+from quorate.kube.selectors import selector, text
+from quorate.kube.suggestions import nearest
+from quorate.kube.times import human_duration
+from quorate.model.command import describe, get, grep, placeholder
+from quorate.model.components import operator_down
+from quorate.model.events import instant
+from quorate.model.external_owners import owner_of_object
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, set_annotations
+from quorate.model.unseen import is_from_text
+
+
+@cause(
+    "claim-lost",
+    "A claim has lost its volume",
+    needs=("persistentvolumeclaims", "persistentvolumes", "events"),
+    explains=(
+        "claim-pending",
+        "start-silent",
+        "mount-failed",
+        "volume-attach-failed",
+        "volume-zone",
+        "crash-application",
+        "not-ready",
+        "provisioner-silent",
+        "bootstrap-deadlock",
+    ),
+)
+def claim_lost(case: Case) -> Hypothesis | None:
+    """A claim has lost its volume: the PersistentVolume was deleted."""
+    volumes = case.evidence.was_read("persistentvolumes") and case.evidence.list("persistentvolumes")
+    lost = []
+    for claim in case.claims:
+        volume = claim["spec"].get("volumeName")
+        is_missing = bool(volumes) and bool(volume) and case.evidence.get("persistentvolumes", "", volume) is None
+        phase = (claim.get("status") or {}).get("phase")
+        if phase == "Lost" or (is_missing and phase == "Bound"):
+            lost.append((claim, phase == "Lost", is_missing))
+    if not lost:
+        return _told_alone(case)
+    claim, is_lost, is_missing = lost[0]
+    name, assessment = claim["metadata"]["name"], Assessment()
+    if is_lost:
+        assessment.supports(0.9, f"claim {name} is Lost", f"PersistentVolumeClaim/{name} status.phase")
+    if is_missing:
+        assessment.supports(
+            0.8,
+            f"its volume {claim['spec']['volumeName']} does not exist",
+            f"PersistentVolumeClaim/{name} spec.volumeName",
+        )
+    events = [t for t in case.events_of(claim) if t.reason == "ClaimLost"]
+    if events:
+        assessment.supports(0.5, events[-1].message, f"event on PersistentVolumeClaim/{name}", events[-1].first)
+    users = [p.label for c, _, _ in lost for p in case.pods_using(c)]
+    sentence = (
+        f"claim {', '.join(c['metadata']['name'] for c, _, _ in lost)} has lost its volume: its data "
+        "can no longer be reached through the cluster"
+    )
+    advice = Fix(
+        "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a "
+        "claimRef to this claim. If not, "
+        "restore a backup, or let the peers copy the data to a new claim",
+        (
+            get("pvc", name, n=case.namespace, o="yaml"),
+            get("events", n=case.namespace, field_selector=f"involvedObject.name={name}"),
+        ),
+        "if you delete the claim, the pod gets an empty volume: for a member of a quorum do that only while the others are healthy",
+    )
+    return assessment.finding(
+        sentence,
+        objects=[*(f"PersistentVolumeClaim/{c['metadata']['name']}" for c, _, _ in lost), *users],
+        advice=advice,
+    )
+
+
+def _told_alone(case: Case) -> Hypothesis | None:
+    """Return what the scheduler says of a claim that was not read."""
+    pods = [p for p in case.in_stage("unscheduled") if "bound to non-existent " in p.message]
+    if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):
+        return None
+    assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
+    advice = Fix(
+        "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a claimRef to this claim. If not, restore a "
+        "backup, or let the peers copy the data to a new claim",
+        (get("pvc", n=case.namespace), get("pv")),
+        "if you delete the claim, the pod gets an empty volume",
+    )
+    sentence = f"{names(pods)} cannot be scheduled: the volume of its claim no longer exists"
+    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+
+
+_NOT_FOUND = lazy_regex(r"persistentvolumeclaim \"([^\"]+)\" not found")
+_ORDINAL = lazy_regex(r"-\d+$")
+"""The end of names of a member's own claim."""
+
+
+@cause(
+    "claim-missing",
+    "A claim does not exist",
+    needs=("pods", "persistentvolumeclaims", "events"),
+    explains=(*ROLLOUT_STALLS, "claim-pending", "start-silent", "mount-failed", "controller-backlogged"),
+)
+def claim_missing(case: Case) -> Hypothesis | None:
+    """A pod needs a claim that does not exist."""
+    claims_read = case.evidence.was_read("persistentvolumeclaims", case.namespace)
+    for pod in case.in_stage("unscheduled", "creating"):
+        # Of a pod that only an event tells of, the message is all that names its claims.
+        in_message = _NOT_FOUND.findall(pod.message) if is_from_text(pod.pod) else []
+        mounted = claim_names(pod.pod) or in_message
+        missing = [n for n in mounted if case.evidence.get("persistentvolumeclaims", case.namespace, n) is None]
+        missing = [n for n in missing if claims_read or f'"{n}" not found' in pod.message]
+        if not missing:
+            continue
+        name = missing[0]
+        pods = [p for p in case.in_stage("unscheduled", "creating") if name in claim_names(p.pod)] or [pod]
+        assessment = Assessment()
+        if claims_read:
+            assessment.supports(
+                0.85, f"there is no claim {name} in {case.namespace}", f"{pod.label} spec.volumes", pod.since
+            )
+        else:
+            assessment.missing("the claims were not read, so it may exist by now")
+        if f'"{name}" not found' in pod.message:
+            assessment.supports(
+                0.7, f"the scheduler reports it too: {pod.message}", f"{pod.label} condition PodScheduled"
+            )
+        owner = owner_of_object(case.obj, case.evidence)
+        # A claim that another pod uses, or that belongs to another member, is never a substitute.
+        claims = [c["metadata"]["name"] for c in case.evidence.list("persistentvolumeclaims", case.namespace)]
+        free = [c for c in claims if not case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{c}")]
+        suggestions = [c for c in nearest(name, free, 1) if not _ORDINAL.search(c)] if owner is None else []
+        templated = any(
+            name == f"{t['metadata']['name']}-{pod.name}" for t in case.spec.get("volumeClaimTemplates") or ()
+        )
+        deletion = []
+        if templated:
+            instruction = (
+                f"it was deleted. If the old volume was kept (Retain), bind that first. Else delete {pod.name}, which waits in vain: "
+                "the StatefulSet creates it again, with a new, empty claim"
+            )
+            if claims_read and pod.stage == "unscheduled" and _has_no_volume(case, name):
+                deletion = [Delete(case.ref_to("Pod", pod.name))]
+        elif owner is not None and owner.label:
+            instruction = (
+                f"{owner.label} owns {pod.name}, and its operator has to make the claim: see its status and the log of the operator. A "
+                "member with a new claim copies the data from its peers; if the volume was kept (Retain), it can be bound again first"
+            )
+        else:
+            instruction = f"create it{f', or name {suggestions[0]}' if suggestions else ''}"
+        sentence = f"{names(pods)} cannot start: claim {name} does not exist"
+        advice = Fix(
+            f"Claim {name}: {instruction}",
+            (
+                get("pvc", n=case.namespace),
+                get("pv") | grep("Released"),
+                *deletion,
+                *((describe(owner.resource, n=case.namespace),) if owner is not None and owner.label else ()),
+            ),
+            "a new claim gets a new, empty volume. The claim of another member is no substitute: two would write to one volume",
+        )
+        objects = [*(p.label for p in pods), f"PersistentVolumeClaim/{name}"]
+        full = full_count(case.evidence, case.namespace, "persistentvolumeclaims", "requests.storage")
+        if full is not None and not suggestions:
+            sentence += f", and {full.text}"
+            assessment.supports(0.1, full.text, f"{full.label} status.used")
+            advice, objects = full.before(advice), [full.label, *objects]
+        return assessment.finding(
+            sentence, objects=objects, advice=advice, suspect=operator_down(case.evidence, case.obj)
+        )
+    return None
+
+
+def _has_no_volume(case: Case, claim: str) -> bool:
+    """Whether it is known that no volume of a deleted claim is left."""
+    owners = (v["spec"].get("claimRef") or {} for v in case.evidence.list("persistentvolumes"))
+    is_left = any((ref.get("namespace"), ref.get("name")) == (case.namespace, claim) for ref in owners)
+    return case.evidence.was_read("persistentvolumes") and not is_left
+
+
+SELECTED_NODE = "volume.kubernetes.io/selected-node"
+PATIENCE = 5 * MINUTE
+"""Whoever moves data to another class creates claims that differ from the template, and they are bound by then."""
+
+
+@cause(
+    "claim-outdated",
+    "The claim asks for what no longer holds",
+    needs=("persistentvolumeclaims", "storageclasses.storage.k8s.io", "nodes"),
+    explains=(
+        "claim-pending",
+        "storage-class-unset",
+        "storage-class-missing",
+        "provisioner-silent",
+        "provisioning-failed",
+        "no-matching-volume",
+        "progress-deadline",
+        "bootstrap-deadlock",
+    ),
+)
+def claim_outdated(case: Case) -> Hypothesis | None:
+    """A claim that was never bound still asks for what no longer holds: the class of an earlier template, or a node that is gone.
+
+    A StatefulSet takes a claim that exists as it is, also after it was installed again with another template.
+    """
+    for claim in pending_claims(case):
+        # A claim with a source or a volume of its own was made so on purpose.
+        if (
+            claim.volume_name
+            or claim.obj["spec"].get("dataSource")
+            or claim.obj["spec"].get("dataSourceRef")
+            or (claim.since is not None and case.now - claim.since < PATIENCE)
+        ):
+            continue
+        if (finding := _of_earlier_template(case, claim) or _for_lost_node(case, claim)) is not None:
+            return finding
+    return None
+
+
+def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
+    templates = case.spec.get("volumeClaimTemplates") or ()
+    template = next((t for t in templates if claim.name.startswith(f"{t['metadata']['name']}-{case.name}-")), None)
+    wanted = storage_class_name(template) if template is not None else ""
+    if (
+        not wanted
+        or wanted == claim.class_name
+        or not claim.newest_event("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
+    ):
+        return None
+    if case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", wanted) is None:
+        return None  # A new claim would not be bound either.
+    has = f"class {claim.class_name}" if claim.class_name else "no class"
+    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
+    assessment.supports(0.85, f"it has {has}, and the template {wanted}", f"{case.label} spec.volumeClaimTemplates")
+    sentence = f"claim {claim.name} cannot be bound: it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
+    pods = [Delete(case.ref_to("Pod", p.name)) for p in case.pods_using(claim.obj)]
+    advice = Fix(
+        f"Delete the claim and its pod: {case.label} creates both again, from its template",
+        (Delete(case.ref_to("PersistentVolumeClaim", claim.name)), *pods),
+        "the claim was never bound, so it holds no data",
+    )
+    return assessment.finding(sentence, objects=concerned_objects(case, [claim]), advice=advice)
+
+
+def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
+    node = (claim.obj["metadata"].get("annotations") or {}).get(SELECTED_NODE)
+    nodes = case.evidence.list("nodes") if case.evidence.was_read("nodes") else []
+    is_told = any(f'"{node}" not found' in event.message for event in claim.events)
+    is_gone = bool(nodes) and not is_from_text(claim.obj) and case.evidence.get("nodes", "", str(node)) is None
+    if not node or not (is_told or is_gone):
+        return None
+    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
+    assessment.supports(
+        0.85,
+        f"its volume is to be created for {node}, which does not exist",
+        f"{claim.label} annotation {SELECTED_NODE}",
+    )
+    sentence = f"claim {claim.name} cannot be bound: the scheduler chose {node} for it, and that node is gone"
+    advice = Fix(
+        "Take that choice out of the claim: the scheduler then makes a new one",
+        (set_annotations(case.ref_to("PersistentVolumeClaim", claim.name), {SELECTED_NODE: None}),),
+    )
+    return assessment.finding(sentence, objects=concerned_objects(case, [claim]), advice=advice)
+
+
+REASON = "unbound immediate PersistentVolumeClaims"
+
+
+@cause(
+    "claim-pending",
+    "A claim is not bound",
+    needs=("pods", "persistentvolumeclaims", "events"),
+    explains=("progress-deadline", "start-silent", "bootstrap-deadlock"),
+    tells_why=False,
+)
+def claim_pending(case: Case) -> Hypothesis | None:
+    """A claim is not bound, so its pod cannot be scheduled; no other cause explains it."""
+    waiting = [
+        p
+        for p in pending_claims(case)
+        if not waits_for_node(case, p) and (p.since is None or case.now - p.since > 30 * SECOND)
+    ]
+    pods = [
+        p
+        for p in case.in_stage("unscheduled")
+        if p.in_stage_for(case.now, 30 * SECOND)
+        and (failure := scheduling_failure(case, p)) is not None
+        and REASON in failure.pod_reason
+    ]
+    if not waiting and not pods:
+        return None
+    assessment = Assessment()
+    if waiting:
+        claim = waiting[0]
+        age = f" for {human_duration(case.now - claim.since)}" if claim.since is not None else ""
+        assessment.supports(
+            0.5, f"claim {list_names(waiting)} is Pending{age}", f"{claim.label} status.phase", claim.since
+        )
+    if pods:
+        assessment.supports(
+            0.65,
+            f"the scheduler reports for {names(pods)}: {pods[0].message}",
+            f"{pods[0].label} condition PodScheduled",
+            pods[0].since,
+        )
+    if not case.evidence.was_read("persistentvolumeclaims", case.namespace):
+        assessment.missing("the claims were not read")
+    if not case.evidence.was_read("storageclasses.storage.k8s.io"):
+        assessment.missing("the storage classes were not read")
+    subject = f"claim {list_names(waiting)}" if waiting else f"a claim of {names(pods)}"
+    advice = Fix(
+        "Check its storage class and its events"
+        + (
+            ""
+            if waiting
+            else ": mostly it names no class and none is the default, or the driver that makes its volumes does not run"
+        ),
+        (describe("pvc", *(claim.name for claim in waiting[:1]), n=case.namespace), get("storageclass")),
+    )
+    concerned_objects = [*(p.label for p in waiting), *(p.label for p in pods)]
+    sentence = f"{subject} is not bound, so its pod cannot be scheduled"
+    suspect = None if case.claims else _only_pending_claim(case)
+    return assessment.finding(sentence, objects=concerned_objects, advice=advice, suspect=suspect)
+
+
+def _only_pending_claim(case: Case) -> ObjectRef | None:
+    """Return the claim that the pod must mean, where a table does not show its volumes."""
+    claims = case.evidence.list("persistentvolumeclaims", case.namespace)
+    pending = [c for c in claims if (c.get("status") or {}).get("phase") == "Pending"]
+    return ObjectRef.of(pending[0]) if len(pending) == 1 else None
+
+
+@cause(
+    "claim-terminating",
+    "A claim is being deleted",
+    needs=("persistentvolumeclaims", "persistentvolumes", "pods"),
+    explains=("claim-pending", "start-silent", "mount-failed", "provisioner-silent", "not-ready", "bootstrap-deadlock"),
+)
+def claim_terminating(case: Case) -> Hypothesis | None:
+    """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
+    terminating = [c for c in case.claims if c["metadata"].get("deletionTimestamp")]
+    if not terminating:
+        return None
+    claim = terminating[0]
+    name, at = claim["metadata"]["name"], instant(claim["metadata"]["deletionTimestamp"])
+    age = f" for {human_duration(case.now - at)}" if at is not None else ""
+    assessment = Assessment().supports(
+        0.85, f"claim {name} has a deletionTimestamp{age}", f"PersistentVolumeClaim/{name} metadata", at
+    )
+    finalizers = claim["metadata"].get("finalizers") or []
+    users = case.pods_using(claim)
+    if "kubernetes.io/pvc-protection" in finalizers and users:
+        assessment.supports(
+            0.4,
+            f"it is kept only because {users[0].name} uses it (kubernetes.io/pvc-protection)",
+            f"PersistentVolumeClaim/{name} metadata.finalizers",
+        )
+    elif finalizers:
+        assessment.supports(
+            0.3, f"its finalizers {', '.join(finalizers)} keep it", f"PersistentVolumeClaim/{name} metadata.finalizers"
+        )
+    waiting = [p for p in users if not p.is_healthy and p.stage != "terminating"]
+    if waiting:
+        assessment.supports(0.4, f"{waiting[0].name} cannot start with it", waiting[0].label)
+    volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+    policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
+    fate = (
+        "is kept"
+        if policy == "Retain"
+        else "is deleted with it"
+        if policy == "Delete"
+        else "follows its reclaim policy"
+    )
+    sentence = (
+        f"claim {', '.join(c['metadata']['name'] for c in terminating)} is being deleted{age}: when its pod ends, "
+        f"the claim is removed, and its volume {fate}"
+    )
+    keep_volume = Patch(
+        ObjectRef("PersistentVolume", "", claim["spec"].get("volumeName") or placeholder("volume")),
+        {"spec": {"persistentVolumeReclaimPolicy": "Retain"}},
+        "strategic",
+    )
+    advice = Fix(
+        "A deletion cannot be undone. To keep the data, set the reclaim policy of its volume to Retain now, before "
+        "the pod ends. Then let the claim be deleted, and "
+        "bind the volume to the new claim",
+        (keep_volume, get("pvc", name, n=case.namespace, o="yaml")),
+        "removing the finalizers by hand deletes the claim (and, with the policy Delete, its data) while a pod still "
+        "writes to it",
+    )
+    # Who deletes a namespace wants its claims gone. If it does not go, that is a finding of its own.
+    namespace = case.evidence.get("namespaces", "", case.namespace) or {"metadata": {}}
+    severity: Severity = "notice" if namespace["metadata"].get("deletionTimestamp") else "problem"
+    objects = [f"PersistentVolumeClaim/{name}", *(p.label for p in waiting)]
+    stuck = [p.label for p in users if p.stage == "terminating" and overdue(case, p)]
+    return assessment.finding(sentence, objects=objects, advice=advice, severity=severity, waits_for=stuck)
+
+
+NO_VOLUME = "didn't find available persistent volumes"
+"""What the scheduler says of a node. Its own modules take longer to import than a diagnosis."""
+
+
+@cause(
+    "no-matching-volume",
+    "No volume fits the claim",
+    needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "events"),
+    explains=(
+        "claim-pending",
+        "provisioner-silent",
+        "provisioning-failed",
+        "storage-class-unset",
+        "progress-deadline",
+        "bootstrap-deadlock",
+    ),
+)
+def no_matching_volume(case: Case) -> Hypothesis | None:
+    """No volume fits the claim: its size, access modes, class or labels do not match."""
+    return _named(case) or _released(case) or _free(case) or _no_matching_volume_told_alone(case)
+
+
+def _named(case: Case) -> Hypothesis | None:
+    """Examine claims that name a volume which does not exist, belongs to another claim, or does not fit."""
+    for claim in pending_claims(case):
+        if not claim.volume_name:
+            continue
+        name, event = claim.volume_name, claim.newest_event("FailedBinding", "VolumeMismatch")
+        volume, former = case.evidence.get("persistentvolumes", "", name), False
+        assessment = assess(claim, 0.4, f"claim {claim.name} is Pending, and names the volume {name}")
+        if volume is not None:
+            ref = volume["spec"].get("claimRef")
+            # A table does not show the uid of the claim that had it.
+            is_released = (volume.get("status") or {}).get("phase") == "Released"
+            if ref and (is_released or not is_volume_bound_to(volume, claim.obj)):
+                former = (ref.get("namespace"), ref.get("name")) == (case.namespace, claim.name)
+                message = (
+                    f"volume {name} is still reserved for an earlier claim of this name, which was deleted"
+                    if former
+                    else f"volume {name} belongs to claim {ref.get('namespace')}/{ref.get('name')}"
+                )
+            else:
+                message = _mismatch(claim.obj, volume)
+                message = f"volume {name} does not fit: {message}" if message else ""
+        else:
+            volumes_read = case.evidence.was_read("persistentvolumes")
+            message = f"volume {name} does not exist" if volumes_read else event.message if event is not None else ""
+        if not message:
+            continue
+        assessment.supports(0.85, message, f"PersistentVolume/{name}")
+        if event is not None:
+            assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
+        advice = Fix(
+            f"Create the volume {name}, or free it for this claim. To use another volume, create the claim again: "
+            "volumeName is immutable",
+            (get("pv", name, o="yaml"), describe("pvc", claim.name, n=case.namespace)),
+            "a Released volume still holds the data of its previous claim",
+        )
+        if former:
+            advice = _bind_again(claim, name)
+        sentence = f"claim {claim.name} cannot be bound: {message}"
+        objects = [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"]
+        return assessment.finding(sentence, objects=objects, advice=advice)
+    return None
+
+
+def _released(case: Case) -> Hypothesis | None:
+    """Examine claims that were deleted and created again: the volume that a person made still names the deleted one."""
+    for claim in pending_claims(case):
+        is_provisioned = claim.storage_class is not None and claim.storage_class.get("provisioner") != NO_PROVISIONER
+        if claim.volume_name or is_provisioned or claim.newest_event("Provisioning", "ExternalProvisioning"):
+            continue
+        for volume in case.evidence.list("persistentvolumes"):
+            name, ref = volume["metadata"]["name"], volume["spec"].get("claimRef") or {}
+            is_former = (ref.get("namespace"), ref.get("name")) == (case.namespace, claim.name)
+            # Provisioners call their volumes pvc-UID, and make a new one for a new claim.
+            is_kept = volume["spec"].get("persistentVolumeReclaimPolicy") in (None, "", "Retain")
+            if (
+                not (is_former and is_kept)
+                or name.startswith("pvc-")
+                or (volume.get("status") or {}).get("phase") != "Released"
+            ):
+                continue
+            message = (
+                f"volume {name} is Released: it is still reserved for an earlier claim of this name, which was deleted"
+            )
+            assessment = assess(claim, 0.4, f"claim {claim.name} is Pending").supports(
+                0.9, message, f"PersistentVolume/{name} status.phase"
+            )
+            objects = [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"]
+            sentence = f"claim {claim.name} cannot be bound: {message}"
+            title = "The volume is still reserved for a deleted claim"
+            return assessment.finding(sentence, title=title, objects=objects, advice=_bind_again(claim, name))
+    return None
+
+
+def _bind_again(claim: PendingClaim, volume: str) -> Fix:
+    return Fix(
+        f"If the data of the earlier claim is wanted here, take its uid out of the volume: then {claim.name} is bound to it",
+        (
+            get("pv", volume, o="yaml"),
+            Patch(ObjectRef("PersistentVolume", "", volume), [{"op": "remove", "path": "/spec/claimRef/uid"}], "json"),
+        ),
+        "the volume still holds the data of the earlier claim",
+    )
+
+
+def _free(case: Case) -> Hypothesis | None:
+    claims = [
+        p
+        for p in pending_claims(case)
+        if not p.volume_name and _static(case, p) and not (waits_for_node(case, p) and not _told(case, p))
+    ]
+    if not claims:
+        return None
+    claim = claims[0]
+    if not case.evidence.was_read("persistentvolumes"):
+        return _unseen(case, claims)
+    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
+    volumes = case.evidence.list("persistentvolumes")
+    free = [v for v in volumes if not v["spec"].get("claimRef") or is_volume_bound_to(v, claim.obj)]
+    mismatches = [(v["metadata"]["name"], message) for v in free for message in [_mismatch(claim.obj, v)] if message]
+    if len(mismatches) < len(free):
+        return None  # One does fit: the claim is being bound, or another cause prevents it.
+    if not free:
+        message = f"all {len(volumes)} volumes belong to other claims" if volumes else "there are no volumes"
+        assessment.supports(0.6, message, "PersistentVolumes")
+    else:
+        name, message = _closest(mismatches)
+        assessment.supports(
+            0.75,
+            f"of {len(free)} free volumes the closest, {name}, does not fit: {message}",
+            f"PersistentVolume/{name} spec",
+        )
+    event = claim.newest_event("FailedBinding")
+    if event is not None:
+        assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
+    sentence = f"claim {list_names(claims)} cannot be bound: {message}"
+    requirements = (
+        f"{requested_storage(claim.obj)}, {'/'.join(claim.obj['spec'].get('accessModes') or ())}, class "
+        f"{claim.class_name or 'none'}"
+    )
+    advice = Fix(
+        f"Create a volume that fits the claim ({requirements})"
+        + (f", or change what the claim asks for: {_closest(mismatches)[1]}" if mismatches else ""),
+        (get("pv"), describe("pvc", claim.name, n=case.namespace)),
+    )
+    return assessment.finding(sentence, objects=concerned_objects(case, claims), advice=advice)
+
+
+def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
+    claim = claims[0]
+    event = claim.newest_event("FailedBinding", "ProvisioningFailed")
+    assessment = assess(claim, 0.5, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
+    if event is not None:
+        assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
+    if claim.storage_class is not None and claim.storage_class.get("provisioner") == NO_PROVISIONER:
+        text = f"class {claim.class_name} has the provisioner {NO_PROVISIONER}, which creates none"
+        assessment.supports(0.5, text, f"StorageClass/{claim.class_name}")
+    assessment.missing("the volumes were not read, so the mismatch is not known")
+    sentence = f"claim {list_names(claims)} cannot be bound: no volume fits it, and its class has no provisioner"
+    advice = Fix(
+        "Create a volume for each claim that fits it in size, access mode, class and selector (for disks of the nodes the local static provisioner "
+        "does that), or use a class with a provisioner in new claims",
+        (get("pv"), get("storageclass")),
+    )
+    return assessment.finding(sentence, objects=concerned_objects(case, claims), advice=advice)
+
+
+def _no_matching_volume_told_alone(case: Case) -> Hypothesis | None:
+    """Return what the scheduler says of a claim that was not read: its class makes no volume for it, and none of the existing ones fits."""
+    pods = [p for p in case.in_stage("unscheduled") if NO_VOLUME in p.message]
+    if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):
+        return None
+    assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
+    assessment.missing("the claims and volumes were not read, so the mismatch is not known")
+    sentence = (
+        f"{names(pods)} cannot be scheduled: on no node is a volume that fits the claim, and its class makes none"
+    )
+    advice = Fix(
+        "Compare the free volumes (Available) with the claim: class, size, access mode, selector, and for local disks the node. Create one that fits, or "
+        "use a class with a provisioner",
+        (get("pv"), describe("pvc", n=case.namespace), get("storageclass")),
+        "a Released volume still holds the data of its previous claim",
+    )
+    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+
+
+def _static(case: Case, claim: PendingClaim) -> bool:
+    """Whether the claim needs an existing volume, because no provisioner creates one for it."""
+    if claim.obj["spec"].get("selector"):
+        return True
+    if claim.storage_class is not None:
+        return claim.storage_class.get("provisioner") == NO_PROVISIONER
+    event = claim.newest_event("ProvisioningFailed")
+    if event is not None and NO_PROVISIONER in event.message:
+        return True
+    if claim.class_name:
+        # A class name without a StorageClass object marks volumes that were created by hand.
+        return case.evidence.was_read(CLASSES) and any(
+            storage_class_name(v) == claim.class_name for v in case.evidence.list("persistentvolumes")
+        )
+    volumes = case.evidence.list("persistentvolumes")
+    if has_class(claim.obj):
+        return bool(volumes)
+    # Without a default class it takes a volume that has none: somebody has made those for it.
+    is_free = any(not storage_class_name(v) and not v["spec"].get("claimRef") for v in volumes)
+    return is_free and default_class(case.evidence.list(CLASSES)) is None
+
+
+def _told(case: Case, claim: PendingClaim) -> bool:
+    return any(NO_VOLUME in p.message for p in case.pods_using(claim.obj))
+
+
+def _mismatch(claim: Obj, volume: Obj) -> str:
+    """Return the first mismatch of the volume; "" when it fits."""
+    if storage_class_name(volume) != storage_class_name(claim):
+        return f"class: it has {storage_class_name(volume) or 'none'}, the claim wants {storage_class_name(claim) or 'none'}"
+    labels = claim["spec"].get("selector")
+    if labels is not None and not selector(labels).matches(volume["metadata"].get("labels")):
+        return f"selector: it does not have the labels {text(labels)}"
+    if volume_mode(volume) != volume_mode(claim):
+        return f"mode: it is a {volume_mode(volume)}, the claim wants a {volume_mode(claim)}"
+    if not access_modes_match(claim, volume):
+        modes, requested_modes = (
+            "/".join(volume["spec"].get("accessModes") or ()),
+            "/".join(claim["spec"].get("accessModes") or ()),
+        )
+        return f"access: it allows {modes}, the claim wants {requested_modes}"
+    if compare(capacity(volume), requested_storage(claim)) < 0:
+        return f"size: it has {capacity(volume)}, the claim wants {requested_storage(claim)}"
+    return ""
+
+
+def _closest(mismatches: list[tuple[str, str]]) -> tuple[str, str]:
+    """Return the volume whose check fails last: one that is only too small is closer than one of another class."""
+    rank = {"class": 0, "selector": 1, "mode": 2, "access": 3, "size": 4}
+    return max(mismatches, key=lambda m: (rank[m[1].partition(":")[0]], m[0]))

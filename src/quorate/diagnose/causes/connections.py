@@ -1,0 +1,612 @@
+"""Causes in how a client uses its connections to a server."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+
+from quorate.diagnose.autoscaling import AUTOSCALERS, target_of
+from quorate.diagnose.called_server import (
+    called_server,
+    label_of,
+    possible_servers,
+    runs,
+    server_behind,
+    server_of,
+    troubled_callers,
+)
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.connections.calls import Call, callers_of, calls_of
+from quorate.diagnose.connections.complaints import complaints_of
+from quorate.diagnose.connections.hints import repeated_error
+from quorate.diagnose.connections.listening import servers_of
+from quorate.diagnose.connections.settings import Setting, settings_of
+from quorate.diagnose.fixing.revisions import newest, undo_patch
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logged_problems import (
+    MANY,
+    STILL,
+    LoggedProblem,
+    advice_of,
+    assess,
+    assess_complaint,
+    log_command,
+    logged,
+    logged_problems,
+    sentence_of,
+    state_of_pods,
+    title_of,
+)
+from quorate.diagnose.scalings import scaled_up
+from quorate.diagnose.stack_frames import own_frame
+from quorate.diagnose.steps import run_now
+from quorate.diagnose.template_changes import latest_changes
+from quorate.diagnose.workload import ROLLED_OUT, desired_pods
+from quorate.kube import Obj
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import controller_of
+from quorate.kube.times import human_duration
+from quorate.model.command import get, placeholder
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale, set_annotations, set_env
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import LogMessage, has_ended, log_of, may_say, messages_of
+from quorate.model.wording import plural
+from quorate.software.log_phrases import GENERAL
+from quorate.software.servers import is_named_after
+
+
+@cause(
+    "connection-stale",
+    "It does not connect again to a server that is back",
+    needs=("pods", "services"),
+    explains=("logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong"),
+)
+def connection_stale(case: Case) -> Hypothesis | None:
+    """An application runs on, but has lost its connection for good: the server is back, and it does not connect again."""
+    problem = logged(case, "connection-gone", "gave-up")
+    if problem is None or not problem.is_running:
+        return None
+    message, assessment = problem.message, assess(case, problem)
+    servers = possible_servers(case, message)
+    server = servers[0] if len(servers) == 1 else None
+    name = label_of(server) if server is not None else "its server"
+    if server is not None:
+        at = Case(case.evidence, server)
+        back = max((p.since for p in at.in_stage("ready") if p.since is not None), default=None)
+        if at.unhealthy_pods or not at.ready:
+            return None  # There is nothing to connect to.
+        if back is not None and message.kind == "connection-gone":
+            if message.at is not None and message.at < back + 30 * SECOND:
+                return None  # It said so while the server was away.
+            assessment.supports(0.6, f"{name} is ready for {human_duration(case.now - back)}", f"{name} status", back)
+        else:
+            assessment.supports(0.4, f"{name} is ready", f"{name} status")
+    what = "has stopped trying to connect" if message.kind == "gave-up" else "still uses a connection that was closed"
+    is_back = f", though {name} is ready" if server is not None else ""
+    advice = Fix(
+        f"Restart {case.name}, not {name}: it does not connect again by itself. Its developers should let it reconnect",
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+    )
+    return assessment.finding(
+        f"{case.label} {what}{is_back}: {message.text[:300]}", objects=[case.label, *problem.labels], advice=advice
+    )
+
+
+LIMIT = lazy_regex(r"max.*(conn|clients)|maxclients", re.I)
+CONNECTIONS = lazy_regex(r"\b(?:connections?|slots?|clients|sessions?)\b", re.I)
+SHARED = 0.9
+"""The part of a server's connections that its callers may share: the rest is for its administrators and for updates."""
+POOL = lazy_regex(r"pool|max.*conn|connection.*limit", re.I)
+
+
+@cause(
+    "connections-exhausted",
+    "A server has no connection left for it",
+    needs=("pods", "services", "configmaps"),
+    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "server-unavailable", "login-refused"),
+)
+def connections_exhausted(case: Case) -> Hypothesis | None:
+    """A server takes no further connection, because its clients hold all that it allows."""
+    problem = logged(case, "too-many-connections")
+    if problem is None:
+        return _of_server(case) or _by_numbers(case)
+    assessment = assess(case, problem)
+    call = called_server(case, problem.message)
+    server = server_behind(case, call)
+    if call is None or server is None:
+        servers = possible_servers(case, problem.message)
+        who = label_of(servers[0]) if len(servers) == 1 else problem.message.phrase.software
+        if is_named_after(case.name, problem.message.phrase.servers):
+            who = case.label  # It is the server itself that says so.
+        sentence = f"{state_of_pods(problem)}: {who} takes no further connections"
+        scaled = _scaled_up(case, case.obj)
+        if scaled is not None:
+            assessment.supports(0.2, *scaled)
+            sentence += f"; {scaled[0]}"
+        objects = [*([who] if len(servers) == 1 else []), *problem.labels, case.label]
+        sentence += f": {problem.message.text}"
+        title = "" if who == GENERAL else f"{who} has no connection left"
+        return assessment.finding(sentence, title=title, objects=objects, advice=_advice(case, None, []))
+    limit, who = _number(case, server, LIMIT), label_of(server)
+    if limit is not None:
+        assessment.supports(0.4, f"{limit.place} of {limit.holder} sets {limit.key} to {limit.value}", limit.holder)
+    holders = _holders(case, call)
+    for text, size, place in holders:
+        assessment.supports(0.2 if size else 0.1, text, place)
+    wanted = ", ".join(text for text, _, _ in holders[:3])
+    sentence = (
+        f"{who} takes no more than {limit.value} connections"
+        if limit is not None
+        else f"{who} takes no further connections"
+    )
+    sentence = f"{state_of_pods(problem)}: {sentence}{f'; {wanted}' if wanted else ''}"
+    return assessment.finding(
+        sentence,
+        objects=[who, *problem.labels, case.label],
+        advice=_advice(case, limit, callers_of(case.evidence, call.service or {})),
+    )
+
+
+def _of_server(case: Case) -> Hypothesis | None:
+    """Find it in the log of the server: its clients may only notice that their connections are closed."""
+    refusals = [
+        c
+        for c in complaints_of(case.evidence, case.obj)
+        if c.message.kind == "too-many-connections" and c.message.count >= MANY and c.message.lines_after <= STILL
+        if runs(case.obj, c.message.phrase.servers) and not has_ended(c.message, case.now)
+    ]
+    callers = (
+        [c for s in case.services for c in callers_of(case.evidence, s) if c[0] is not case.obj] if refusals else []
+    )
+    if not refusals or any(logged(Case(case.evidence, w), "too-many-connections") for w, _ in callers):
+        return None  # The diagnosis of that client says it.
+    assessment = Assessment().supports(
+        0.8, f"{refusals[0].text} ({refusals[0].message.count} times)", refusals[0].where, refusals[0].message.since
+    )
+    limit = _number(case, case.obj, LIMIT)
+    sentence = f"{case.label} takes no {f'more than {limit.value}' if limit is not None else 'further'} connections, and turns clients away"
+    if callers:
+        sentence += f"; {', '.join(text for text, _, _ in _holders(case, callers[0][1])[:3])}"
+    return assessment.finding(sentence, objects=[case.label], advice=_advice(case, limit, callers))
+
+
+def _by_numbers(case: Case) -> Hypothesis | None:
+    """Find it where the words are unknown: an error speaks of connections, and the pools together want more than the server takes."""
+    for call in (c for c in calls_of(case.evidence, case.obj) if c.service is not None):
+        server = server_behind(case, call)
+        limit = _number(case, server, LIMIT) if server is not None and server is not case.obj else None
+        holders = _holders(case, call) if limit is not None and not logged_problems(case) else []
+        if server is None or limit is None or sum(size for _, size, _ in holders) <= int(limit.value):
+            continue
+        if (error := repeated_error(case.evidence, case.obj, CONNECTIONS.search)) is not None:
+            wanted = f"{label_of(server)} takes no more than {limit.value} connections; {', '.join(text for text, _, _ in holders[:3])}"
+            assessment = (
+                Assessment()
+                .supports(0.5, wanted, limit.holder)
+                .supports(0.5, error.text, error.where, error.message.since)
+            )
+            advice = _advice(case, limit, callers_of(case.evidence, call.service or {}))
+            return assessment.finding(wanted, objects=[label_of(server), case.label], advice=advice)
+    return None
+
+
+def _holders(case: Case, call: Call) -> list[tuple[str, int, str]]:
+    """Return who calls the same server, with the size of its pools, the largest first: (text, connections, where)."""
+    out = []
+    for workload, _ in callers_of(case.evidence, call.service or {}):
+        if call.service is not None and workload in servers_of(case.evidence, call.service):
+            continue  # Its own settings name its address, too.
+        pods, pool = desired_pods(workload), _number(case, workload, POOL)
+        if pods:
+            if scaled := _scaled_up(case, workload):
+                out.append((scaled[0], pods, scaled[1]))
+            each = f" want up to {pool.value} connections each ({pool.key})" if pool is not None else " call it"
+            size = pods * int(pool.value) if pool is not None else 0
+            out.append((f"{plural(pods, 'pod')} of {label_of(workload)}{each}", size, label_of(workload)))
+    return sorted(out, key=lambda h: -h[1])
+
+
+def _scaled_up(case: Case, workload: Obj) -> tuple[str, str] | None:
+    """Say that the number of pods was raised, and where that is seen; None if it was not."""
+    for scaler in case.evidence.list(AUTOSCALERS, workload["metadata"].get("namespace", "")):
+        pods, least = desired_pods(workload), int(scaler["spec"].get("minReplicas") or 1)
+        if target_of(scaler) == (workload["kind"], workload["metadata"]["name"]) and pods > least:
+            name = scaler["metadata"]["name"]
+            text = (
+                f"autoscaler {name} has raised {label_of(workload)} to {plural(pods, 'pod')} (its minimum is {least})"
+            )
+            return text, f"HorizontalPodAutoscaler/{name}"
+    if scaled := scaled_up(Case(case.evidence, workload)):
+        ago = human_duration(case.now - scaled[2])
+        return f"{label_of(workload)} was scaled up from {scaled[0]} to {scaled[1]} pods {ago} ago", label_of(workload)
+    return None
+
+
+def _number(case: Case, workload: Obj, name: re.Pattern[str]) -> Setting | None:
+    """Return the setting of this name that is a number. PostgreSQL takes -c max_connections=20."""
+    for setting in settings_of(case.evidence, workload):
+        if name.search(setting.key) and setting.value.isdecimal():
+            return setting
+        # Of a URL only the parameter: a password may stand before it.
+        for key, value in re.findall(r"(?:^|[?&; ])-*([\w.-]+)=(\d+)(?=$|[&; ])", setting.value):
+            if name.search(key):
+                return Setting(key, value, setting.holder, setting.place)
+    return None
+
+
+def _advice(case: Case, limit: Setting | None, callers: list[tuple[Obj, Call]]) -> Fix:
+    """Advise to share the connections among the pods of all callers, if the size of the own pool is a variable."""
+    pool, pods = _number(case, case.obj, POOL), sum(desired_pods(workload) for workload, _ in callers)
+    commands = []
+    if limit is not None and pool is not None and pool.container and pods:
+        share = max(1, int(int(limit.value) * SHARED) // pods)
+        if share < int(pool.value):
+            commands.append(set_env(case.obj, pool.container, {pool.key: str(share)}))
+    return Fix(
+        "Let each pod open fewer connections, run fewer pods (with an autoscaler: lower its maxReplicas), or put a pooler between them; or let the server take more, if its "
+        "memory suffices for that",
+        tuple(commands),
+        "a server that takes more connections has to be restarted, which ends the present ones",
+    )
+
+
+@cause(
+    "connections-leaked",
+    "It does not give back its connections",
+    needs=("pods",),
+    explains=(
+        "logged-error",
+        "requests-fail",
+        "service-degraded",
+        "not-ready",
+        "readiness-probe-wrong",
+        "liveness-probe-wrong",
+        "connections-exhausted",
+    ),
+)
+def connections_leaked(case: Case) -> Hypothesis | None:
+    """An application takes connections from its pool and does not give them back, until none is left."""
+    # The pool is empty, and its guard has seen who keeps the connections: however long ago, they are still gone.
+    problem = logged(case, "pool-empty", "too-many-connections")
+    if problem is None:
+        return None
+    found = messages_of(case.evidence, problem.first.pod, problem.container)
+    leak = next((m for m in found if m.kind == "leak"), None)
+    if leak is None:
+        return None
+    assessment = assess(case, problem)
+    assessment.supports(0.6, f"its log says {leak.count} times: {leak.text[:200]}", problem.where, leak.at)
+    place = own_frame(log_of(case.evidence, problem.first.pod, problem.container), leak.text)
+    if place:
+        assessment.supports(0.4, f"the stack trace leads to {place}", problem.where)
+    advice = Fix(
+        f"Close the connections {f'in {place}' if place else 'where the stack trace of the leak says'}, whatever happens there. Until then a restart "
+        "gives them back; a larger pool only delays it",
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+    )
+    sentence = f"{case.label} has no connection left in its pool, because {place or 'it'} does not give them back"
+    return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
+
+
+LOAD = lazy_regex(
+    r"users|clients|concurren|rate\b|rps|qps|threads|workers|connections|vus\b|requests|parallel|load|spawn|producers",
+    re.I,
+)
+"""Settings that say how much a client does at once."""
+STRAINED = ("too-many-files", "too-many-connections", "pool-empty", "too-many-requests", "out-of-memory")
+MORE = 4
+"""A client that does so many times as much counts."""
+SOON = 2 * HOUR
+DEPTH = 3
+"""How many calls the server may be away."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rise:
+    """What makes a client send more, since when, where that is seen, and the command that takes it back."""
+
+    since: Instant
+    what: str
+    where: str
+    undo: Patch
+
+
+@cause(
+    "client-floods",
+    "A client floods its server with requests",
+    needs=("pods", "services", "events", "replicasets.apps"),
+    explains=(
+        *APPLICATION_FAILS,
+        "liveness-probe-wrong",
+        "readiness-probe-wrong",
+        "crash-signal",
+        "crash-out-of-memory",
+        "cpu-limit-low",
+        "connections-exhausted",
+        "requests-fail",
+        "server-unavailable",
+        "service-degraded",
+        "limit-reached",
+    ),
+)
+def client_floods(case: Case) -> Hypothesis | None:
+    """A client sends its server far more requests than before, since it was changed or scaled up, and the server no longer keeps up."""
+    # Find it at the client, and at the server that suffers.
+    if case.kind not in ROLLED_OUT:
+        return None
+    if (rise := _rise(case)) is not None:
+        for server in _servers(case):
+            if (strain := _strain(server, rise.since)) is not None:
+                return _finding(case, server, rise, strain, is_client=True)
+    if not case.unhealthy_pods and logged(case, *STRAINED) is None:
+        return None
+    for client in _clients(case):
+        rise = _rise(client)
+        if rise is not None and (strain := _strain(case, rise.since)) is not None:
+            return _finding(client, case, rise, strain, is_client=False)
+    return None
+
+
+def _servers(client: Case) -> Iterator[Case]:
+    """Yield the servers of a client, and then those behind them: the one that does not keep up may be further back."""
+    return _along(client, lambda c: [w for s in _called(c) for w in servers_of(c.evidence, s)])
+
+
+def _called(client: Case) -> list[Obj]:
+    return [c.service for c in calls_of(client.evidence, client.obj) if c.service is not None]
+
+
+def _clients(server: Case) -> Iterator[Case]:
+    """Yield the clients of a server, and then those of its clients."""
+    return _along(server, lambda c: [w for s in c.services for w, _ in callers_of(c.evidence, s)])
+
+
+def _along(case: Case, step: Callable[[Case], list[Obj]]) -> Iterator[Case]:
+    seen, now = {case.obj["metadata"]["uid"]}, [case]
+    for _ in range(DEPTH):
+        found = {w["metadata"]["uid"]: w for c in now for w in step(c) if w["kind"] in ROLLED_OUT}
+        now = [Case(case.evidence, w) for uid, w in found.items() if uid not in seen]
+        seen |= found.keys()
+        yield from now
+
+
+def _rise(client: Case) -> Rise | None:
+    """Return what lets a client do many times as much since its last change; None if nothing does."""
+    revision = newest(client)
+    since = instant(revision.obj["metadata"].get("creationTimestamp")) if revision is not None else None
+    for change in latest_changes(client):
+        old, new = _client_floods_number(change.old), _client_floods_number(change.new)
+        if revision is not None and since is not None and LOAD.search(change.what) and old and new >= MORE * old:
+            undo = undo_patch(client, client.revisions[-2])
+            return Rise(since, f"revision {revision.number} {change.text}", f"revisions of {client.label}", undo)
+    scaled = scaled_up(client)
+    if scaled is None or scaled[1] < MORE * scaled[0]:
+        return None
+    few, many, at = scaled
+    undo = scale(client.ref, few)
+    return Rise(at, f"it was scaled up from {few} to {many} pods", client.label, undo)
+
+
+def _client_floods_number(text: str) -> float:
+    return float(text) if re.fullmatch(r"\d+(\.\d+)?", text) else 0.0
+
+
+def _strain(server: Case, since: Instant) -> str | None:
+    """Return how a server shows, since then, that it does not keep up: probes that time out, or limits that it has reached."""
+    for pod in server.unhealthy_pods:
+        slow = [
+            e
+            for e in server.events_of(pod.pod, "Unhealthy")
+            if "deadline exceeded" in e.message or "timeout" in e.message
+        ]
+        if slow and since - MINUTE <= slow[0].first <= since + SOON:
+            return f"{pod.name} no longer answers its probes in time"
+    problem = logged(server, *STRAINED)
+    first = problem.message.first_at if problem is not None else None
+    if problem is None or first is None or not since - MINUTE <= first <= since + SOON:
+        return None
+    return f"{problem.first.name} says: {problem.message.text[:200]}"
+
+
+def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: bool) -> Hypothesis | None:
+    assessment = Assessment().supports(0.7, rise.what, rise.where, rise.since)
+    assessment.supports(0.6, f"since then {strain}", server.label)
+    ago = human_duration(server.now - rise.since)
+    advice = Fix(
+        f"Let {client.name} do less again, or stop it if it is a test. If it is to stay so, give {server.name} more replicas first",
+        (rise.undo,),
+    )
+    return assessment.finding(
+        f"{client.label} floods {server.label}: {rise.what} {ago} ago, and since then {strain}",
+        objects=[client.label, server.label, *(p.label for p in server.pods)],
+        since=rise.since,
+        advice=advice,
+        caused_by=None if is_client else ObjectRef.of(client.obj),
+    )
+
+
+@cause(
+    "client-version-wrong",
+    "A program does not fit the version of its server",
+    needs=("pods",),
+    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "job-failed", "cronjob-runs-fail", "init-stuck"),
+)
+def client_version_wrong(case: Case) -> Hypothesis | None:
+    """A client program, such as that of a backup, does not fit the version of the server that it uses."""
+    problem = logged(case, "other-release")
+    if problem is None:
+        return None
+    assessment, image = assess(case, problem), str(problem.spec.get("image") or "its image")
+    server, version, expected = server_of(case, problem.message), problem.named("version"), problem.named("expected")
+    who = label_of(server) if server is not None else problem.message.phrase.software
+    has = f"{image} has {version}" if version else f"the programs of {image} have another version"
+    is_ = f"{who} is {expected}" if expected else f"they do not fit {who}"
+    owner = controller_of(case.obj) or {}
+    commands: list[Step] = [log_command(case, problem)]
+    maker = case.label
+    if owner.get("kind") == "CronJob":
+        # A Job cannot change its image: the next one has that of its CronJob.
+        name, maker = owner["name"], f"CronJob/{owner['name']}"
+        cron_job, image = case.ref_to("CronJob", name), placeholder("image with programs of that version")
+        commands += [
+            patch_pod_spec(cron_job, containers=[{"name": problem.container, "image": image}]),
+            run_now(cron_job, f"{name}-again"),
+        ]
+    advice = advice_of(problem, "Run it from an image whose client programs fit the version of the server", *commands)
+    return assessment.finding(
+        sentence_of(problem, f"{state_of_pods(problem)}: {has}, and {is_}: {problem.message.text}"),
+        title=title_of(problem),
+        objects=[*problem.labels, case.label, maker, *([label_of(server)] if server is not None else [])],
+        advice=advice,
+    )
+
+
+KIND = "too-many-requests"
+_WORDS = lazy_regex(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
+"""The words of namespaceRPS, max_requests and API-RATE."""
+_LIMITS = frozenset(("rps", "qps", "rate", "limit", "limits", "limiter", "burst", "throttle", "quota", "requests"))
+_ANY = _LIMITS | {"max", "value", "per", "second", "exceeded", "error", "server", "too", "many", "config", "global"}
+"""Words that say nothing of what is limited."""
+_ABOUT = lazy_regex(r".{0,40}\b(?:limit|too many|throttl).{0,40}", re.I)
+_NUMBER = lazy_regex(r"(\d+(?:\.\d+)?)(?:\s*(?:r?/s|/sec|rps|qps))?$")
+
+
+@cause(
+    "rate-limited",
+    "A server refuses requests, as its settings allow only so many",
+    needs=("pods", "services", "configmaps"),
+    explains=(*APPLICATION_FAILS, "server-unavailable", "requests-fail", "service-degraded"),
+)
+def rate_limited(case: Case) -> Hypothesis | None:
+    """A server of the cluster refuses requests, because its own settings allow only so many."""
+    # Find it at the server, and at the clients that are refused.
+    if (problem := logged(case, KIND)) is not None:
+        for server in _rate_limited_servers(case):
+            if (limit := _limit(case, server, problem.message)) is not None:
+                return _rate_limited_finding(case, Case(case.evidence, server), problem, limit, at_client=True)
+    for client, complaint in troubled_callers(case, KIND):
+        if (limit := _limit(case, case.obj, complaint.message)) is not None:
+            return _rate_limited_finding(client, case, complaint, limit, at_client=False)
+    return None
+
+
+def _rate_limited_servers(client: Case) -> Iterator[Obj]:
+    for call in calls_of(client.evidence, client.obj):
+        for server in servers_of(client.evidence, call.service) if call.service is not None else ():
+            if server is not client.obj:
+                yield server
+
+
+def _limit(case: Case, server: Obj, message: LogMessage) -> Setting | None:
+    """Return the lowest limit among a server's settings that is about what the message names, such as a namespace."""
+    place = _ABOUT.search(message.text)
+    named = _words(place[0] if place is not None else message.text[:80]) - _ANY
+    found = []
+    for setting in settings_of(case.evidence, server):
+        words, number = _words(setting.key), _NUMBER.match(setting.value)
+        if number is not None and words & _LIMITS and words & named:
+            found.append((-len(words & named), float(number[1]), setting))
+    return min(found, key=lambda f: f[:2])[2] if found else None
+
+
+def _words(text: str) -> frozenset[str]:
+    return frozenset(w.lower() for w in _WORDS.findall(text))
+
+
+def _rate_limited_finding(
+    client: Case, server: Case, problem: LoggedProblem, limit: Setting, *, at_client: bool
+) -> Hypothesis | None:
+    key = re.sub(r"\.value$", "", limit.key)
+    place = f"{key} in {limit.place} of {limit.holder}" if key != limit.place else f"{key} of {limit.holder}"
+    assessment = assess_complaint(problem).supports(0.6, f"{place} is {limit.value}", limit.holder)
+    sentence = f"{server.label} refuses requests of {client.label}: {place} allows only {limit.value}: {problem.message.text[:300]}"
+    kind, _, name = limit.holder.partition("/")
+    command = get(kind.lower(), name, n=server.namespace, o="yaml")
+    advice = Fix(
+        f"Raise {place}, unless it is meant to protect the server: then let its clients ask less often",
+        (command,),
+        "a server that does not read its files again by itself has to be restarted then",
+    )
+    return assessment.finding(
+        sentence,
+        objects=[limit.holder, server.label, client.label, *problem.labels],
+        advice=advice,
+        caused_by=ObjectRef.of(server.obj) if at_client else None,
+    )
+
+
+LIMITS = {
+    "client intended to send too large body": ("proxy-body-size", "requests", "100m"),
+    "upstream sent too big header": ("proxy-buffer-size", "headers of answers", "16k"),
+}
+"""What nginx logs, the annotation with the limit, what is too large, and a usual value."""
+HOST = lazy_regex(r'\bhost: "([^":]+)|\bserver: ([\w.-]+)')
+SIZE = lazy_regex(r"body: (\d+) bytes")
+TIMES = 3
+"""A single one may be somebody's mistake."""
+DEFAULT = 1_000_000
+"""Bytes that nginx takes if nothing is set, about."""
+
+
+@cause(
+    "request-too-large", "Requests are larger than the Ingress allows", needs=("ingresses.networking.k8s.io", "pods")
+)
+def request_too_large(case: Case) -> Hypothesis | None:
+    """An ingress controller refuses requests of an Ingress, because they or the answers are larger than it allows."""
+    if case.kind != "Ingress":
+        return None
+    hosts = {str(rule.get("host") or "") for rule in case.spec.get("rules") or ()} - {""}
+    for message, (annotation, what, usual) in LIMITS.items():
+        found = [entry for host in sorted(hosts) for entry in _refused(case.evidence).get((message, host), ())]
+        if len(found) < TIMES:
+            continue
+        where, last = found[-1]
+        times = plural(len(found), "time")
+        assessment = Assessment().supports(
+            0.85, f"the ingress controller says: {last.text[:300]} ({times})", where, last.at
+        )
+        notes = case.obj["metadata"].get("annotations") or {}
+        limit = next((str(v) for k, v in notes.items() if k.endswith(f"/{annotation}")), "")
+        if limit:
+            assessment.contradicts(
+                0.4, f"somebody has set the limit to {limit}: it may be meant so", f"{case.label} metadata.annotations"
+            )
+        sizes = [int(m[1]) for _, line in found if (m := SIZE.search(line.text))]
+        largest = f", the largest of {max(sizes) / DEFAULT:.0f} MB" if sizes else ""
+        given = (
+            f"its limit is {limit}"
+            if limit
+            else f"it has no annotation {annotation}, so the controller's default holds"
+        )
+        sentence = (
+            f"the ingress controller refuses {what} of {', '.join(sorted(hosts))} that are too large{largest}: {given}"
+        )
+        size = f"{-(-max(sizes) * 2 // DEFAULT)}m" if sizes else usual
+        advice = Fix(
+            f"Raise {annotation} of {case.label} to what the application itself allows",
+            (set_annotations(case.ref, {f"nginx.ingress.kubernetes.io/{annotation}": size}),),
+        )
+        return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return None
+
+
+def _refused(evidence: Evidence) -> Mapping[tuple[str, str], list[tuple[str, LogLine]]]:
+    """Return the lines of all ingress controllers that say so, by message and host, each with its log."""
+    if "too large requests" not in evidence.cache:
+        found: dict[tuple[str, str], list[tuple[str, LogLine]]] = {}
+        for pod in evidence.list("pods"):
+            for container in pod["spec"].get("containers") or ():
+                is_proxy = "ingress" in f"{pod['metadata']['name']} {container.get('image')}"
+                if not is_proxy or not may_say(evidence, pod, container["name"], LIMITS):
+                    continue
+                where = f"log of Pod/{pod['metadata']['name']} ({container['name']})"
+                for line in log_of(evidence, pod, container["name"]):
+                    message, host = next((m for m in LIMITS if m in line.text), ""), HOST.search(line.text)
+                    if message and host:
+                        found.setdefault((message, host[1] or host[2]), []).append((where, line))
+        evidence.cache["too large requests"] = found
+    refused: dict[tuple[str, str], list[tuple[str, LogLine]]] = evidence.cache["too large requests"]
+    return refused

@@ -1,0 +1,699 @@
+"""Causes for which an eviction or a deletion does not finish."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from quorate.checks.finalizers import BUILT_IN, Keeper, advice_for, keeper_of, remaining_resources
+from quorate.checks.mistakes import ALWAYS_ALLOW, ONE_UNAVAILABLE, leave_out
+from quorate.diagnose.api_services import API_SERVICES, api_service
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import cause
+from quorate.diagnose.concerned import concerned_objects
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.log_advice import meaning_of
+from quorate.diagnose.node_states import node_states
+from quorate.diagnose.symptoms import overdue
+from quorate.kube import Obj
+from quorate.kube.budgets import Budget
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import condition, grace_period
+from quorate.kube.times import human_duration
+from quorate.model.command import Command, describe, get, grep, logs
+from quorate.model.events import REFUSED, Event, instant
+from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
+from quorate.model.pod_state import state_of
+from quorate.model.unseen import is_from_text
+from quorate.model.wording import plural, verb
+
+REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
+
+
+@cause(
+    "budget-blocks", "A disruption budget blocks every drain", needs=("poddisruptionbudgets.policy", "pods", "nodes")
+)
+def budget_blocks(case: Case) -> Hypothesis | None:
+    """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
+    if case.kind == "PodDisruptionBudget":
+        return _of_budget(case)
+    if case.kind == "PersistentVolumeClaim":
+        return None
+    blocked_pods = (
+        [p for p in case.pods if p.stage != "terminating" and _is_drained(case, p.node)] if case.budgets else []
+    )
+    for budget in case.budgets:
+        none_allowed = budget.allowed == 0
+        if not budget.never_allows and not (none_allowed and blocked_pods and case.unhealthy_pods):
+            continue
+        assessment = Assessment()
+        severity: Severity = "problem"
+        if budget.never_allows:
+            assessment.supports(
+                0.75, f"{budget.summary}: no pod may be evicted, even while all are ready", f"{budget.label} spec"
+            )
+            quorum = case.needed
+            if case.desired <= 1 and not blocked_pods:
+                severity = "notice"
+            if quorum is not None and budget.required > quorum:
+                assessment.supports(
+                    0.2, f"its quorum is {quorum}, and the budget requires {budget.required}", f"{budget.label} spec"
+                )
+        else:
+            assessment.supports(
+                0.5,
+                f"{budget.summary}, and only {case.ready} are ready: no pod may be evicted now",
+                f"{budget.label} status.disruptionsAllowed",
+            )
+            policy = budget.obj["spec"].get("unhealthyPodEvictionPolicy") or "IfHealthyBudget"
+            if policy == "IfHealthyBudget":
+                assessment.supports(
+                    0.3,
+                    "unhealthyPodEvictionPolicy is IfHealthyBudget: pods that are not ready may not be evicted either",
+                    f"{budget.label} spec",
+                )
+        if none_allowed and budget.never_allows:
+            assessment.supports(0.3, "it allows 0 disruptions", f"{budget.label} status.disruptionsAllowed")
+        if blocked_pods:
+            assessment.supports(
+                0.5,
+                f"{blocked_pods[0].node} {'is cordoned' if blocked_pods[0].node in node_states(case.evidence).cordoned else 'is being removed'}, and {names(blocked_pods)} cannot leave it",
+                f"Node/{blocked_pods[0].node} spec.unschedulable",
+            )
+        sentence = f"budget {budget.name} ({budget.summary}) allows no eviction of a pod of {case.label}" + (
+            f": the drain of {blocked_pods[0].node} waits for it"
+            if blocked_pods
+            else ": a drain of any of its nodes will hang"
+        )
+        advice = _advice(case, budget)
+        policy = budget.obj["spec"].get("unhealthyPodEvictionPolicy")
+        # A member of a StatefulSet may count for its group though it is not ready.
+        is_idle = case.kind == "Deployment" and blocked_pods and not any(p.is_healthy for p in blocked_pods)
+        if is_idle and policy != "AlwaysAllow":
+            sentence += f". With unhealthyPodEvictionPolicy: AlwaysAllow it would go on, as {names(blocked_pods)} {verb(blocked_pods, 'is')} not ready"
+            advice = _let_unready_go(case, budget)
+        return assessment.finding(
+            sentence,
+            objects=[budget.label, case.label, *(p.label for p in blocked_pods)],
+            severity=severity,
+            advice=advice,
+            waits_for=() if budget.never_allows else [p.label for p in case.unhealthy_pods],
+        )
+    return _of_eviction(case)
+
+
+def _is_drained(case: Case, name: str) -> bool:
+    """Whether a node is cordoned, or an autoscaler removes it: these taint it instead."""
+    node = case.evidence.get("nodes", "", name) or {"spec": {}}
+    return name in node_states(case.evidence).cordoned or any(
+        t.get("key") in REMOVED for t in node["spec"].get("taints") or ()
+    )
+
+
+def _of_eviction(case: Case) -> Hypothesis | None:
+    """Find the budget for which kubectl could not evict a pod, where a table shows neither its selector nor the pod's labels."""
+    refused = [(p, e) for p in case.pods for e in case.events_of(p.pod, REFUSED) if "disruption budget" in e.message]
+    found = case.evidence.list("poddisruptionbudgets.policy", case.namespace)
+    closed = [
+        b for b in found if (b.get("status") or {}).get("disruptionsAllowed") == 0 and not b["spec"].get("selector")
+    ]
+    if not refused or len(closed) != 1:
+        return None
+    (pod, event), (budget,) = refused[-1], closed
+    label, spec = f"PodDisruptionBudget/{budget['metadata']['name']}", budget["spec"]
+    given = next((f"{k} {spec[k]}" for k in ("minAvailable", "maxUnavailable") if k in spec), "")
+    family = re.compile(rf"{re.escape(re.sub(r'(-[a-z0-9]{8,10}-[a-z0-9]{5}|-[0-9]+)$', '', pod.name))}-")
+    others = [
+        state_of(p, case.now) for p in case.evidence.list("pods", case.namespace) if family.match(p["metadata"]["name"])
+    ]
+    unready = [p for p in others if p.stage != "ready"]
+    assessment = Assessment().supports(0.8, event.message, "the output of the command", event.last)
+    assessment.supports(0.6, f"it allows 0 disruptions ({given})", f"{label} status.disruptionsAllowed")
+    if not unready:
+        assessment.supports(0.3, f"all {len(others)} pods of its kind are ready", pod.label)
+    sentence = f"budget {budget['metadata']['name']} ({given}) does not allow the eviction of {pod.name}" + (
+        f", as {names(unready)} {'is' if len(unready) == 1 else 'are'} not ready"
+        if unready
+        else f", though all {len(others)} pods are ready: a drain of any of their nodes waits for ever"
+    )
+    change = Patch(case.ref_to("PodDisruptionBudget", budget["metadata"]["name"]), ONE_UNAVAILABLE)
+    advice = Fix(
+        f"Get {names(unready)} ready first: the budget then allows the eviction, and the drain goes on"
+        if unready
+        else "Let the budget allow one unavailable pod: the drain then goes on by itself",
+        (get("pods", n=case.namespace),) if unready else (change,),
+        "do not evict past the budget: it protects the other members",
+    )
+    return assessment.finding(sentence, objects=[label, pod.label], advice=advice)
+
+
+def _of_budget(case: Case) -> Hypothesis | None:
+    """Find what a budget does to the workloads that it protects. If their pods are not ready, the cause lies there."""
+    for obj in concerned_objects(case.evidence, case.obj):
+        protected = Case(case.evidence, obj)
+        finding = budget_blocks(protected)
+        if finding is not None and case.label in finding.objects:
+            by = ObjectRef(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
+            return replace(finding, suspect=by)
+    return None if case.evidence.was_read("pods", case.namespace) else _of_budget_alone(case)
+
+
+def _of_budget_alone(case: Case) -> Hypothesis | None:
+    """Assess a budget whose pods were not seen, by its own count."""
+    if case.status.get("disruptionsAllowed") != 0:
+        return None
+    given = next((f"{k} {case.spec[k]}" for k in ("minAvailable", "maxUnavailable") if k in case.spec), "")
+    assessment = Assessment().supports(0.8, "it allows 0 disruptions", f"{case.label} status.disruptionsAllowed")
+    advice = Fix(
+        "If all its pods are ready, run one more replica, or let it allow one unavailable pod (maxUnavailable: 1). Else get them ready first",
+        (get("pods", n=case.namespace), describe("pdb", case.name, n=case.namespace)),
+    )
+    sentence = f"budget {case.name}{f' ({given})' if given else ''} allows no eviction of a pod now, so a drain of their nodes waits"
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+def _let_unready_go(case: Case, budget: Budget) -> Fix:
+    first = (
+        "Let"
+        if budget.never_allows
+        else f"Get {names(case.unhealthy_pods)} ready: then the budget allows the next eviction. Or let"
+    )
+    return Fix(
+        f"{first} the budget allow the eviction of pods that are not ready (unhealthyPodEvictionPolicy: AlwaysAllow): they serve nobody, and the drain goes on",
+        (Patch(case.ref_to("PodDisruptionBudget", budget.name), ALWAYS_ALLOW),),
+        "keep the budget: it protects the pods when they are ready again",
+    )
+
+
+def _advice(case: Case, budget: Budget) -> Fix:
+    if not budget.never_allows:
+        unhealthy = names(case.unhealthy_pods)
+        if not case.ready and case.kind == "Deployment":
+            return _let_unready_go(case, budget)
+        return Fix(
+            f"Get {unhealthy} ready first: then the budget allows the next eviction, and the drain continues",
+            (get("pods", n=case.namespace),),
+            "a weaker budget would let the drain take another member down while one is missing",
+        )
+    return Fix(
+        "Run one more replica, or let the budget allow one unavailable pod"
+        if case.desired > 1
+        else "A single replica cannot be drained without an interruption: allow that (maxUnavailable: 1), or run more replicas",
+        (Patch(case.ref_to("PodDisruptionBudget", budget.name), ONE_UNAVAILABLE),),
+        "while one pod is down for maintenance, "
+        + ("the other has no majority" if case.needed == case.desired else "there is less room for another failure"),
+        (Remedy("budget", budget.label),),
+    )
+
+
+@cause(
+    "budgets-overlap",
+    "Two disruption budgets select the same pods",
+    needs=("poddisruptionbudgets.policy", "pods"),
+    explains=("budget-blocks",),
+)
+def budgets_overlap(case: Case) -> Hypothesis | None:
+    """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
+    overlapping = case.budgets
+    if len(overlapping) < 2 or case.kind == "PersistentVolumeClaim":
+        return None
+    budget_names = " and ".join(b.name for b in overlapping[:3])
+    assessment = Assessment().supports(
+        0.85, f"{budget_names} both select its pods", f"{overlapping[0].label} spec.selector"
+    )
+    sentence = (
+        f"budgets {budget_names} both select the pods of {case.label}: evictions (and so drains) fail with an error"
+    )
+    advice = _narrowing(case, overlapping) or _decision(case, overlapping)
+    return assessment.finding(sentence, objects=[b.label for b in overlapping], advice=advice)
+
+
+def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Fix | None:
+    """Take the pods out of a budget for many workloads, if they have one of their own that protects them."""
+    wide, own = sorted(overlapping[:2], key=lambda b: len(_selector(b).get("matchLabels") or {}))
+    labels, common = _selector(own).get("matchLabels") or {}, _selector(wide).get("matchLabels") or {}
+    further = {k: v for k, v in labels.items() if k not in common}
+    # With several further labels, or expressions, pods that have only some of them would be left without any budget.
+    if (
+        len(overlapping) > 2
+        or len(further) != 1
+        or _selector(own).get("matchExpressions")
+        or own.never_allows
+        or not own.required
+    ):
+        return None
+    ((key, value),) = further.items()
+    return Fix(
+        f"Let {wide.name} leave out the pods with {key}={value}: {own.name} goes on protecting them",
+        (Patch(case.ref_to("PodDisruptionBudget", wide.name), leave_out(wide.obj, key, [value])),),
+        f"{wide.name} then counts fewer pods: see that its minAvailable, if it has one, can still be met",
+    )
+
+
+def _selector(budget: Budget) -> dict[str, Any]:
+    return budget.obj["spec"].get("selector") or {}
+
+
+def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
+    """Which budget goes is not for the person on call to say: a chart or an operator brings it back."""
+    strongest = max(overlapping, key=lambda b: (not b.never_allows, b.required))
+    return Fix(
+        f"Whoever owns these budgets has to decide, where they are written, which one the pods keep. {strongest.name} protects them best",
+        (get("pdb", *(b.name for b in overlapping), n=case.namespace, o="yaml"),),
+        "a pod without any budget may be evicted together with its peers",
+    )
+
+
+RISK = "removing it by hand skips the clean-up: what the finalizer guards (an external volume, a registration) is left behind"
+
+
+@cause(
+    "finalizer-stuck",
+    "A finalizer keeps an object that should be gone",
+    needs=("pods",),
+    explains=("terminating-stuck", "controller-backlogged", "grace-period-running", "progress-deadline"),
+)
+def finalizer_stuck(case: Case) -> Hypothesis | None:
+    """An object should be gone, but a finalizer keeps it: the controller that set it has not removed it."""
+    return _pods(case) or _object(case)
+
+
+def _pods(case: Case) -> Hypothesis | None:
+    pods = [
+        p
+        for p in case.in_stage("terminating")
+        if p.pod["metadata"].get("finalizers") and (overdue(case, p) or _ended(p.pod))
+    ]
+    if not pods:
+        return None
+    pod = pods[0]
+    finalizers = pod.pod["metadata"]["finalizers"]
+    keeper = keeper_of(case.evidence, finalizers[0])
+    age = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    assessment = Assessment().supports(
+        0.85,
+        f"{names(pods)} {verb(pods, 'is')} Terminating{age}, with the finalizer(s) {', '.join(finalizers)}",
+        f"{pod.label} metadata.finalizers",
+        pod.since,
+    )
+    if _ended(pod.pod):
+        assessment.supports(
+            0.6, "its containers have ended, so only the finalizer keeps it", f"{pod.label} status.containerStatuses"
+        )
+    waits = f"; {case.label} creates no new {pod.name} meanwhile" if case.kind == "StatefulSet" else ""
+    sentence = (
+        f"{names(pods)} {verb(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
+    )
+    show = get("pod", pod.name, n=case.namespace, o="jsonpath={.metadata.finalizers}")
+    return _found(assessment, sentence, [p.label for p in pods], finalizers[0], keeper, show)
+
+
+def _object(case: Case) -> Hypothesis | None:
+    """Find an object without pods, such as a custom resource or a volume, whose deletion waits."""
+    meta, since = case.obj["metadata"], instant(case.obj["metadata"].get("deletionTimestamp"))
+    finalizers = [str(f) for f in meta.get("finalizers") or ()]
+    if since is None or not finalizers or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
+        return None
+    own = [f for f in finalizers if f not in BUILT_IN]
+    # Who pastes it has waited.
+    is_new = case.now - since < MINUTE
+    if (is_new and not is_from_text(case.obj)) or (not own and case.pods):
+        return None  # Its pods are still ending.
+    finalizer, age = (own or finalizers)[0], "a while" if is_new else human_duration(case.now - since)
+    keeper = keeper_of(case.evidence, finalizer)
+    assessment = Assessment().supports(
+        0.9,
+        f"it was deleted {age} ago, and has the finalizer(s) {', '.join(finalizers)}",
+        f"{case.label} metadata.finalizers",
+        since,
+    )
+    for event in [e for e in case.events_of(case.obj) if e.warning][-1:]:
+        assessment.supports(0.4, event.message, f"event on {case.label}", event.first)
+    sentence = f"{case.label} was deleted {age} ago and is kept by {finalizer}; {keeper.text}"
+    if case.kind == "CustomResourceDefinition":
+        return _kind_of_object(case, assessment, sentence, finalizer)
+    return _found(assessment, sentence, [case.label], finalizer, keeper, get(case.resource, n=case.namespace, o="yaml"))
+
+
+def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer: str) -> Hypothesis | None:
+    """Say what keeps a kind of object: mostly one that waits for the operator, which was removed first."""
+    summary = (
+        "List the objects of this kind that are left, with their finalizers. Start their operator again: it cleans up and lets them go, and "
+        "the kind with them. Only if it is gone for good, whoever knows what they guard may take the finalizers out of these objects, not out of the kind"
+    )
+    columns = "NAMESPACE:.metadata.namespace,NAME:.metadata.name,FINALIZERS:.metadata.finalizers"
+    advice = Fix(summary, (get(case.name, A=True, o=f"custom-columns={columns}"),), RISK)
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+def _found(
+    assessment: Assessment, sentence: str, objects: list[str], finalizer: str, keeper: Keeper, show: Command
+) -> Hypothesis | None:
+    summary, commands = advice_for(finalizer, keeper)
+    return assessment.finding(
+        sentence, objects=objects, advice=Fix(summary, (show, *commands), RISK), suspect=keeper.down
+    )
+
+
+def _ended(pod: dict[str, object]) -> bool:
+    status = pod.get("status")
+    if not isinstance(status, dict):
+        return False
+    if status.get("phase") in ("Succeeded", "Failed"):
+        return True
+    states = [s.get("state") or {} for s in status.get("containerStatuses") or ()]
+    return bool(states) and all("terminated" in s for s in states)
+
+
+@cause("grace-period-running", "A pod is shutting down within its grace period", needs=("pods",))
+def grace_period_running(case: Case) -> Hypothesis | None:
+    """Nothing is wrong: a pod is shutting down within its grace period."""
+    pods = [p for p in case.in_stage("terminating") if not overdue(case, p) and p.node not in case.unreachable_nodes]
+    if not pods or any(p.stage not in ("terminating", "ready", "succeeded") for p in case.pods):
+        return None
+    pod = pods[0]
+    grace = grace_period(pod.pod)
+    elapsed = case.now - (pod.since or case.now)
+    assessment = Assessment().supports(
+        0.85,
+        f"{names(pods)} {verb(pods, 'was')} asked to stop {human_duration(elapsed)} ago and {verb(pods, 'has')} {grace // SECOND} s to shut down",
+        f"{pod.label} metadata.deletionTimestamp",
+        pod.since,
+    )
+    sentence = (
+        f"{names(pods)} {verb(pods, 'is')} shutting down: {human_duration(elapsed)} of {grace // SECOND} s have passed"
+    )
+    advice = Fix(
+        "Wait. A preStop hook runs within the grace period, and a database needs the time to shut down cleanly"
+    )
+    return assessment.finding(sentence, objects=[p.label for p in pods], severity="progress", advice=advice)
+
+
+_GROUP_VERSION = lazy_regex(r"(?<![a-z0-9.-])([a-z0-9-]+(?:\.[a-z0-9-]+)+)/(v[0-9a-z]+)")
+_IN_INSTANCES = lazy_regex(r"([^\s,:]+) in \d+ resource instances")
+NAMESPACE_STUCK_RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
+
+
+@cause(
+    "namespace-stuck",
+    "A namespace is not deleted",
+    needs=("namespaces", "apiservices.apiregistration.k8s.io", "pods"),
+    explains=("finalizer-stuck",),
+)
+def namespace_stuck(case: Case) -> Hypothesis | None:
+    """A namespace that is being deleted does not go: a finalizer, an API group that is not served, or what is left in it keeps it."""
+    since = instant(case.obj["metadata"].get("deletionTimestamp"))
+    if case.kind == "Namespace" and since is None and case.status.get("phase") == "Terminating":
+        return _discovery(case, None) or _content(case) or _listed(case)
+    if case.kind != "Namespace" or since is None:
+        return None
+    return _ending(case) or (
+        _discovery(case, since) or _content(case) or _own(case, since)
+        if case.now - since >= MINUTE or case.evidence.text
+        else None
+    )
+
+
+def _listed(case: Case) -> Hypothesis | None:
+    """Judge a namespace of which only a table tells that it is being deleted: who pastes it has waited."""
+    assessment = Assessment().supports(0.6, "its status is Terminating", f"{case.label} status.phase")
+    assessment.missing("its conditions were not read: they say what keeps it")
+    advice = Fix(
+        "Its conditions name what is left in it, or an API group that does not answer. Correct that, and the namespace goes by itself",
+        (get("namespace", case.name, o="jsonpath={.status.conditions}"), get("apiservices") | grep("False")),
+        NAMESPACE_STUCK_RISK,
+    )
+    return assessment.finding(f"{case.label} is being deleted, and still there", objects=[case.label], advice=advice)
+
+
+def _true(case: Case, kind: str) -> str:
+    """Return the message of a condition that is True; "" if it is not."""
+    found = condition(case.obj, kind)
+    return str(found.get("message") or "") if found is not None and found.get("status") == "True" else ""
+
+
+def _ending(case: Case) -> Hypothesis | None:
+    """Find pods that are still within their grace period: the namespace goes when they have ended."""
+    pods = [p for p in case.evidence.list("pods", case.name) if p["metadata"].get("deletionTimestamp")]
+    ends = {p["metadata"]["name"]: instant(p["metadata"]["deletionTimestamp"]) or 0 for p in pods}
+    latest = max(ends, key=lambda n: ends[n], default="")
+    if not latest or ends[latest] < case.now:
+        return None
+    (pod,) = [p for p in pods if p["metadata"]["name"] == latest]
+    left, period = human_duration(ends[latest] - case.now), human_duration(grace_period(pod))
+    assessment = Assessment().supports(
+        0.85, f"{latest} has {left} left of its grace period of {period}", f"Pod/{latest} metadata.deletionTimestamp"
+    )
+    advice = Fix("Wait", (get("pods", n=case.name),), "a forced deletion may damage data that the pod still writes")
+    sentence = f"{case.label} is on its way: {latest} ends within its grace period, at most {left} from now"
+    return assessment.finding(
+        sentence, title="A namespace is being deleted", objects=[case.label], severity="progress", advice=advice
+    )
+
+
+def _discovery(case: Case, since: int | None) -> Hypothesis | None:
+    """Find API groups whose objects cannot be listed: the namespace controller cannot know what is left to delete."""
+    message = _true(case, "NamespaceDeletionDiscoveryFailure") or _true(
+        case, "NamespaceDeletionGroupVersionParsingFailure"
+    )
+    if not message:
+        return None
+    groups = dict.fromkeys(f"{version}.{group}" for group, version in _GROUP_VERSION.findall(message))
+    down = [s.name for s in map(api_service, case.evidence.list(API_SERVICES)) if not s.is_available]
+    names = [n for n in groups if n in down] or down or [*groups]
+    assessment = Assessment().supports(
+        0.93, message, f"{case.label} condition NamespaceDeletionDiscoveryFailure", since
+    )
+    what = f"APIService {names[0]} is not available" if names else "an API group cannot be discovered"
+    advice = Fix(
+        "Bring the server of this API group back, or delete its APIService if it is gone for good: the namespace then goes by itself",
+        (describe("apiservice", names[0]) if names else get("apiservices"),),
+        NAMESPACE_STUCK_RISK,
+    )
+    sentence = f"{case.label} is not deleted: {what}, so what is left in the namespace cannot be listed"
+    by = ObjectRef("APIService", "", names[0]) if names else None
+    return assessment.finding(
+        sentence, objects=[case.label, *(f"APIService/{n}" for n in names)], advice=advice, suspect=by
+    )
+
+
+def _content(case: Case) -> Hypothesis | None:
+    """Find objects that their own finalizers keep, or that cannot be deleted."""
+    message, failure = _true(case, "NamespaceFinalizersRemaining"), _true(case, "NamespaceDeletionContentFailure")
+    held = [o for o in _objects(case) if o["metadata"].get("finalizers") and o["metadata"].get("deletionTimestamp")]
+    finalizers = dict.fromkeys(
+        [*_IN_INSTANCES.findall(message), *(f for o in held for f in o["metadata"]["finalizers"])]
+    )
+    if not finalizers:
+        if not failure:
+            return None
+        assessment = Assessment().supports(0.85, failure, f"{case.label} condition NamespaceDeletionContentFailure")
+        advice = Fix(
+            "Remove the reason for the failure, such as a webhook whose server is gone",
+            (get("namespace", case.name, o="yaml"),),
+            NAMESPACE_STUCK_RISK,
+        )
+        hooks = [
+            f"{c['kind']}/{c['metadata']['name']}"
+            for kind in ("validating", "mutating")
+            for c in case.evidence.list(f"{kind}webhookconfigurations.admissionregistration.k8s.io")
+            if any(f'webhook "{w.get("name")}"' in failure for w in c.get("webhooks") or ())
+        ]
+        if hooks:
+            summary = f"Bring the server of {hooks[0]} back. If it was removed for good, its owner deletes that configuration, too"
+            advice = Fix(summary, (get(hooks[0].lower(), o="yaml"),), NAMESPACE_STUCK_RISK)
+        return assessment.finding(
+            f"{case.label} is not deleted: its content cannot be: {failure}",
+            objects=[*hooks, case.label],
+            advice=advice,
+        )
+    finalizer = next(iter(finalizers))
+    labels = [f"{o['kind']}/{o['metadata']['name']}" for o in held if finalizer in o["metadata"]["finalizers"]]
+    keeper = keeper_of(case.evidence, finalizer)
+    assessment = Assessment()
+    if message:
+        assessment.supports(0.85, message, f"{case.label} condition NamespaceFinalizersRemaining")
+    for obj in held[:2]:
+        label = f"{obj['kind']}/{obj['metadata']['name']}"
+        assessment.supports(
+            0.8,
+            f"{label} has the finalizer(s) {', '.join(obj['metadata']['finalizers'])}",
+            f"{label} metadata.finalizers",
+        )
+    summary, commands = advice_for(finalizer, keeper)
+    state = keeper.text
+    if keeper.down is None and (failed := _failed_clean_up(case, held)) is not None:
+        assessment.supports(0.5, failed.message, "event", failed.last)
+        state = f"its controller fails to clean up: {failed.message}"
+        summary, commands = (
+            "Remove the reason that its controller names: it then cleans up, and removes the finalizer",
+            (),
+        )
+    else:
+        assessment.supports(0.1, keeper.text)
+    what = f"{labels[0]}{f' and {len(labels) - 1} more' if len(labels) > 1 else ''}" if labels else "something in it"
+    left = _true(case, "NamespaceContentRemaining")
+    show = (
+        get(",".join(remaining_resources(case.obj)) or "all", n=case.name)
+        if left
+        else get("namespace", case.name, o="yaml")
+    )
+    sentence = f"{case.label} is not deleted: finalizer {finalizer} keeps {what}; {state}"
+    return assessment.finding(
+        sentence,
+        objects=[case.label, *labels],
+        advice=Fix(summary, (show, *commands), NAMESPACE_STUCK_RISK),
+        suspect=keeper.down,
+    )
+
+
+def _failed_clean_up(case: Case, held: list[Obj]) -> Event | None:
+    """Return the last warning about an object since its deletion: its controller is there, and says why it does not let go."""
+    events = [
+        e
+        for o in held
+        for e in case.events_of(o)
+        if e.type == "Warning" and e.last >= (instant(o["metadata"]["deletionTimestamp"]) or 0)
+    ]
+    return max(events, key=lambda e: e.last, default=None)
+
+
+def _own(case: Case, since: int) -> Hypothesis | None:
+    """Find finalizers of the namespace itself. Kubernetes removes only its own."""
+    meta, age = case.obj["metadata"], human_duration(case.now - since)
+    own = [f for f in (*(case.spec.get("finalizers") or ()), *(meta.get("finalizers") or ())) if f != "kubernetes"]
+    if not own:
+        if case.status.get("conditions") or case.now - since < 5 * MINUTE:
+            return None
+        assessment = Assessment().supports(
+            0.6,
+            f"it has been Terminating for {age}, and its controller has reported nothing",
+            f"{case.label} status",
+            since,
+        )
+        advice = Fix(
+            "See whether the controller manager works: it deletes what is in a namespace",
+            (
+                get("lease", "kube-controller-manager", n="kube-system"),
+                get("pods", n="kube-system", l="component=kube-controller-manager"),
+            ),
+            NAMESPACE_STUCK_RISK,
+        )
+        return assessment.finding(
+            f"{case.label} is not processed by the controller manager", objects=[case.label], advice=advice
+        )
+    field = "spec.finalizers" if own[0] in (case.spec.get("finalizers") or ()) else "metadata.finalizers"
+    keeper = keeper_of(case.evidence, own[0])
+    assessment = Assessment().supports(
+        0.9, f"{field} has {', '.join(own)}, {age} after the deletion", f"{case.label} {field}", since
+    )
+    if _removed(case):
+        assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
+    assessment.supports(0.1, keeper.text)
+    summary, commands = advice_for(own[0], keeper)
+    advice = Fix(summary, (get("namespace", case.name, o="yaml"), *commands), NAMESPACE_STUCK_RISK)
+    sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
+    by = keeper.down
+    return assessment.finding(sentence, objects=[case.label], advice=advice, suspect=by)
+
+
+def _removed(case: Case) -> bool:
+    found = condition(case.obj, "NamespaceContentRemaining")
+    return found is not None and found.get("status") == "False"
+
+
+def _objects(case: Case) -> list[Obj]:
+    """Return all objects that were read of the namespace."""
+    return [
+        o
+        for resource in [*case.evidence.objects.resources()]
+        for o in case.evidence.list(resource, case.name)
+        if resource != "events"
+    ]
+
+
+LONG_HOOK = 20 * MINUTE
+"""Hooks that hand over a role or drain connections are done by then. Operators allow days for those that wait for their group."""
+
+
+@cause(
+    "terminating-stuck",
+    "A pod does not terminate",
+    needs=("pods", "nodes", "events"),
+    explains=("controller-backlogged", "grace-period-running", "progress-deadline"),
+)
+def terminating_stuck(case: Case) -> Hypothesis | None:
+    """A pod still exists after its grace period although its node answers: the kubelet cannot stop it. Or its preStop hook does not end."""
+    pods = [p for p in case.in_stage("terminating") if overdue(case, p) and not p.pod["metadata"].get("finalizers")]
+    pods = [p for p in pods if p.since is not None]  # a table does not tell since when
+    if not pods:
+        return _held_by_hook(case)
+    pod = pods[0]
+    age = human_duration(case.now - (pod.since or case.now))
+    assessment = Assessment().supports(
+        0.75,
+        f"{names(pods)} {verb(pods, 'was')} asked to stop {age} ago, and the grace period has passed",
+        f"{pod.label} metadata.deletionTimestamp",
+        pod.since,
+    )
+    events = case.events_of(pod.pod, "FailedKillPod", "FailedUnMount", "FailedPreStopHook", "KillingFailed")
+    if events:
+        assessment.supports(0.6, events[-1].message, f"event on {pod.label}", events[-1].last)
+    if pod.node in case.unreachable_nodes:
+        assessment.contradicts(0.8, f"its node {pod.node} does not answer: that is why")
+    state = f"its node {pod.node} answers, but has not stopped the pod in {age}"
+    if pod.node not in case.ready_nodes:
+        assessment.missing(f"node {pod.node} was not read, so it may not answer")
+        state = f"node {pod.node} has not stopped the pod in {age}"
+    sentence = f"{names(pods)} {verb(pods, 'does')} not terminate: {state}"
+    summary = f"Check the kubelet of {pod.node}: an unmount may hang, or the container runtime may not answer"
+    if events:
+        sentence += f": {events[-1].message[-400:]}"
+        if "destroy network" in events[-1].message:
+            summary = f"Get the network plugin on {pod.node} to work: the kubelet tries again to release the address of the pod"
+        meaning = meaning_of(case.evidence, events[-1].message)
+        summary = meaning.advice if meaning is not None and meaning.is_exact and meaning.advice else summary
+    advice = Fix(
+        summary,
+        (describe("pod", pod.name, n=case.namespace), describe("node", pod.node)),
+        "a forced deletion only removes the object: the old processes may keep writing to the volume next to "
+        "those of the new pod",
+    )
+    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+
+
+def _held_by_hook(case: Case) -> Hypothesis | None:
+    """Find a member that cannot be replaced because its preStop hook goes on, within a very long grace period."""
+    for pod in case.in_stage("terminating") if case.kind in ("StatefulSet", "Pod") else ():
+        if (
+            pod.since is None
+            or case.now - pod.since < LONG_HOOK
+            or overdue(case, pod)
+            or pod.node in case.unreachable_nodes
+        ):
+            continue
+        for container in pod.pod["spec"].get("containers") or ():
+            hook = (((container.get("lifecycle") or {}).get("preStop") or {}).get("exec") or {}).get("command") or ()
+            text = " ".join(map(str, hook))
+            if not text or re.fullmatch(r"(?:\S*sh -c )?\S*sleep \w+", text):
+                continue
+            age, grace = human_duration(case.now - pod.since), human_duration(grace_period(pod.pod))
+            assessment = Assessment().supports(
+                0.7,
+                f"it was asked to stop {age} ago, and has {grace} for that",
+                f"{pod.label} metadata.deletionTimestamp",
+                pod.since,
+            )
+            sentence = f"{pod.name} does not terminate for {age}: its preStop hook seems to wait, and may do so for {grace}: {text[:300]}"
+            advice = Fix(
+                "See in its log what the hook waits for, and give it that: mostly other members that are ready and in sync, or room for its data. "
+                "If it still moves data, let it finish",
+                (logs(pod.name, case.namespace, container["name"]), get("pods", n=case.namespace, o="wide")),
+                "the hook protects data that the other members do not have yet: a forced deletion skips it",
+            )
+            others = [p.label for p in case.unhealthy_pods if p.stage != "terminating"]
+            return assessment.finding(
+                sentence, title="Its preStop hook does not end", objects=[pod.label], advice=advice, waits_for=others
+            )
+    return None

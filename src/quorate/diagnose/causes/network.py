@@ -1,0 +1,489 @@
+"""Causes in the pod network, its policies and its proxies."""
+
+import re
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.component_errors import last_error
+from quorate.diagnose.connections.blocked import Blocked, assess, blocked_connections
+from quorate.diagnose.connections.calls import service_of_host
+from quorate.diagnose.connections.listening import is_headless, ready_behind, servers_of
+from quorate.diagnose.connections.policies import peer_of
+from quorate.diagnose.connections.settings import settings_of
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.log_advice import meaning_of
+from quorate.diagnose.logged_problems import assess as logged_problems_assess
+from quorate.diagnose.logged_problems import logged, state_of_pods
+from quorate.diagnose.missing_daemons import missing_plugin
+from quorate.diagnose.policy_slips import slip_of
+from quorate.diagnose.rollback import advice_with_rollback
+from quorate.diagnose.steps import list_variables
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
+from quorate.kube.clock import HOUR
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import is_finished
+from quorate.model.command import describe, get
+from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
+from quorate.model.fix import Create, Fix, ObjectRef, Patch, patch_template, restart
+from quorate.model.logs.lines import LogLine, lasting_lines
+from quorate.model.logs.messages import log_of, may_say
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import UNSEEN_EXIT_CODE
+from quorate.model.wording import plural, verb
+
+
+@cause(
+    "network-policy-blocks",
+    "A NetworkPolicy keeps out what a workload needs",
+    needs=("networkpolicies.networking.k8s.io", "pods", "services", "namespaces"),
+    explains=(
+        *APPLICATION_FAILS,
+        *PROBES_FAIL,
+        "bootstrap-deadlock",
+        "dns-not-ready",
+        "crash-command",
+        "init-stuck",
+        "progress-deadline",
+        "start-silent",
+        "outside-service-fails",
+        "group-needs-bootstrap",
+        "name-unresolved",
+    ),
+)
+def network_policy_blocks(case: Case) -> Hypothesis | None:
+    """A NetworkPolicy keeps out connections that workloads need: of members to each other, of callers to a server, or to the cluster's DNS."""
+    # Find it at the policy. For the workloads at both ends that is the cause.
+    found = [
+        (assess(case.evidence, b), b)
+        for b in blocked_connections(case.evidence)
+        if any(o is case.obj for o in (b.policy, b.source, b.target))
+    ]
+    if not found:
+        return slip_of(case) if case.kind == "NetworkPolicy" else None
+    assessment, blocked = max(found, key=lambda f: f[0].confidence)
+    policy = blocked.policy["metadata"]
+    label = f"NetworkPolicy/{policy['name']}"
+    sentence = f"{label} keeps {blocked.text}{f': {blocked.slip.text}' if blocked.slip is not None else ''}"
+    objects = [label, f"{blocked.source['kind']}/{blocked.source['metadata']['name']}"]
+    by = None if case.obj is blocked.policy else ObjectRef("NetworkPolicy", policy.get("namespace", ""), policy["name"])
+    return assessment.finding(sentence, objects=objects, advice=_advice(case, blocked), caused_by=by)
+
+
+def _advice(case: Case, blocked: Blocked) -> Fix:
+    """Admit exactly this connection, in a rule of the policy or, if that closes a whole namespace, in a policy of its own."""
+    policy, namespace = blocked.policy, blocked.policy["metadata"].get("namespace", "")
+    if blocked.slip is not None and blocked.slip.corrected:
+        change = [{"op": "replace", "path": blocked.slip.path, "value": dict(blocked.slip.corrected)}]
+        return Fix(
+            "Correct the label in the policy",
+            (Patch(ObjectRef("NetworkPolicy", namespace, policy["metadata"]["name"]), change, "json"),),
+        )
+    target: Obj = {"namespaceSelector": {}, "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}
+    if blocked.outside:
+        target = {"ipBlock": {"cidr": "0.0.0.0/0"}}
+    ends = {
+        "from": _selector(case, blocked.source, namespace),
+        "to": target if blocked.target is None else _selector(case, blocked.target, namespace),
+    }
+    ingress = (
+        blocked.target is not None
+        and namespace == blocked.target["metadata"].get("namespace")
+        and "Ingress" in (policy["spec"].get("policyTypes") or ["Ingress"])
+    )
+    direction, side, own = ("ingress", "from", blocked.target) if ingress else ("egress", "to", blocked.source)
+    protocols = ("UDP", "TCP") if blocked.target is None and not blocked.outside else (blocked.protocol,)
+    rule: Obj = {side: [ends[side]]}
+    if blocked.port is not None:
+        rule["ports"] = [{"protocol": p, "port": blocked.port} for p in protocols]
+    summary = "Let the policy admit this connection; it may be closed on purpose: ask its owner"
+    name = policy["metadata"]["name"]
+    if policy["spec"].get(direction) and policy["spec"].get("podSelector"):
+        return Fix(
+            summary,
+            (
+                Patch(
+                    ObjectRef("NetworkPolicy", namespace, name),
+                    [{"op": "add", "path": f"/spec/{direction}/-", "value": rule}],
+                    "json",
+                ),
+            ),
+        )
+    assert own is not None
+    selected = {"matchLabels": dict(_labels(own) or peer_of(case.evidence, own)["metadata"].get("labels") or {})}
+    manifest = {
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "NetworkPolicy",
+        "metadata": {"name": f"{own['metadata']['name']}-{direction}", "namespace": namespace},
+        "spec": {"podSelector": selected, "policyTypes": [direction.capitalize()], direction: [rule]},
+    }
+    return Fix(summary, (Create.of(manifest),))
+
+
+def _labels(workload: Obj) -> dict[str, str]:
+    return (workload["spec"].get("selector") or {}).get("matchLabels") or {}
+
+
+def _selector(case: Case, workload: Obj, namespace: str) -> Obj:
+    labels, own = (
+        dict(_labels(workload) or peer_of(case.evidence, workload)["metadata"].get("labels") or {}),
+        workload["metadata"].get("namespace", ""),
+    )
+    selector: Obj = {"podSelector": {"matchLabels": labels}}
+    return (
+        selector
+        if own == namespace
+        else {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": own}}, **selector}
+    )
+
+
+PROXIES = ("istio-proxy",)
+"""Proxies that reset plain connections when mTLS is strict."""
+POLICY = "peerauthentications.security.istio.io"
+_RESET = lazy_regex(r"reset by peer|ECONNRESET|connection reset|socket hang up", re.I)
+TIMES = 3
+"""Single connections are reset everywhere."""
+STILL = 12
+SWITCH = "sidecar.istio.io/inject"
+
+
+@cause(
+    "mesh-sidecar-missing",
+    "It has no sidecar of the mesh, and the others take no connections from outside of it",
+    needs=("pods", "replicasets.apps"),
+    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "requests-fail", "server-unavailable"),
+)
+def mesh_sidecar_missing(case: Case) -> Hypothesis | None:
+    """A pod outside of the service mesh calls pods within it that take only encrypted connections from the mesh."""
+    for pod in case.in_stage("ready", "unready", "crashing")[:1]:
+        if _is_meshed(pod.pod):
+            return None
+        for container in pod.pod["spec"].get("containers") or ():
+            resets = _resets(case, pod, container["name"])
+            if len(resets) >= TIMES:
+                return _assess(case, pod, container["name"], resets)
+    return None
+
+
+def _is_meshed(pod: Obj) -> bool:
+    spec = pod["spec"]
+    return any(c.get("name") in PROXIES for c in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())))
+
+
+def _resets(case: Case, pod: PodState, container: str) -> list[LogLine]:
+    """Return the lines of a log about connections that were reset; none if the log has gone on without them."""
+    if not may_say(case.evidence, pod.pod, container, ("reset", "socket hang up")):
+        return []
+    lines = [w for w in log_of(case.evidence, pod.pod, container) if not w.is_frame or _RESET.search(w.text)]
+    found = [(i, w) for i, w in enumerate(lines) if _RESET.search(w.text)]
+    return [w for _, w in found] if found and len(lines) - found[-1][0] <= STILL else []
+
+
+def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) -> Hypothesis | None:
+    meshed = [p for p in case.evidence.list("pods", case.namespace) if _is_meshed(p)]
+    if not meshed:
+        return None
+    assessment = Assessment().supports(
+        0.45,
+        f"its log says {len(resets)} times: {resets[-1].text[:300]}",
+        f"log of {pod.label} ({container})",
+        resets[-1].at,
+    )
+    assessment.supports(0.3, f"{names([pod])} has no sidecar, and {len(meshed)} other pods have one", pod.label)
+    policy = _strict(case)
+    if policy:
+        assessment.supports(0.8, f"{policy} allows only encrypted connections of the mesh (STRICT)", policy)
+    elif case.evidence.list(POLICY):
+        return None
+    sentence = f"{pod.name} has no sidecar of the mesh, and the servers that it calls reset its plain connections"
+    if policy:
+        sentence += f", as {policy} demands mTLS (STRICT)"
+    meta = pod.pod["metadata"]
+    switched_off = "false" in (str((meta.get(f) or {}).get(SWITCH)) for f in ("annotations", "labels"))
+    if switched_off:
+        sentence += f"; {SWITCH} of its template is false"
+        assessment.supports(0.4, f"{SWITCH} is false", pod.label)
+    return assessment.finding(
+        sentence,
+        objects=[case.label, pod.label, *([policy] if policy else [])],
+        advice=_mesh_sidecar_missing_advice(case, switched_off),
+    )
+
+
+def _strict(case: Case) -> str:
+    """Return the policy that demands mTLS in the namespace or the whole mesh; "" if none does."""
+    places = (case.namespace, "istio-system")
+    for policy in sorted(case.evidence.list(POLICY), key=lambda p: p["metadata"].get("namespace") != case.namespace):
+        mode = ((policy.get("spec") or {}).get("mtls") or {}).get("mode")
+        if policy["metadata"].get("namespace") in places and not (policy.get("spec") or {}).get("selector"):
+            return f"PeerAuthentication/{policy['metadata']['name']}" if mode == "STRICT" else ""
+    return ""
+
+
+def _mesh_sidecar_missing_advice(case: Case, switched_off: bool) -> Fix:
+    risk = "do not set mTLS to PERMISSIVE for all only because of one client"
+    if switched_off:
+        summary = f"Let it have a sidecar: remove {SWITCH} from its template"
+        field = "annotations"
+        command = patch_template(case.ref, {"metadata": {field: {SWITCH: None}}})
+        return advice_with_rollback(case, summary, *((command,) if case.kind in ROLLED_OUT else ()), risk=risk)
+    summary = (
+        "Let it have a sidecar: its namespace needs the label istio-injection=enabled (or istio.io/rev), and its pods have to be "
+        "created after that"
+    )
+    restarts = (restart(case.ref),) if case.kind in ROLLED_OUT else ()
+    return Fix(summary, (get("namespace", case.namespace, show_labels=True), *restarts), risk)
+
+
+FAILED = lazy_regex(r"proxyconnect|ProxyError|\b(?:403|407|50[234])\b(?! ?m?s\b)", re.I)
+"""What clients say of a proxy, and what a proxy answers that does not find or allow a host."""
+URL = lazy_regex(r"\b(https?)://(?:[^\s/@]*@)?([\w.-]+)")
+
+
+@cause(
+    "proxy-in-between",
+    "Its calls to a Service go to a proxy",
+    needs=("pods", "services", "configmaps"),
+    explains=(*APPLICATION_FAILS, "requests-fail", "name-unresolved", "outside-service-fails"),
+)
+def proxy_in_between(case: Case) -> Hypothesis | None:
+    """HTTP_PROXY sends the calls to Services through a proxy outside of the cluster, as NO_PROXY does not name them."""
+    found = settings_of(case.evidence, case.obj) if case.pods else ()
+    settings = {
+        s.key.lower(): s for s in found if s.key.lower() in ("http_proxy", "https_proxy", "no_proxy") and s.value
+    }
+    excepted = [w.strip().lstrip("*.") for w in settings["no_proxy"].value.split(",")] if "no_proxy" in settings else []
+    if not settings.keys() - {"no_proxy"} or ("no_proxy" in settings and settings["no_proxy"].value == "*"):
+        return None
+    for pod in case.in_stage("ready", "unready", "crashing")[:2]:
+        for container in pod.pod["spec"].get("containers") or ():
+            lines = lasting_lines(log_of(case.evidence, pod.pod, container["name"]), FAILED)
+            for scheme, host in URL.findall(lines[-1].text) if lines else ():
+                setting, service = settings.get(f"{scheme}_proxy"), service_of_host(case.evidence, host, case.namespace)
+                if setting is None or service is None or host in setting.value or host[0].isdecimal():
+                    continue
+                if any(w and f".{host}".endswith(f".{w}") for w in excepted):
+                    continue
+                text = f"{setting.place} of {setting.holder} names a proxy, and NO_PROXY lacks {host}"
+                assessment = Assessment().supports(0.55, text, setting.holder)
+                assessment.supports(0.5, f"its log says: {lines[-1].text[:300]}", f"log of {pod.label}", lines[-1].at)
+                advice = Fix(
+                    f"Add {host}, .svc and .cluster.local to NO_PROXY and no_proxy, and the short name of each other Service that it calls",
+                    (list_variables(case),),
+                )
+                sentence = f"{case.label} calls Service {service['metadata']['name']} through a proxy: {text}"
+                # A server in trouble answers with the same statuses, and not every client reads these variables.
+                server = next(map(ObjectRef.of, servers_of(case.evidence, service)), None)
+                objects = [setting.holder, case.label]
+                return assessment.finding(sentence, objects=objects, advice=advice, suspect=server)
+    return None
+
+
+REPLACEMENTS = ("cilium", "kube-router", "antrea", "ovnkube")
+"""Network plugins that do its work. Their installers switch it off by a nodeSelector that no node has."""
+
+
+@cause(
+    "service-proxy-missing",
+    "kube-proxy does not run on the node",
+    needs=("pods", "services", "nodes", "daemonsets.apps"),
+    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "init-stuck", "slow-start"),
+)
+def service_proxy_missing(case: Case) -> Hypothesis | None:
+    """kube-proxy has no pod on the node of a caller, so the addresses of Services lead nowhere there, or to pods that are gone."""
+    problem = logged(case, "refused")
+    service = service_of_host(case.evidence, problem.named("host"), case.namespace) if problem is not None else None
+    if problem is None or service is None or is_headless(service) or not ready_behind(case.evidence, service):
+        return None
+    node = problem.first.node
+    missing = missing_plugin(case.evidence, node, ("kube-proxy",))
+    if missing is None or pod_on(case.evidence, node, REPLACEMENTS) is not None:
+        return None
+    assessment = logged_problems_assess(case, problem).supports(0.5, missing.text, missing.where)
+    sentence = f"{state_of_pods(problem)}: Service {service['metadata']['name']} has ready pods, and is not reached: {missing.text}"
+    advice = Fix(
+        f"Let {missing.label} run on {node} again",
+        (get("daemonsets,pods", n="kube-system", o="wide"),),
+        "not if the network plugin does its work, as Calico with eBPF: then it was switched off on purpose",
+    )
+    return assessment.finding(sentence, objects=[missing.label, *problem.labels], advice=advice)
+
+
+PROBLEMS = (
+    (
+        lazy_regex(
+            r"no (more |available |free )?IP address|no IP addresses available|failed to assign an IP address|no more IPs|"
+            r"out of IP|insufficient ?(free addresses|CidrBlocks)|address(es)? .*exhausted|ip pool.*(full|exhausted)",
+            re.I,
+        ),
+        "no address is left for its pods",
+        "Free addresses: end pods that are not needed, give the pods a larger range, or add nodes. Addresses of pods that are long "
+        "gone may still be reserved on the node",
+    ),
+    (
+        lazy_regex(r"no runtime for|RuntimeHandler .* not supported|failed to find runtime handler", re.I),
+        "it does not have the runtime of the pod's RuntimeClass",
+        "Install the runtime on the node, or correct runtimeClassName",
+    ),
+    (
+        lazy_regex(
+            r"cni plugin not initialized|no networks found in|cni config uninitialized|failed to find plugin", re.I
+        ),
+        "its network plugin is not installed or has not started",
+        "Start the network plugin on the node: it writes its configuration to /etc/cni/net.d",
+    ),
+)
+"""What the kubelet reports, what it means, and what to do."""
+
+_RANGE = lazy_regex(r"range set: (?:\d+\.){3}(\d+)-(?:\d+\.){3}(\d+)")
+
+
+@cause(
+    "sandbox-failed",
+    "The node cannot create the pod's network or sandbox",
+    needs=("pods", "events", "nodes"),
+    explains=(*ROLLOUT_STALLS, "start-silent", "bootstrap-deadlock"),
+)
+def sandbox_failed(case: Case) -> Hypothesis | None:
+    """The node cannot create the pod's sandbox, usually because of its network plugin."""
+    pods = case.in_stage("creating", "init")
+    for pod in pods:
+        events = case.events_of(pod.pod, "FailedCreatePodSandBox", "FailedPodSandBoxStatus", "NetworkNotReady")
+        if not events:
+            continue
+        assessment = Assessment().supports(0.88, events[-1].message, f"event on {pod.label}", events[-1].first)
+        if events[-1].count > 1:
+            assessment.supports(
+                0.2, f"reported {plural(events[-1].count, 'time')}", f"event on {pod.label}", events[-1].last
+            )
+        affected = [p for p in pods if p.node == pod.node]
+        meaning = meaning_of(case.evidence, events[-1].message)
+        exact = meaning is not None and meaning.is_exact
+        problem, summary = next(
+            ((text, help_) for pattern, text, help_ in PROBLEMS if not exact and pattern.search(events[-1].message)),
+            (f"{meaning.text}: {events[-1].message}", meaning.advice)
+            if meaning is not None and meaning.advice
+            else (
+                events[-1].message,
+                f"Check the network plugin of {pod.node or 'the node'}: its pods in kube-system, and free addresses",
+            ),
+        )
+        unused = _unused_range(case, pod.node, events[-1].message)
+        if unused:
+            problem, summary = unused, LEFT_OVER
+            assessment.supports(0.6, unused, f"Node/{pod.node}")
+        plugin = pod_on(case.evidence, pod.node, NETWORK_PLUGINS)
+        error = last_error(case.evidence, plugin) if plugin is not None and not unused else None
+        if error is not None:
+            problem += f"; its network plugin {error.component.name} says: {error.text}"
+            assessment.supports(0.5, error.text, error.where)
+        missing = missing_plugin(case.evidence, pod.node, NETWORK_PLUGINS) if plugin is None and not unused else None
+        if missing is not None:
+            problem = f"its network plugin does not run there: {missing.text}"
+            assessment.supports(0.6, missing.text, missing.where)
+        sentence = f"{names(affected)} cannot start on {pod.node or 'its node'}: {problem}"
+        advice = (
+            missing.advice
+            if missing is not None
+            else Fix(
+                summary,
+                (meaning.commands if meaning is not None and summary == meaning.advice else ())
+                or (
+                    get("pods", n="kube-system", o="wide", field_selector=f"spec.nodeName={pod.node}"),
+                    describe("node", pod.node),
+                ),
+                "an address whose pod still runs must stay reserved, or two pods get it" if unused else "",
+            )
+        )
+        by = pod_down_on(case.evidence, pod.node, NETWORK_PLUGINS)
+        objects = [
+            *([f"Node/{pod.node}"] if unused else []),
+            *([missing.label] if missing is not None else []),
+            *(p.label for p in affected),
+        ]
+        title = "" if meaning is None or problem == unused else meaning.title()
+        return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=by)
+    return None
+
+
+LEFT_OVER = (
+    "Cordon and drain the node, stop its kubelet and container runtime, remove the reservations of pods that are gone (host-local: files in "
+    "/var/lib/cni/networks), and start them again. Until then, a deleted pod that waits there starts on another node if this one is cordoned"
+)
+
+
+def _unused_range(case: Case, node: str, message: str) -> str:
+    """Find addresses that a network plugin keeps for pods that are gone, as after a crash of the node."""
+    match = _RANGE.search(message)
+    if match is None or not case.evidence.was_read("pods"):
+        return ""
+    size = int(match[2]) - int(match[1]) + 1
+    found = case.evidence.objects.indexed("pods", "node", node)
+    used = sum(
+        bool((p.get("status") or {}).get("podIP")) and not p["spec"].get("hostNetwork") and not is_finished(p)
+        for p in found
+    )
+    if used > size / 2:
+        return ""
+    return f"all {size} addresses for its pods are reserved, but only {used} pods there have one: those of pods that are gone were not freed"
+
+
+OFTEN = 3
+"""A restart of the node or of its container runtime re-creates each sandbox once."""
+
+STOPPED = (UNSEEN_EXIT_CODE, 0, 137, 143)
+"""Exit codes of containers that were told to end."""
+
+
+@cause(
+    "sandbox-recreated",
+    "The node re-creates its pods again and again",
+    needs=("pods", "events"),
+    explains=(*APPLICATION_FAILS, "crash-signal", "start-silent", "server-unavailable"),
+)
+def sandbox_recreated(case: Case) -> Hypothesis | None:
+    """The node stops healthy containers and re-creates the sandboxes of their pods, again and again."""
+    pods = [p for p in case.in_stage("crashing", "unready") if p.exit is None or p.exit.code in STOPPED]
+    found = next((f for p in pods if (f := _recreated(case, p.pod)) is not None), None)
+    if found is None:
+        return None
+    times, killed, where = found
+    assessment = Assessment().supports(0.8, f"its sandbox changed {times} times, and the node re-created it", where)
+    assessment.supports(0.6, f"the node stopped its container {killed} times: it did not end by itself", where)
+    assessment.missing("the configuration of the kubelet and the container runtime cannot be read from the API")
+    node = pods[0].node
+    sentence = (
+        f"{names(pods)} {verb(pods, 'does')} not crash: {node or 'the node'} stops the containers and re-creates the pods, as when the kubelet and "
+        "the container runtime use different cgroup drivers"
+    )
+    advice = Fix(
+        "Let both use the same cgroup driver: with cgroupDriver: systemd of the kubelet, SystemdCgroup = true in /etc/containerd/config.toml of the node. Then "
+        "restart containerd and the kubelet",
+        (describe("node", node),) if node else (),
+        "all pods of the node restart once; delete no data of etcd",
+    )
+    objects = [*([f"Node/{node}"] if node else []), *(p.label for p in pods)]
+    return assessment.finding(sentence, objects=objects, advice=advice)
+
+
+def _recreated(case: Case, pod: Obj) -> tuple[int, int, str] | None:
+    """Return how often a pod's sandbox was re-created and its container stopped, and which events say so.
+
+    What no probe and no deletion demanded, the node did by itself. It does so to all of its pods, also to those without events here.
+    """
+    meta = pod["metadata"]
+    neighbours = [
+        p for p in case.evidence.list("pods", meta.get("namespace", "")) if p is not pod and _on_same_node(p, pod)
+    ]
+    for other in (pod, *neighbours):
+        events = [e for e in case.events_of(other) if case.now - e.last < HOUR]
+        changed = sum(e.count for e in events if e.reason == "SandboxChanged")
+        stopped = sum(e.count for e in events if e.reason == "Killing" and e.message.startswith("Stopping container"))
+        if changed >= OFTEN and stopped >= OFTEN and not any(e.reason == "Unhealthy" for e in events):
+            return changed, stopped, f"events on Pod/{other['metadata']['name']}"
+    return None
+
+
+def _on_same_node(one: Obj, other: Obj) -> bool:
+    nodes = {str((p.get("spec") or {}).get("nodeName") or "") for p in (one, other)}
+    return len(nodes) == 1

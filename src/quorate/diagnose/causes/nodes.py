@@ -1,0 +1,700 @@
+"""Causes on the node of a pod."""
+
+import re
+
+from quorate.diagnose.capacity import could_hold, format_quantity
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.consumption import Consumer, largest_consumer
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.images import assess, failing_pulls, pull_error
+from quorate.diagnose.log_advice import meaning_of
+from quorate.diagnose.logged_problems import LoggedProblem, logged, state_of_pods
+from quorate.diagnose.logged_problems import assess as logged_problems_assess
+from quorate.diagnose.missing_daemons import missing_plugin
+from quorate.diagnose.node_clocks import ClockError, clock_error
+from quorate.diagnose.node_states import certificate_end, is_same_machine, reported_since, successor
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
+from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
+from quorate.model.command import describe, get, kubectl, placeholder
+from quorate.model.components import NETWORK_PLUGINS, pod_down_on
+from quorate.model.events import instant
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step, cordon, patch_pod_spec, set_resources
+from quorate.model.pod_state import PodState, marked_by_node_controller
+from quorate.model.wording import plural, verb
+
+_FULL = lazy_regex(r"/var/(?:lib|log)/\S+: no space left on device")
+"""Without a path on the disk these words also tell of used-up cgroups, keyrings or watches."""
+
+
+@cause(
+    "node-disk-full",
+    "The disk of the node is full",
+    needs=("pods", "events", "nodes"),
+    explains=(
+        *ROLLOUT_STALLS,
+        "image-not-found",
+        "not-ready",
+        "evicted",
+        "bootstrap-deadlock",
+        "config-error",
+        "sandbox-failed",
+        "start-silent",
+    ),
+)
+def node_disk_full(case: Case) -> Hypothesis | None:
+    """The disk of a node is full, so that no image can be unpacked there."""
+    if case.kind == "Node":
+        return _of_node(case)
+    for pull in failing_pulls(case):
+        if pull_error(case, pull) != "disk-full":
+            continue
+        assessment, nodes = assess(pull, 0.94), sorted({p.node for p in pull.pods})
+        node = case.evidence.get("nodes", "", nodes[0]) or {}
+        if (condition(node, "DiskPressure") or {}).get("status") == "True":
+            assessment.supports(0.3, f"{nodes[0]} has DiskPressure", f"Node/{nodes[0]} status.conditions")
+        sentence = f"{names(pull.pods)} cannot start: the disk of {', '.join(nodes) or 'its node'} is full, so image {pull.image} cannot be unpacked"
+        advice = _advice(nodes[0])
+        objects = [*(p.label for p in pull.pods), *(f"Node/{n}" for n in nodes)]
+        return assessment.finding(sentence, objects=objects, advice=advice)
+    return _at_creation(case)
+
+
+def _at_creation(case: Case) -> Hypothesis | None:
+    """Find it where the image is there, and the runtime has no room for the files of the sandbox or the container."""
+    for pod in case.in_stage("creating", "config"):
+        events = case.events_of(pod.pod, "Failed", "FailedCreatePodSandBox")[-1:]
+        message = next((m for m in (pod.message, *(e.message for e in events)) if _FULL.search(m)), "")
+        if message:
+            assessment = Assessment().supports(0.93, message, pod.status_path, pod.since)
+            sentence = f"{pod.name} cannot start: the disk of {pod.node or 'its node'} is full: {message}"
+            objects = [*([f"Node/{pod.node}"] if pod.node else []), pod.label]
+            return assessment.finding(sentence, objects=objects, advice=_advice(pod.node))
+    return None
+
+
+def _advice(node: str) -> Fix:
+    return Fix(
+        f"Free the disk of {node or 'its node'}: unused images (crictl rmi --prune on the node) and old logs, or give it a larger one",
+        (describe("node", node), get(raw=f"/api/v1/nodes/{node}/proxy/stats/summary")),
+    )
+
+
+def _of_node(case: Case) -> Hypothesis | None:
+    """Assess a node of which no pods were seen."""
+    pressure = condition(case.obj, "DiskPressure") or {}
+    if pressure.get("status") != "True":
+        return None
+    assessment = Assessment().supports(
+        0.9, "DiskPressure is True", f"{case.label} status.conditions", instant(pressure.get("lastTransitionTime"))
+    )
+    advice = Fix(
+        f"Free the disk of node {case.name}: unused images (crictl rmi --prune on the node) and old logs, or give it a larger one",
+        (describe("node", case.name), get(raw=f"/api/v1/nodes/{case.name}/proxy/stats/summary")),
+    )
+    sentence = f"the disk of node {case.name} is nearly full: its kubelet evicts pods and takes no new ones"
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+STANDARD = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
+"""Conditions that the kubelet and the network plugin write. Others come from detectors of problems."""
+_PLANNED = lazy_regex(r"Scheduled|Maintenance|Upgrad|Updat|Drain", re.I)
+_FAULTS = lazy_regex(
+    r"conntrack|table full|dropping packet|read-?only|I/O error|deadlock|hung|blocked for more than|corrupt|machine check|hardware error|"
+    r"link is down|NIC|neighbou?r table|\bMTU\b|xid",
+    re.I,
+)
+
+
+@cause(
+    "node-faulty",
+    "A node reports a fault",
+    needs=("pods", "nodes", "events"),
+    explains=(
+        *APPLICATION_FAILS,
+        *PROBES_FAIL,
+        *ROLLOUT_STALLS,
+        "name-unresolved",
+        "server-unavailable",
+        "crash-signal",
+        "start-silent",
+        "startup-probe-wrong",
+        "requests-fail",
+    ),
+)
+def node_faulty(case: Case) -> Hypothesis | None:
+    """Pods fail on one node only, and that node reports a fault: of its kernel, its disk, its network, or its clock."""
+    failing = case.in_stage("unready", "crashing", "creating", "init", "failed")
+    nodes = {p.node for p in failing if p.node}
+    # Where pods fail on all nodes, the fault is theirs.
+    if len(nodes) != 1 or (case.in_stage("ready") and nodes & {p.node for p in case.in_stage("ready")}):
+        return None
+    name = next(iter(nodes))
+    node = case.evidence.get("nodes", "", name)
+    fault = _fault(case, node) if node is not None else None
+    if fault is None:
+        return None
+    text, where, since = fault
+    assessment = Assessment().supports(0.8, text, where, since)
+    healthy = sorted({p.node for p in case.in_stage("ready") if p.node})
+    if healthy:
+        assessment.supports(0.6, f"its pods on {', '.join(healthy[:3])} are well", f"{case.label} pods")
+    sentence = f"{names(failing)} {verb(failing, 'is')} not well on {name}, which reports: {text}"
+    advice = Fix(
+        f"Let whoever runs {name} correct this. Until then, cordon it, and let its pods start elsewhere",
+        (describe("node", name), cordon(name)),
+        "the other nodes need room for its pods",
+    )
+    return assessment.finding(sentence, objects=[f"Node/{name}", *(p.label for p in failing)], advice=advice)
+
+
+def _fault(case: Case, node: Obj) -> tuple[str, str, Instant | None] | None:
+    """Return what a detector of problems or the kernel says about the node, where, and since when."""
+    label = f"Node/{node['metadata']['name']}"
+    for entry in (node.get("status") or {}).get("conditions") or ():
+        kind, state = str(entry.get("type")), entry.get("status")
+        if kind in STANDARD or _PLANNED.search(kind):
+            continue
+        if state == ("False" if kind.endswith(("Ready", "Healthy")) else "True"):
+            text = f"{kind} is {state}: {entry.get('message') or entry.get('reason')}"
+            return text, f"{label} status.conditions", None
+    events = case.evidence.events_named("Node", "", node["metadata"]["name"])
+    found = [e for e in events if e.warning and case.now - e.last < HOUR and _FAULTS.search(f"{e.reason} {e.message}")]
+    return (f"{found[-1].reason}: {found[-1].message}", f"event on {label}", found[-1].first) if found else None
+
+
+_NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I)
+
+
+@cause(
+    "node-lost",
+    "A node does not answer",
+    needs=("pods", "nodes", "events"),
+    explains=(
+        *ROLLOUT_STALLS,
+        "start-silent",
+        "taints-untolerated",
+        "nodes-cordoned",
+        "terminating-stuck",
+        "grace-period-running",
+        "not-ready",
+        "volume-multi-attach",
+        "volume-attach-failed",
+        "volume-zone",
+        "anti-affinity",
+        "topology-spread",
+        "insufficient-cpu",
+        "insufficient-memory",
+        "controller-backlogged",
+        "node-selector-unmatched",
+        "node-affinity-unmatched",
+        "finalizer-stuck",
+        "bootstrap-deadlock",
+        "budget-blocks",
+    ),
+)
+def node_lost(case: Case) -> Hypothesis | None:
+    """A node no longer answers. Its pods are lost or stay Terminating, and a StatefulSet does not replace them."""
+    if case.kind == "Node":
+        return _node_lost_of_node(case)
+    unreachable = case.unreachable_nodes
+    affected = case.in_stage("lost") + [
+        p for p in case.in_stage("creating", "terminating") if p.node in unreachable or _left(case, p)
+    ]
+    # The kubelet still reports them, but cannot probe or restart them.
+    affected += [p for p in case.in_stage("unready") if p.node in unreachable]
+    full_nodes = _turned_away(case, unreachable)
+    if not affected and not full_nodes:
+        return None
+    nodes = sorted({p.node for p in affected}) or full_nodes
+    assessment = Assessment()
+    since = None
+    for name in nodes:
+        node = case.evidence.get("nodes", "", name)
+        if node is None and name not in unreachable:
+            message = "Ready is False although the kubelet last reported its containers as ready"
+            assessment.supports(
+                0.85, f"{affected[0].name}: {message}", f"{affected[0].label} status.conditions", affected[0].since
+            )
+            assessment.missing("the nodes were not read")
+            continue
+        if node is None:
+            assessment.supports(0.9, f"node {name} does not exist", f"Node/{name}")
+            continue
+        ready = condition(node, "Ready") or {}
+        at = instant(ready.get("lastTransitionTime"))
+        since = at if since is None or (at is not None and at < since) else since
+        assessment.supports(
+            0.9 if ready.get("status") != "True" else 0.1,
+            f"node {name} is not ready: {ready.get('status')}, {ready.get('reason') or ''} {ready.get('message') or ''}".strip(),
+            f"Node/{name} condition Ready",
+            at,
+        )
+    if affected:
+        assessment.supports(
+            0.5,
+            f"{names(affected)} {'is' if len(affected) == 1 else 'are'} bound to it",
+            f"{affected[0].label} spec.nodeName",
+            affected[0].since,
+        )
+    else:
+        assessment.contradicts(0.2, "none of its pods is bound to it: it is only missing as a place for new pods")
+    terminating = [p for p in affected if p.stage == "terminating"]
+    sentence = _sentence(
+        case, nodes, affected, terminating, None if since is None else human_duration(case.now - since)
+    )
+    reported = _reported(case, nodes)
+    if reported:
+        return _not_ready(case, assessment, nodes, affected, reported)
+    advice = _bring_back(case, nodes[0])
+    gone = [n for n in nodes if case.evidence.get("nodes", "", n) is None] if case.evidence.was_read("nodes") else []
+    if gone == nodes:
+        sentence = sentence.replace("do not answer", "no longer exist").replace("does not answer", "no longer exists")
+        advice = Fix(
+            "Nothing, if the node was removed on purpose: the controller manager deletes its pods within a minute or two, and others take their "
+            "place. If it should be there, see why its machine or its kubelet did not register",
+            (get("nodes"), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={nodes[0]}")),
+        )
+        if (case.template.get("spec") or {}).get("nodeName") in gone:
+            return _bound_by_template(case, assessment, nodes[0])
+    return assessment.finding(
+        sentence, objects=[*(f"Node/{n}" for n in nodes), *(p.label for p in affected)], since=since, advice=advice
+    )
+
+
+def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothesis | None:
+    """Say that all its pods are bound to a node that does not exist: no scheduler is asked, and new ones fare alike."""
+    field = "spec.template.spec.nodeName"
+    assessment.supports(0.6, f"{field} is {node}", f"{case.label} {field}")
+    advice = Fix(
+        f"Remove nodeName from the template of {case.label}: the scheduler then finds a node. To prefer a node, use nodeSelector or affinity",
+        (Patch(case.ref, [{"op": "remove", "path": "/spec/template/spec/nodeName"}], "json"),),
+        "its pods are replaced",
+    )
+    sentence = (
+        f"the template of {case.label} binds its pods to node {node}, which does not exist, so no kubelet starts them"
+    )
+    return assessment.finding(
+        sentence, title="Its pods are bound to a node that does not exist", objects=[case.label], advice=advice
+    )
+
+
+def _bring_back(case: Case, node: str) -> Fix:
+    commands = (describe("node", node), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={node}"))
+    if new := successor(case.evidence, node):
+        # An address alone proves nothing: a machine that is only disconnected may have lost it to another one.
+        is_same = is_same_machine(case.evidence, node, new)
+        return Fix(
+            f"Delete the object of the old node: its machine was set up again as {new}. Its pods and volumes are then freed, and the "
+            "network plugin gives the address to the new node"
+            if is_same
+            else f"{new} has its address. Let whoever runs the machines see that the old one is gone or powered off. Only then delete the "
+            "object of the old node: its pods and volumes are then freed, and the network plugin gives the address to the new node",
+            (Delete(ObjectRef("Node", "", node)),) if is_same else (describe("node", node, new),),
+            f"{node} must not run any more: pods that it still runs would get a second instance, which writes to the same volumes",
+        )
+    return Fix(
+        "Bring the node back: its pods then continue or are removed. Only if whoever runs the machines has seen that it is powered "
+        "off, give it the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute: Kubernetes then deletes its pods and "
+        "detaches their volumes",
+        commands,
+        "a node that is only disconnected still runs its pods and writes to their volumes: after the taint or a forced "
+        "deletion two pods of one name may run, and data may be lost",
+    )
+
+
+def _reported(case: Case, nodes: list[str]) -> str:
+    """Return why the nodes are not ready if their kubelets say so themselves; "" if one has stopped reporting."""
+    found = [condition(n, "Ready") or {} for name in nodes if (n := case.evidence.get("nodes", "", name)) is not None]
+    messages = [str(c.get("message") or c.get("reason") or "") for c in found if c.get("status") == "False"]
+    return messages[0] if messages and len(messages) == len(nodes) else ""
+
+
+def _not_ready(
+    case: Case, assessment: Assessment, nodes: list[str], affected: list[PodState], message: str
+) -> Hypothesis | None:
+    """The kubelet answers, so the node must not be treated as powered off. Mostly its network plugin does not run."""
+    is_network = bool(_NETWORK.search(message))
+    plugin = pod_down_on(case.evidence, nodes[0], NETWORK_PLUGINS) if is_network else None
+    missing = missing_plugin(case.evidence, nodes[0], NETWORK_PLUGINS) if is_network else None
+    what = "its network plugin" if is_network else "what the kubelet names"
+    advice = Fix(
+        f"Bring {what} back on {nodes[0]}: the node then becomes ready by itself",
+        (describe("node", nodes[0]), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={nodes[0]}")),
+    )
+    pods = f": {names(affected)} {'is' if len(affected) == 1 else 'are'} there" if affected else ""
+    sentence = f"node {', '.join(nodes)} is not ready, as its kubelet reports{pods}: {message}"
+    objects = [*(f"Node/{n}" for n in nodes), *(p.label for p in affected)]
+    if missing is not None:
+        assessment.supports(0.6, missing.text, missing.where)
+        sentence, advice, objects = f"{sentence}. {missing.text}", missing.advice, [*objects, missing.label]
+    return assessment.finding(sentence, title="A node is not ready", objects=objects, advice=advice, suspect=plugin)
+
+
+def _left(case: Case, pod: PodState) -> bool:
+    """Whether the node controller marked the pod as not ready and then deleted it. Used when the node was not read."""
+    if pod.node in case.ready_nodes or pod.stage != "terminating" or not marked_by_node_controller(pod.pod):
+        return False
+    return (condition(pod.pod, "DisruptionTarget") or {}).get("reason") == "DeletionByTaintManager"
+
+
+def _turned_away(case: Case, unreachable: frozenset[str]) -> list[str]:
+    """Return the unreachable nodes that would have had room for a pod which is unschedulable because of taints,
+    unschedulable nodes or volumes.
+    """
+    waiting = [
+        p
+        for p in case.in_stage("unscheduled")
+        if "taint" in p.message or "unschedulable" in p.message or "volume" in p.message
+    ]
+    nodes = {n: node for n in unreachable if (node := case.evidence.get("nodes", "", n)) is not None}
+    return sorted(n for n, node in nodes.items() if any(could_hold(node, p.pod) for p in waiting))
+
+
+def _sentence(
+    case: Case, nodes: list[str], affected: list[PodState], terminating: list[PodState], age: str | None
+) -> str:
+    text = f"node {', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not answer" + (
+        f" (for {age})" if age else ""
+    )
+    if terminating and case.kind == "StatefulSet":
+        return (
+            f"{text}: {names(terminating)} {verb(terminating, 'stays')} Terminating, and a StatefulSet creates no second pod of a name while "
+            "the first may still run"
+        )
+    if affected:
+        return f"{text}, and {names(affected)} {'is' if len(affected) == 1 else 'are'} there"
+    return f"{text}, and {names(case.in_stage('unscheduled'))} cannot run elsewhere"
+
+
+def _node_lost_of_node(case: Case) -> Hypothesis | None:
+    """Assess a node of which no pods were seen, by what its kubelet says."""
+    ready = condition(case.obj, "Ready") or {}
+    if not ready or ready.get("status") == "True":
+        return None
+    message = str(ready.get("message") or "")
+    meaning = meaning_of(case.evidence, message)
+    why = f": {meaning.text}" if meaning is not None else ""
+    assessment = Assessment().supports(
+        0.9,
+        f"Ready is {ready.get('status')} {message}".strip(),
+        f"{case.label} condition Ready",
+        instant(ready.get("lastTransitionTime")),
+    )
+    commands = (describe("node", case.name), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={case.name}"))
+    advice = Fix(
+        meaning.advice
+        if meaning is not None and meaning.advice
+        else "Look whether the machine runs, and what its kubelet logs: journalctl -u kubelet",
+        commands,
+    )
+    title = "A node is not ready" if ready.get("status") == "False" else ""
+    sentence = f"node {case.name} is not ready{why}{f': {message}' if message else ''}"
+    if ready.get("status") == "Unknown" and meaning is None:
+        advice = _bring_back(case, case.name)
+        if new := successor(case.evidence, case.name):
+            sentence = f"node {case.name} does not answer, and its address now belongs to {new}: {message}"
+            where = f"Node/{new} status.addresses"
+            assessment.supports(0.5, f"{new} has the same address and is ready", where)
+        elif ended := certificate_end(case.obj):
+            sentence = f"node {case.name} does not answer: {ended}. Its certificate has probably expired"
+            assessment.supports(0.3, ended, f"Node/{case.name} status.conditions")
+            advice = Fix(
+                "Look at the log of its kubelet, and renew its certificate: k3s and RKE2 do so when their service is restarted on that node; with kubeadm "
+                "the kubelet renews it itself (rotateCertificates), or the node joins again",
+                (describe("node", case.name),),
+            )
+        elif beside := reported_since(case.obj):
+            sentence = f"the kubelet of node {case.name} no longer reports, while {beside} on the same machine does: the machine runs, its kubelet hangs or has stopped"
+            assessment.supports(0.3, f"{beside} was reported later than Ready", f"Node/{case.name} status.conditions")
+            advice = Fix(
+                "On the node see what the kubelet and the container runtime log (journalctl -u kubelet -u containerd), then restart the one that hangs: systemctl restart kubelet. "
+                "Running containers go on meanwhile",
+                commands,
+            )
+    return assessment.finding(sentence, title=title, objects=[case.label], advice=advice)
+
+
+SHORT = {"MemoryPressure": "memory", "DiskPressure": "disk space", "PIDPressure": "process ids"}
+PRESSURES = tuple(SHORT)
+
+
+@cause(
+    "evicted",
+    "A node evicts pods because it runs short of resources",
+    needs=("pods", "nodes", "events"),
+    explains=(
+        "crash-application",
+        "crash-out-of-memory",
+        "not-ready",
+        "taints-untolerated",
+        "progress-deadline",
+        "controller-backlogged",
+    ),
+)
+def detect_evicted(case: Case) -> Hypothesis | None:
+    """A node runs short of memory or disk and evicts pods."""
+    evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted"]
+    events = [t for p in case.pods for t in case.events_of(p.pod, "Evicted") if case.now - t.last < HOUR]
+    if not evicted and not events:
+        return None
+    pressures, assessment = _pressed(case), Assessment()
+    if evicted:
+        assessment.supports(
+            0.85,
+            f"{names(evicted)}: {evicted[0].message or 'Evicted'}",
+            f"{evicted[0].label} status.reason",
+            evicted[0].since,
+        )
+    if events:
+        assessment.supports(0.6, events[-1].message, f"event on {events[-1].regarding}", events[-1].first)
+    if pressures:
+        assessment.supports(
+            0.5, f"node {pressures[0][0]} has {pressures[0][1]}", f"Node/{pressures[0][0]} status.conditions"
+        )
+    is_missed = case.ready < case.desired or (bool(evicted) and (bool(pressures) or case.kind == "Pod"))
+    severity: Severity = "problem" if is_missed else "notice"
+    nodes = sorted({p.node for p in evicted if p.node}) or [n for n, _ in pressures]
+    eater = next((e for n in nodes if (e := largest_consumer(case.evidence, n)) is not None), None)
+    if eater is not None:
+        return _eaten(case, assessment, eater, evicted, nodes, severity)
+    short = f"the node ran short of {SHORT[pressures[0][1]] if pressures else 'resources'}"
+    message = (evicted[0].message if evicted else "") or (events[-1].message if events else "")
+    sentence = (
+        f"{names(evicted) or events[-1].name} {'were' if len(evicted) > 1 else 'was'} evicted from "
+        f"{', '.join(nodes) or 'its node'}: {message or short}"
+    )
+    is_disk = "ephemeral-storage" in sentence or any(kind == "DiskPressure" for _, kind in pressures)
+    advice = Fix(
+        "Find what fills the disk of the node (df -h there: images, logs, emptyDir volumes), and free it or give the node a larger one. The kubelet "
+        "evicts before it is full: by default when less than 10 % are free, or 15 % where the images are"
+        if is_disk
+        else "Set the request for memory to what the pod really uses: pods above their requests are evicted first. Or find what fills the node",
+        (describe("node", nodes[0]),) if nodes else (),
+    )
+    # Of several workloads that it concerns, the node is what they share.
+    objects = [
+        *([p.label for p in evicted] or [case.label]),
+        *(f"Node/{n}" for n in dict.fromkeys(n for n, _ in pressures)),
+    ]
+    return assessment.finding(sentence, objects=objects, severity=severity, advice=advice)
+
+
+def _eaten(
+    case: Case, assessment: Assessment, eater: Consumer, evicted: list[PodState], nodes: list[str], severity: Severity
+) -> Hypothesis | None:
+    """Blame the workload that used up the node, not those that had to leave with it."""
+    meta, node = eater.workload["metadata"], ", ".join(nodes)
+    used = f"{format_quantity('memory', eater.used)} of {eater.resource} more than it requests"
+    assessment.supports(
+        0.6, f"container {eater.container} of {eater.label} used {used}", f"{eater.label} in {meta.get('namespace')}"
+    )
+    spec = ((eater.workload["spec"].get("template") or {}).get("spec")) or eater.workload["spec"]
+    folders = [
+        v["name"] for v in spec.get("volumes") or () if "emptyDir" in v and not (v["emptyDir"] or {}).get("sizeLimit")
+    ]
+    disk = eater.resource == "ephemeral-storage"
+    limit = "an ephemeral-storage request and limit" if disk else "a memory request near to what it needs, and a limit"
+    where = f"; its emptyDir {', '.join(folders)} has no sizeLimit" if disk and folders else ""
+    advice = Fix(
+        f"Give container {eater.container} of {eater.label} {limit}{where and ', and its emptyDir a sizeLimit'}, and see why it uses so much",
+        (describe("node", nodes[0]), get(eater.label.lower(), n=meta.get("namespace"), o="yaml")),
+        "with a limit, its own pods end when they reach it, and no longer its neighbours",
+    )
+    if meta["uid"] == case.obj["metadata"]["uid"]:
+        title = "It uses up its node, which evicts pods"
+        sentence = f"{eater.label} uses up the {eater.resource} of {node}: {used}{where}. The node evicts it and its neighbours"
+        return assessment.finding(sentence, title=title, objects=[eater.label], severity=severity, advice=advice)
+    sentence = f"{names(evicted) or case.label} was evicted from {node}, as {eater.label} in {meta.get('namespace')} uses it up: {used}{where}"
+    by = ObjectRef(eater.workload["kind"], meta.get("namespace", ""), meta["name"])
+    objects = [eater.label, *([p.label for p in evicted] or [case.label])]
+    return assessment.finding(sentence, objects=objects, severity=severity, advice=advice, suspect=by)
+
+
+def _pressed(case: Case) -> list[tuple[str, str]]:
+    own_nodes = {p.node for p in case.pods}
+    if own_nodes == {""} and len(nodes := case.evidence.list("nodes")) == 1:
+        own_nodes = {nodes[0]["metadata"]["name"]}  # a table of pods does not tell where they were
+    out = []
+    for node in case.evidence.list("nodes"):
+        if node["metadata"]["name"] in own_nodes:
+            out += [
+                (node["metadata"]["name"], kind)
+                for kind in PRESSURES
+                if (condition(node, kind) or {}).get("status") == "True"
+            ]
+    return out
+
+
+RISK = "new certificates or tokens do not help: the old ones are valid by the right time"
+_TIMES = lazy_regex(r"current time (\S+) is (before|after) (\S+)")
+_OF_TIME = lazy_regex(
+    r"not yet valid|has expired|used before issued|before (?:it was )?issued|issued in the future|NotBefore|nbf|\biat\b",
+    re.I,
+)
+
+
+@cause(
+    "clock-skew",
+    "The clocks of two machines differ",
+    needs=("pods", "nodes", "leases.coordination.k8s.io"),
+    explains=(
+        *APPLICATION_FAILS,
+        *ROLLOUT_STALLS,
+        "slow-start",
+        "readiness-probe-wrong",
+        "certificate-refused",
+        "login-refused",
+        "registry-unreachable",
+        "registry-refused",
+        "mount-failed",
+        "sandbox-failed",
+    ),
+)
+def clock_skew(case: Case) -> Hypothesis | None:
+    """A server refuses requests because the clocks of two machines differ."""
+    return _of_logs(case) or _of_events(case)
+
+
+def _of_logs(case: Case) -> Hypothesis | None:
+    problem = logged(case, "clock") or logged(case, "certificate", "login-denied")
+    if problem is None:
+        return None
+    nodes = sorted({p.node for p in problem.pods if p.node})
+    wrong = next(((n, e) for n in nodes if (e := clock_error(case.evidence, n)) is not None), None)
+    text = problem.message.text
+    if problem.message.kind != "clock":
+        wrong = (wrong or _by_message(case, problem)) if _OF_TIME.search(text) else None
+        if wrong is None:
+            return None
+    assessment = logged_problems_assess(case, problem)
+    sentence = f"{state_of_pods(problem)}: the clock of {', '.join(nodes)} differs from that of its server: {text}"
+    risk = ""
+    if wrong is not None:
+        node, error = wrong
+        sentence = f"{state_of_pods(problem)}: the clock of {node} {error.text}: {text}"
+        assessment.supports(0.85, f"the clock of {node} {error.text}", error.where)
+        nodes, risk = [node], RISK
+    objects = [*(f"Node/{n}" for n in nodes), *problem.labels, case.label]
+    return assessment.finding(sentence, objects=objects, advice=_synchronise(nodes, risk))
+
+
+def _of_events(case: Case) -> Hypothesis | None:
+    """Find a node that refuses a valid certificate or token itself: of a registry, a storage driver or a network plugin."""
+    for pod in case.in_stage("image", "creating", "init", "config"):
+        messages = (e for e in reversed(case.events_of(pod.pod)) if e.warning and _OF_TIME.search(e.message))
+        event = next(messages, None)
+        if event is None or not pod.node:
+            continue
+        error = clock_error(case.evidence, pod.node) or _by_own_time(case, pod, event.message, f"event on {pod.label}")
+        if error is None:
+            continue
+        assessment = Assessment().supports(0.85, f"the clock of {pod.node} {error.text}", error.where)
+        assessment.supports(0.8, event.message, f"event on {pod.label}", event.first)
+        sentence = f"{pod.name} cannot start: the clock of {pod.node} {error.text}, so the node refuses what is valid: {event.message}"
+        advice = _synchronise([pod.node], RISK)
+        return assessment.finding(sentence, objects=[f"Node/{pod.node}", pod.label], advice=advice)
+    return None
+
+
+def _synchronise(nodes: list[str], risk: str) -> Fix:
+    return Fix(
+        "Synchronise the clocks: containers have that of their node, so look at its chrony or ntpd",
+        tuple(kubectl("debug", f"node/{node}", it=True, image="busybox").running("date", "-u") for node in nodes[:2]),
+        risk,
+    )
+
+
+def _by_message(case: Case, problem: LoggedProblem) -> tuple[str, ClockError] | None:
+    """Find a wrong clock by the time that a log names, or as other nodes accept the same certificate."""
+    pod, text, where = problem.first, problem.message.text, f"log of {problem.first.label}"
+    if (error := _by_own_time(case, pod, text, where)) is not None:
+        return pod.node, error
+    match = _TIMES.search(text)
+    limit = instant(match[3].rstrip('".,;')) if match is not None else None
+    elsewhere = {p.node for p in case.in_stage("ready")} - {pod.node}
+    if match is None or limit is None or instant(match[1]) is None:
+        return None
+    if match[2] == "before" and limit < case.now and pod.stage != "ready" and elsewhere:
+        return pod.node, ClockError(
+            f"is behind: by it, it is {match[1]}, and pods on {min(elsewhere)} accept the certificate", where
+        )
+    return None
+
+
+def _by_own_time(case: Case, pod: PodState, text: str, where: str) -> ClockError | None:
+    """Find a wrong clock by the time that a message names: it lies in the future, or before its pod was created."""
+    match = _TIMES.search(text)
+    own, created = (
+        instant(match[1]) if match is not None else None,
+        instant(pod.pod["metadata"].get("creationTimestamp")),
+    )
+    if own is None:
+        return None
+    if own > case.now + MINUTE:
+        return ClockError(f"is {human_duration(own - case.now)} ahead", where)
+    if created is not None and own < created - MINUTE:
+        return ClockError(
+            f"is at least {human_duration(created - own)} behind: {pod.name} was created later than that", where
+        )
+    return None
+
+
+_LIMIT = lazy_regex(
+    r'Usage of EmptyDir volume "(?P<volume>[^"]+)" exceeds the limit "(?P<size>[^"]+)"|'
+    r"ephemeral local storage usage exceeds the total limit of containers (?P<total>\w+)|"
+    r'(?:Container (?P<container>[a-z0-9-]+) )?exceeded its local ephemeral storage limit "(?P<own>[^"]+)"'
+)
+"""How the kubelet names the limit that was exceeded. It says otherwise when the node itself runs short."""
+
+
+@cause(
+    "local-storage-exceeded",
+    "A pod writes more to the disk of its node than its limit allows",
+    needs=("pods", "events"),
+    explains=(*ROLLOUT_STALLS, "evicted", "not-ready"),
+)
+def local_storage_exceeded(case: Case) -> Hypothesis | None:
+    """A pod writes more to its node's disk than its own limit allows, so the kubelet evicts it, and its successor after it."""
+    evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted" and _LIMIT.search(p.message)]
+    if not evicted:
+        return None
+    is_over = len(evicted) == 1 and case.was_replaced(evicted[0])
+    last = evicted[-1]
+    match = _LIMIT.search(last.message)
+    assert match is not None
+    times = [instant((condition(p.pod, "DisruptionTarget") or {}).get("lastTransitionTime")) for p in evicted]
+    assessment = Assessment().supports(
+        0.9,
+        last.message.strip(),
+        f"{last.label} status.message",
+        min((t for t in times if t is not None), default=None),
+    )
+    if len(evicted) > 1:
+        assessment.supports(0.5, f"{plural(len(evicted), 'pod')} ended like this", f"{last.label} status.reason")
+    size = match["size"] or match["total"] or match["own"]
+    what = f"emptyDir {match['volume']}" if match["volume"] else "its containers' files"
+    advice = Fix(
+        f"Find out what it writes there and does not delete. If it needs that much, raise the limit ({size}) or give it a claim",
+        _raise(case, match["volume"] or "", match["container"] or ""),
+        "what it wrote there is lost with each pod",
+    )
+    return assessment.finding(
+        f"{names(evicted)} {'was' if len(evicted) == 1 else 'were'} evicted: {what} grew beyond {size}",
+        objects=[case.label, *(p.label for p in evicted)],
+        severity="notice" if is_over else "problem",
+        advice=advice,
+    )
+
+
+def _raise(case: Case, volume: str, container: str) -> tuple[Step, ...]:
+    """Return the command that sets another limit. Pods without a template cannot be changed so."""
+    if case.kind not in ROLLED_OUT:
+        return (describe(case.resource, n=case.namespace),)
+    if not volume:
+        return (set_resources(case.obj, container, limits={"ephemeral-storage": placeholder("size")}),)
+    return (patch_pod_spec(case.ref, volumes=[{"name": volume, "emptyDir": {"sizeLimit": placeholder("size")}}]),)

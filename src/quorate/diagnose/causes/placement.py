@@ -1,0 +1,809 @@
+"""Causes for which the scheduling rules allow no node."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.placement import (
+    affinity_terms,
+    affinity_text,
+    anti_terms,
+    domains,
+    lost_node,
+    selector_text,
+    term_for_own_pods,
+    volume_affinity_text,
+    volume_nodes,
+    volumes_of,
+)
+from quorate.diagnose.rollback import advice_with_rollback
+from quorate.diagnose.scheduler_messages import SchedulingFailure
+from quorate.diagnose.scheduling import (
+    AFTER_VOLUMES,
+    UnschedulablePods,
+    allowed_nodes,
+    assess,
+    find_unschedulable,
+    node_names,
+    taint_text,
+    untolerated_taints,
+)
+from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
+from quorate.kube import Obj
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import condition
+from quorate.kube.selectors import matches_affinity, matches_selector, required_affinity, selector, text
+from quorate.kube.suggestions import nearest
+from quorate.kube.taints import NODE_STATE_TAINTS
+from quorate.kube.times import human_duration
+from quorate.model.command import describe, get, kubectl, placeholder
+from quorate.model.disruption import gate
+from quorate.model.events import instant
+from quorate.model.fix import (
+    Delete,
+    Fix,
+    Manual,
+    ObjectRef,
+    Patch,
+    Remedy,
+    Step,
+    cordon,
+    patch_pod_spec,
+    scale,
+    set_labels,
+)
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
+from quorate.model.wording import verb
+
+RESTORED = "velero.io/restore-name"
+"""A label that Velero gives to what it restores."""
+REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")
+
+
+@cause(
+    "anti-affinity",
+    "Anti-affinity excludes every node",
+    needs=("pods", "nodes", "events"),
+    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
+)
+def anti_affinity(case: Case) -> Hypothesis | None:
+    """Required pod anti-affinity needs more nodes or zones than the cluster has."""
+    blocked_pods = find_unschedulable(case, *REASONS)
+    if blocked_pods is None:
+        return None
+    pod = blocked_pods.pods[0]
+    assessment = assess(case, blocked_pods, *REASONS)
+    shared = _shared_node(case, pod)
+    if shared is not None:
+        sentence = f"{pod.name} cannot be scheduled: {shared.text}, and anti-affinity keeps them apart"
+        assessment.supports(0.8, shared.text, f"PersistentVolume/{shared.volume} spec.nodeAffinity")
+        objects = [pod.label, f"PersistentVolumeClaim/{shared.claim}"]
+        return assessment.finding(sentence, objects=objects, advice=_other_volume(case, pod, shared))
+    term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.template.get("spec") or {}}))
+    key = str((term or {}).get("topologyKey") or "")
+    domain_values = domains(case, key) if key else set()
+    from quorate.diagnose.node_fit import meant_nodes  # With the scheduler, which few diagnoses need.
+
+    meant = {(f.node["metadata"].get("labels") or {}).get(key) for f in meant_nodes(case.evidence, pod.pod)}
+    domain_values &= meant or domain_values
+    were_read = bool(case.evidence.list("nodes"))
+    # If its pods exclude as many nodes as it wants pods, the waiting one is one more.
+    is_more = not were_read and key == "kubernetes.io/hostname" and case.desired == _excluded(blocked_pods.failure)
+    count = case.desired if is_more else len(domain_values)
+    surges = _surges(case) and bool(case.outdated or is_more)
+    detail = ""
+    if key and (were_read or is_more):
+        detail = f"{case.desired + surges} pods need different {key} domains, and there are {count}"
+        if case.desired > count:
+            assessment.supports(0.8, detail, f"{pod.label} spec.affinity.podAntiAffinity")
+        elif case.desired + surges > count:
+            detail = f"a rollout creates 1 more pod than the {count} {key} domains can hold"
+            assessment.supports(0.8, detail, f"{case.label} spec.strategy.rollingUpdate.maxSurge")
+        else:
+            assessment.contradicts(0.5, f"{detail}: that is enough if all these nodes are available")
+    sentence = (
+        f"{names(blocked_pods.pods)} cannot be scheduled: anti-affinity: "
+        f"{detail or 'every node runs a pod that it must avoid'}"
+    )
+    commands: list[Step] = [get("nodes", L=key or "kubernetes.io/hostname")]
+    remedies: tuple[Remedy, ...] = ()
+    if 0 < count < case.desired and gate(case.evidence, [scale(case.ref, count)]):
+        commands.append(scale(case.ref, count))
+        remedies = (Remedy("scale", case.label, (("to", count),)),)
+    if surges and case.desired == count:
+        patch = {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}
+        advice = Fix(
+            "Let the rollout end an old pod before it creates a new one: set maxSurge to 0 and maxUnavailable to 1",
+            (Patch(case.ref, patch, "strategic"),),
+            "during a rollout one pod fewer serves",
+        )
+        return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    advice = Fix(
+        "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",
+        tuple(commands),
+        "before you scale down a quorum system, let the members leave the cluster",
+        remedies,
+    )
+    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+
+
+def _excluded(failure: SchedulingFailure) -> int:
+    """Return how many nodes anti-affinity excludes. Kubernetes before 1.22 counts each for two reasons."""
+    return max(failure.count(reason) for reason in REASONS)
+
+
+def _surges(case: Case) -> bool:
+    """Whether a rollout creates a new pod before an old one ends."""
+    surge = ((case.spec.get("strategy") or {}).get("rollingUpdate") or {}).get("maxSurge")
+    return case.kind == "Deployment" and case.strategy == "RollingUpdate" and str(surge) not in ("0", "0%")
+
+
+@dataclass(frozen=True, slots=True)
+class _SharedNode:
+    """The volume of a waiting pod is where a pod runs that it must avoid. `is_new`: no pod has ever used the claim."""
+
+    claim: str
+    volume: str
+    text: str
+    is_new: bool
+
+
+def _shared_node(case: Case, pod: PodState) -> _SharedNode | None:
+    own = [p for p in case.pods if p.node and p.stage not in ("failed", "succeeded")]
+    for volume in volumes_of(case, pod.pod):
+        nodes = (
+            {n["metadata"]["name"] for n in volume_nodes(case, volume)} if volume["spec"].get("nodeAffinity") else set()
+        )
+        there = [p for p in own if p.node in nodes]
+        if not nodes or len({p.node for p in there}) < len(nodes):
+            continue
+        name = str((volume["spec"].get("claimRef") or {}).get("name"))
+        claim = case.evidence.get("persistentvolumeclaims", case.namespace, name)
+        created = instant(claim["metadata"].get("creationTimestamp")) if claim is not None else None
+        born = instant(pod.pod["metadata"].get("creationTimestamp"))
+        # The StatefulSet controller creates a claim together with the first pod that uses it.
+        is_new = (
+            created is not None
+            and born is not None
+            and abs(born - created) < 5 * SECOND
+            and not _may_hold_data(claim or {}, volume, created)
+        )
+        text = f"the volume of its claim {name} is on {', '.join(sorted(nodes))}, where {names(there)} {verb(there, 'runs')}"
+        return _SharedNode(name, volume["metadata"]["name"], text, is_new)
+    return None
+
+
+def _may_hold_data(claim: Obj, volume: Obj, created: Instant) -> bool:
+    """Whether a claim that no pod has used can have data: restored, copied from a source, or left on an older volume."""
+    spec = claim.get("spec") or {}
+    labels = {**(claim["metadata"].get("labels") or {}), **(volume["metadata"].get("labels") or {})}
+    made = instant(volume["metadata"].get("creationTimestamp"))
+    is_older = made is not None and made < created - 5 * SECOND
+    return bool(
+        spec.get("dataSource")
+        or spec.get("dataSourceRef")
+        or RESTORED in labels
+        or (is_older and volume["spec"].get("persistentVolumeReclaimPolicy") != "Retain")
+    )
+
+
+def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
+    class_hint = (
+        "A storage class with volumeBindingMode: WaitForFirstConsumer makes each volume where its pod can run, so that this does "
+        "not happen again"
+    )
+    if not shared.is_new:
+        return Fix(
+            f"Both members need a node of their own: copy the data of {shared.claim} to a volume elsewhere, or restore it there "
+            f"from the peers. {class_hint}",
+            (describe("pv", shared.volume),),
+            f"{shared.claim} may have data: do not delete it before the member has them elsewhere",
+        )
+    volume = case.evidence.get("persistentvolumes", "", shared.volume) or {}
+    by_hand = "pv.kubernetes.io/provisioned-by" not in ((volume.get("metadata") or {}).get("annotations") or {})
+    first = "Make a volume on another node. Then create" if by_hand else "Create"
+    return Fix(
+        f"{first} the claim {shared.claim} again: no pod has ever used it, so it is empty. {class_hint}",
+        (Delete(case.ref_to("PersistentVolumeClaim", shared.claim), wait=False), Delete(case.ref_to("Pod", pod.name))),
+        "delete only this claim: those of the members that run have their data",
+    )
+
+
+NODE_AFFINITY_UNMATCHED_REASONS = (
+    "didn't match Pod's node affinity/selector",
+    "didn't satisfy plugin(s) [NodeAffinity]",
+)
+
+
+@cause(
+    "node-affinity-unmatched",
+    "No node matches the node affinity",
+    needs=("pods", "nodes", "events"),
+    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
+)
+def node_affinity_unmatched(case: Case) -> Hypothesis | None:
+    """No node matches the pod's required node affinity."""
+    blocked_pods = find_unschedulable(case, *NODE_AFFINITY_UNMATCHED_REASONS)
+    if blocked_pods is None or required_affinity(blocked_pods.pods[0].pod) is None:
+        return None
+    pod = blocked_pods.pods[0]
+    assessment, affinity = assess(case, blocked_pods, *NODE_AFFINITY_UNMATCHED_REASONS), affinity_text(pod.pod)
+    nodes = case.evidence.list("nodes")
+    fitting = [n for n in nodes if matches_affinity(pod.pod, n)]
+    if nodes and not fitting:
+        assessment.supports(
+            0.7, f"none of {len(nodes)} nodes matches {affinity}", f"{pod.label} spec.affinity.nodeAffinity"
+        )
+    elif fitting:
+        assessment.contradicts(
+            0.6, f"{fitting[0]['metadata']['name']} matches {affinity}: it is rejected for another reason"
+        )
+    sentence = (
+        f"{names(blocked_pods.pods)} cannot be scheduled: {'no' if not fitting else 'hardly any'} node matches its "
+        f"required affinity ({affinity})"
+    )
+    advice = advice_with_rollback(
+        case, "Add or label nodes that match, or correct the affinity", get("nodes", show_labels=True)
+    )
+    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+
+
+_KIND_INGRESS = lazy_regex(r"provider/kind/|\bkind\b.{0,200}\bingress-ready\b", re.S)
+REASON = "didn't match Pod's node affinity/selector"
+
+IDENTITIES = (
+    "kubernetes.io/hostname",
+    "topology.kubernetes.io/zone",
+    "topology.kubernetes.io/region",
+    "kubernetes.io/arch",
+    "kubernetes.io/os",
+)
+"""Labels that say what a node is. To write another value does not make it so."""
+
+
+@cause(
+    "node-selector-unmatched",
+    "No node matches the node selector",
+    needs=("pods", "nodes", "events"),
+    explains=(*ROLLOUT_STALLS, "node-affinity-unmatched", "bootstrap-deadlock"),
+)
+def node_selector_unmatched(case: Case) -> Hypothesis | None:
+    """No node has the labels that the pod's nodeSelector requires."""
+    blocked_pods = find_unschedulable(case, REASON)
+    if blocked_pods is None:
+        return None
+    pod = blocked_pods.pods[0]
+    selector = pod.pod["spec"].get("nodeSelector") or {}
+    if not selector or (is_from_text(pod.pod) and all(k.endswith("/os") and v == "linux" for k, v in selector.items())):
+        return _unread(case, blocked_pods)
+    assessment, labels = assess(case, blocked_pods, REASON), selector_text(pod.pod)
+    nodes = case.evidence.list("nodes")
+    fitting = [n for n in nodes if matches_selector(pod.pod, n)]
+    if nodes and not fitting:
+        assessment.supports(0.7, f"none of {len(nodes)} nodes has {labels}", f"{pod.label} spec.nodeSelector")
+    elif fitting:
+        assessment.contradicts(0.6, f"{fitting[0]['metadata']['name']} has {labels}: it is rejected for another reason")
+    else:
+        assessment.missing("the nodes were not read")
+    sentence = (
+        f"{names(blocked_pods.pods)} cannot be scheduled: {'no' if not fitting else 'hardly any'} node has the "
+        f"label(s) {labels}"
+    )
+    wanted = pod.pod["spec"]["nodeSelector"]
+    known = [n["metadata"].get("labels") or {} for n in nodes]
+    key, value = next(
+        ((k, v) for k, v in wanted.items() if not any(n.get(k) == v for n in known)), next(iter(wanted.items()))
+    )
+    similar = nearest(value, {n[key] for n in known if key in n}, 1)
+    if key in IDENTITIES:
+        summary, command = (
+            f"There is no node with {key}={value}: correct the nodeSelector, or take it out",
+            _select(case, key, None),
+        )
+    elif similar:
+        sentence += f"; there are nodes with {key}={similar[0]}"
+        summary, command = (f"Correct {key} in the nodeSelector: {similar[0]} exists", _select(case, key, similar[0]))
+    else:
+        summary, command = (
+            f"Label a node with {labels}, or correct the nodeSelector",
+            set_labels(ObjectRef("Node", "", placeholder("node")), {key: value}),
+        )
+    advice = advice_with_rollback(case, summary, get("nodes", show_labels=True), command)
+    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+
+
+def _unread(case: Case, blocked_pods: UnschedulablePods) -> Hypothesis | None:
+    """Return what the scheduler says, if the spec of the pods was not read and so the labels are not known."""
+    pod = blocked_pods.pods[0]
+    is_described = any(c.get("image") for c in pod.pod["spec"].get("containers") or ())
+    if pod.pod["spec"].get("affinity") or (is_described and not is_from_text(pod.pod)):
+        return None
+    # A DaemonSet binds each pod to its node by an affinity, so all other nodes are counted.
+    is_daemon = (controller_of(pod.pod) or {}).get("kind") == "DaemonSet"
+    if is_described and (is_daemon or blocked_pods.failure.count(REASON) < _nodes_for_pods(blocked_pods)):
+        return None
+    assessment = assess(case, blocked_pods, REASON)
+    unread = "kubectl describe prints no affinity" if is_described else "the spec of the pod was not read"
+    assessment.missing(f"{unread}, so the labels that it asks for are not known")
+    summary = "Compare the labels that it asks for (nodeSelector, or a required node affinity) with those of the nodes. Label a node, or correct the pod template"
+    commands: tuple[Step, ...] = (
+        get("pod", pod.name, n=case.namespace, o="jsonpath={.spec.nodeSelector}{.spec.affinity}"),
+        get("nodes", show_labels=True),
+    )
+    if _KIND_INGRESS.search(case.evidence.text):
+        summary = "The manifest of ingress-nginx for kind asks for a node with ingress-ready=true: create the cluster with that label, or label a node"
+        commands = (
+            get("nodes", show_labels=True),
+            set_labels(ObjectRef("Node", "", placeholder("node")), {"ingress-ready": "true"}),
+        )
+    share = "no node has" if blocked_pods.share >= 1 else "of the nodes with room none has"
+    field = "node affinity" if is_described else "nodeSelector or node affinity"
+    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {share} the labels that its {field} asks for"
+    objects = [p.label for p in blocked_pods.pods]
+    return assessment.finding(sentence, objects=objects, advice=Fix(summary, commands))
+
+
+def _nodes_for_pods(blocked_pods: UnschedulablePods) -> int:
+    """Return how many nodes neither a taint nor a cordon closes, and at least most of all: else what closes them may be the cause."""
+    failure = blocked_pods.failure
+    return max(failure.total - failure.count("taint", "were unschedulable"), failure.total // 2 + 1)
+
+
+def _select(case: Case, key: str, value: str | None) -> Step:
+    """Return the command that gives the nodeSelector another value, or takes it out; pods without a template cannot be changed so."""
+    if case.kind not in ROLLED_OUT:
+        return get(case.resource, n=case.namespace, o="yaml")
+    return patch_pod_spec(case.ref, nodeSelector={key: value})
+
+
+NODES_CORDONED_REASON = "were unschedulable"
+
+
+@cause(
+    "nodes-cordoned",
+    "Nodes are cordoned",
+    needs=("pods", "nodes", "events"),
+    explains=(
+        *ROLLOUT_STALLS,
+        "bootstrap-deadlock",
+        "anti-affinity",
+        "taints-untolerated",
+        "topology-spread",
+        "volume-zone",
+        "insufficient-cpu",
+        "insufficient-memory",
+        "insufficient-other",
+    ),
+)
+def nodes_cordoned(case: Case) -> Hypothesis | None:
+    """Nodes are cordoned, and the pod fits on no other node."""
+    if case.kind == "Node":
+        return _of_node(case)
+    blocked_pods = find_unschedulable(case, NODES_CORDONED_REASON)
+    if blocked_pods is None:
+        return None
+    others = [n for n, reason in blocked_pods.failure.reasons if NODES_CORDONED_REASON not in reason]
+    if not case.evidence.list("nodes") and max(others, default=0) > blocked_pods.failure.count(NODES_CORDONED_REASON):
+        return None  # What keeps it from most nodes decides, and tells of these, too.
+    assessment = assess(case, blocked_pods, NODES_CORDONED_REASON)
+    nodes = blocked_pods.nodes or case.evidence.list("nodes")
+    cordoned = [n for n in nodes if n["spec"].get("unschedulable")]
+    if cordoned:
+        assessment.supports(
+            0.6,
+            f"{node_names(cordoned)} {'is' if len(cordoned) == 1 else 'are'} cordoned",
+            f"Node/{cordoned[0]['metadata']['name']} spec.unschedulable",
+        )
+    elif case.evidence.list("nodes"):
+        assessment.contradicts(0.6, "no node is cordoned any more")
+    node_text = node_names(cordoned) or "some nodes"
+    sentence = (
+        f"{names(blocked_pods.pods)} cannot be scheduled: {node_text} {'is' if len(cordoned) == 1 else 'are'} cordoned, "
+        "and no other node fits"
+    )
+    usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
+    advice = Fix(
+        "Uncordon a node when its maintenance is over, or add one"
+        + ("" if usable or not cordoned else f": {node_text} cannot run pods now, as the kubelet is not ready"),
+        tuple(cordon(n["metadata"]["name"], False) for n in usable[:3]),
+        "it may have been cordoned because it is broken",
+        tuple(Remedy("uncordon", f"Node/{n['metadata']['name']}") for n in usable[:3]),
+    )
+    return assessment.finding(
+        sentence,
+        objects=[*(p.label for p in blocked_pods.pods), *(f"Node/{n['metadata']['name']}" for n in cordoned)],
+        advice=advice,
+    )
+
+
+def _of_node(case: Case) -> Hypothesis | None:
+    """Assess a node of which no pods were seen."""
+    if not case.spec.get("unschedulable"):
+        return None
+    advice = Fix(
+        "Uncordon it if its maintenance is over: a drain or an upgrade that was interrupted leaves it so",
+        (cordon(case.name, False),),
+        "it may have been cordoned because it is broken",
+    )
+    sentence = f"{case.name} is cordoned, so no new pod is placed there"
+    assessment = Assessment().supports(0.8, "it is marked as unschedulable", f"{case.label} spec.unschedulable")
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+POD_AFFINITY_UNMATCHED_REASON = "didn't match pod affinity rules"
+
+
+@cause(
+    "pod-affinity-unmatched",
+    "The pods that it must be near do not run",
+    needs=("pods", "nodes", "events"),
+    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
+)
+def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
+    """The pod must run near other pods, but these do not run, or run where it cannot."""
+    blocked_pods = find_unschedulable(case, POD_AFFINITY_UNMATCHED_REASON)
+    if blocked_pods is None:
+        return None
+    pod = blocked_pods.pods[0]
+    assessment = assess(case, blocked_pods, POD_AFFINITY_UNMATCHED_REASON)
+    detail = ""
+    for term in affinity_terms(pod.pod):
+        pod_selector = selector(term.get("labelSelector"))
+        running = [
+            p
+            for p in case.evidence.list("pods", case.namespace)
+            if pod_selector.matches(p["metadata"].get("labels")) and p["spec"].get("nodeName")
+        ]
+        detail = f"{text(term.get('labelSelector'))} in the same {term.get('topologyKey')}"
+        if not running:
+            assessment.supports(
+                0.7,
+                f"no pod with {text(term.get('labelSelector'))} runs in {case.namespace}",
+                f"{pod.label} spec.affinity.podAffinity",
+            )
+            break
+    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: it must be near pods with {detail}, and no node satisfies that"
+    advice = advice_with_rollback(case, "Start the pods that it must be near, or make the affinity a preference")
+    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+
+
+@cause(
+    "scheduling-gated",
+    "Scheduling gates hold the pod back",
+    needs=("pods",),
+    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
+)
+def scheduling_gated(case: Case) -> Hypothesis | None:
+    """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
+    pods = case.in_stage("gated")
+    if not pods:
+        return None
+    pod = pods[0]
+    gates = sorted({g["name"] for p in pods for g in p.pod["spec"].get("schedulingGates") or ()})
+    age = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    assessment = Assessment().supports(
+        0.9,
+        f"{names(pods)} {verb(pods, 'has')} the gate(s) {', '.join(gates)}{age}",
+        f"{pod.label} spec.schedulingGates",
+        pod.since,
+    )
+    if pod.reason == "SchedulingGated":
+        assessment.supports(0.6, "PodScheduled is False: SchedulingGated", f"{pod.label} condition PodScheduled")
+    sentence = (
+        f"{names(pods)} {verb(pods, 'is')} ignored by the scheduler: it still has the gate(s) {', '.join(gates)}{age}"
+    )
+    advice = Fix(
+        f"The controller that sets {', '.join(gates)} has to remove it: check that it runs. If it no longer exists, remove the "
+        "gate from the template",
+        (get(case.resource, n=case.namespace, o="jsonpath={.spec.template.spec.schedulingGates}"),),
+    )
+    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+
+
+TAINTS_UNTOLERATED_REASONS = ("had untolerated taint", "had taint")
+NAMED = lazy_regex(r"taints? \{([^:}\s]+)")
+"""How the scheduler names a taint since 1.16: {key: value}."""
+USUAL = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
+"""Permanent taints: that they keep pods away is normal."""
+UNTIL_SET_UP = lazy_regex(r"/(?:uninitialized|agent-not-ready|unregistered)$")
+"""Taints with which a node begins, and which a cloud controller, network plugin or driver takes away."""
+CORDON = "node.kubernetes.io/unschedulable"
+STATES = {
+    "node.kubernetes.io/not-ready": "are not ready",
+    "node.kubernetes.io/unreachable": "do not answer",
+    "node.kubernetes.io/disk-pressure": "run short of disk space",
+    "node.kubernetes.io/memory-pressure": "run short of memory",
+    "node.kubernetes.io/pid-pressure": "run short of process ids",
+    "node.kubernetes.io/unschedulable": "are cordoned",
+    "node.kubernetes.io/network-unavailable": "have no network for pods yet",
+    "node.cloudprovider.kubernetes.io/uninitialized": "wait for the cloud controller manager",
+}
+"""What the taints mean that Kubernetes sets itself."""
+
+
+@cause(
+    "taints-untolerated",
+    "The nodes have taints that the pod does not tolerate",
+    needs=("pods", "nodes", "events"),
+    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
+)
+def taints_untolerated(case: Case) -> Hypothesis | None:
+    """The nodes have taints that the pod does not tolerate."""
+    blocked_pods = find_unschedulable(case, *TAINTS_UNTOLERATED_REASONS)
+    if blocked_pods is None:
+        return None
+    pod = blocked_pods.pods[0]
+    assessment = assess(case, blocked_pods, *TAINTS_UNTOLERATED_REASONS)
+    nodes = blocked_pods.nodes or case.evidence.list("nodes")
+    tainted = [(n, t) for n in nodes for t in untolerated_taints(pod.pod, n)]
+    deliberate = [
+        (n, t) for n, t in tainted if not str(t.get("key")).startswith(NODE_STATE_TAINTS) and t.get("key") not in USUAL
+    ]
+    detail = ""
+    unread = all(is_from_text(n) and not n["spec"].get("taints") for n in nodes)
+    keys = set(NAMED.findall(blocked_pods.failure.text)) or {str(t.get("key")) for _, t in tainted}
+    own = {str(t.get("key")) for _, t in tainted} - {CORDON}
+    if own and own <= {*USUAL} and len(nodes) == len(allowed_nodes(case, pod.pod)) < len(case.evidence.list("nodes")):
+        return _sent_to_control_planes(case, blocked_pods, assessment, min(own), nodes)
+    if blocked_pods.share >= 1 and keys and keys <= {*USUAL}:
+        return _only_control_planes(blocked_pods, assessment, sorted(keys), nodes)
+    if unread and blocked_pods.share >= 1 and (states := [STATES[k] for k in sorted(keys) if k in STATES]):
+        return _in_a_state(blocked_pods, assessment, " or ".join(states))
+    if deliberate:
+        taints = sorted({taint_text(t) for _, t in deliberate})
+        detail = (
+            f"{node_names([n for n, _ in deliberate])} {'has' if len(deliberate) == 1 else 'have'} {', '.join(taints)}"
+        )
+        assessment.supports(
+            0.5 * blocked_pods.share, detail, f"Node/{deliberate[0][0]['metadata']['name']} spec.taints"
+        )
+    elif tainted:
+        kinds = sorted({taint_text(t) for _, t in tainted})
+        assessment.contradicts(
+            0.75,
+            f"the taints are {', '.join(kinds)}: they show the state of a node or are permanent, and do not concern "
+            "this pod",
+        )
+    elif not unread:
+        assessment.contradicts(0.4, "no node has such a taint any more")
+    sentence = (
+        f"{names(blocked_pods.pods)} cannot be scheduled: {'it does' if len(blocked_pods.pods) == 1 else 'they do'} not tolerate the taints of the "
+        f"nodes{f' ({detail})' if detail else ''}"
+    )
+    first = taint_text(deliberate[0][1]) if deliberate else "the taint"
+    slip = next((t for _, taint in deliberate if (t := _nearly_tolerated(pod.pod, taint))), "")
+    if slip:
+        assessment.supports(0.4, f"the toleration is {slip}, not {first}", f"{pod.label} spec.tolerations")
+        sentence += f"; the toleration is {slip}"
+    advice = Fix(
+        f"Correct the toleration {slip}: the taint is {first}"
+        if slip
+        else f"If these pods may run there, add a toleration for {first} to the template. If not, add nodes without the taint",
+        (
+            get("nodes", o="custom-columns=NAME:.metadata.name,TAINTS:.spec.taints"),
+            *(_tolerate(case, deliberate[0][1]) if deliberate and not slip else ()),
+        ),
+        "the taint keeps the nodes for others: ask who set it",
+    )
+    if deliberate and all(UNTIL_SET_UP.search(str(t.get("key"))) for _, t in deliberate):
+        owner = str(deliberate[0][1].get("key")).partition("/")[0]
+        sentence += ": they are not set up yet"
+        advice = Fix(
+            f"See why the agent or controller behind {owner} does not set the nodes up: it then takes the taint away",
+            (get("daemonsets,deployments", n="kube-system"), advice.steps[0]),
+            "do not tolerate this taint or take it away: pods would start without network, volumes or the node's addresses",
+        )
+    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+
+
+def _tolerate(case: Case, taint: Obj) -> tuple[Step, ...]:
+    """Return the command that adds a toleration to those of the template: a patch replaces the whole list."""
+    if case.kind not in REVISION_RESOURCES:
+        return ()
+    toleration = {k: v for k, v in taint.items() if k in ("key", "value", "effect")}
+    tolerations = [*((case.template.get("spec") or {}).get("tolerations") or ()), toleration]
+    return (patch_pod_spec(case.ref, tolerations=tolerations),)
+
+
+def _nearly_tolerated(pod: Obj, taint: Obj) -> str:
+    """Return the toleration of a taint's key that has another value or effect; "" if there is none."""
+    own = (t for t in pod["spec"].get("tolerations") or () if t.get("key") == taint.get("key") and t.get("key"))
+    return next((taint_text(t) if t.get("effect") else f"{t['key']}={t.get('value', '')}" for t in own), "")
+
+
+def _sent_to_control_planes(
+    case: Case, blocked: UnschedulablePods, assessment: Assessment, key: str, nodes: Sequence[Obj]
+) -> Hypothesis | None:
+    """Say that a pod asks for the nodes of the control plane, while the cluster has others."""
+    field = "nodeSelector" if blocked.pods[0].pod["spec"].get("nodeSelector") else "node affinity"
+    sentence = (
+        f"{names(blocked.pods)} cannot be scheduled: its {field} allows only {node_names(nodes)}, and the taint {key} keeps ordinary "
+        "pods away from the control plane"
+    )
+    advice = advice_with_rollback(
+        case,
+        f"Correct the {field}. Add a toleration only if it has to run on the control plane",
+        get("nodes", show_labels=True),
+    )
+    objects = [*(p.label for p in blocked.pods), case.label]
+    return assessment.finding(
+        sentence, title="The pod asks for a node of the control plane", objects=objects, advice=advice
+    )
+
+
+def _only_control_planes(
+    blocked: UnschedulablePods, assessment: Assessment, keys: list[str], nodes: Sequence[Obj]
+) -> Hypothesis | None:
+    """Say that a cluster has no node for ordinary pods, as one that was made with a single machine."""
+    which = f"{node_names(list(nodes))}, the only {'node' if len(nodes) == 1 else 'nodes'}," if nodes else "every node"
+    sentence = (
+        f"{names(blocked.pods)} cannot be scheduled: {which} has the taint {' or '.join(keys)}, which keeps ordinary pods away "
+        "from control planes"
+    )
+    advice = Fix(
+        "Add a worker node. If this cluster is meant to run everything on its control plane, as one with a single machine does, remove the taint",
+        tuple(Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)) for key in keys),
+        "pods then share the machine with the API server and etcd, and can take memory from them",
+    )
+    objects = [*(p.label for p in blocked.pods), *(f"Node/{n['metadata']['name']}" for n in nodes)]
+    return assessment.finding(sentence, title="The cluster has only control planes", objects=objects, advice=advice)
+
+
+def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) -> Hypothesis | None:
+    """Name the state of the nodes for which Kubernetes has set the taints, where only the scheduler's message was seen."""
+    sentence = f"{names(blocked.pods)} cannot be scheduled: all nodes {state}"
+    advice = Fix(
+        "Look why, at the conditions and events of the nodes. Kubernetes takes the taint away by itself when that is over",
+        (describe("nodes"),),
+    )
+    objects = [p.label for p in blocked.pods]
+    return assessment.finding(sentence, title="No node takes pods at present", objects=objects, advice=advice)
+
+
+TOPOLOGY_SPREAD_REASON = "didn't match pod topology spread constraints"
+
+
+@cause(
+    "topology-spread",
+    "Topology spread excludes every node",
+    needs=("pods", "nodes", "events"),
+    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
+)
+def topology_spread(case: Case) -> Hypothesis | None:
+    """A topology spread constraint excludes every node: the spread would become too uneven."""
+    blocked_pods = find_unschedulable(case, TOPOLOGY_SPREAD_REASON)
+    if blocked_pods is None:
+        return None
+    pod = blocked_pods.pods[0]
+    assessment = assess(case, blocked_pods, TOPOLOGY_SPREAD_REASON)
+    constraints = [
+        c
+        for c in pod.pod["spec"].get("topologySpreadConstraints") or ()
+        if c.get("whenUnsatisfiable") != "ScheduleAnyway"
+    ]
+    details = []
+    for constraint in constraints:
+        key, domain_values = (
+            str(constraint.get("topologyKey")),
+            domains(case, str(constraint.get("topologyKey")), usable=False),
+        )
+        min_domains = int(constraint.get("minDomains") or 0)
+        count = f"{len(domain_values)} " if case.evidence.list("nodes") else ""
+        details.append(f"maxSkew {constraint.get('maxSkew', 1)} over {count}{key}")
+        if not domain_values and case.evidence.list("nodes"):
+            assessment.supports(0.7, f"no node has the label {key}", f"{pod.label} spec.topologySpreadConstraints")
+        elif min_domains > len(domain_values) > 0:
+            assessment.supports(
+                0.7,
+                f"it needs {min_domains} {key}, and there are {len(domain_values)}",
+                f"{pod.label} spec.topologySpreadConstraints",
+            )
+        else:
+            assessment.supports(0.2, details[-1], f"{pod.label} spec.topologySpreadConstraints")
+    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
+    summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
+    if not case.evidence.list("nodes") and (cordoned := blocked_pods.failure.count("were unschedulable")):
+        sentence += f", and {cordoned} {'node is' if cordoned == 1 else 'nodes are'} cordoned"
+        summary = f"If a node is being drained, wait until it is uncordoned. Otherwise a{summary[1:]}"
+    advice = advice_with_rollback(case, summary, get("nodes", L="topology.kubernetes.io/zone"))
+    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+
+
+VOLUME_ZONE_REASONS = (
+    "didn't match PersistentVolume's node affinity",
+    "had volume node affinity conflict",
+    "had no available volume zone",
+)
+
+
+@cause(
+    "volume-zone",
+    "The volume is in a place where the pod cannot run",
+    needs=("pods", "nodes", "persistentvolumes", "persistentvolumeclaims", "events"),
+    explains=("progress-deadline", "bootstrap-deadlock"),
+)
+def volume_zone(case: Case) -> Hypothesis | None:
+    """The pod's volume is pinned to a zone or node where the pod cannot run."""
+    blocked_pods = find_unschedulable(case, *VOLUME_ZONE_REASONS)
+    if blocked_pods is None:
+        return None
+    pod = blocked_pods.pods[0]
+    assessment = assess(case, blocked_pods, *VOLUME_ZONE_REASONS)
+    pinned = next((v for v in volumes_of(case, pod.pod) if volume_affinity_text(v)), None)
+    if pinned is None:
+        assessment.missing("the volumes were not read, so their location is not known")
+        if blocked_pods.failure.count(*AFTER_VOLUMES):
+            assessment.contradicts(0.5, "the scheduler names another reason for nodes on which its volume is")
+        sentence = f"{names(blocked_pods.pods)} cannot be scheduled: its volume is not where the pod may run"
+        return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=_ADVICE)
+    volume, place, nodes = pinned["metadata"]["name"], volume_affinity_text(pinned), volume_nodes(case, pinned)
+    claim = (pinned["spec"].get("claimRef") or {}).get("name")
+    detail = f"claim {claim} is on volume {volume}, which needs {place}"
+    assessment.supports(0.5, detail, f"PersistentVolume/{volume} spec.nodeAffinity")
+    lost = lost_node(case, pinned)
+    advice = _ADVICE
+    if lost:
+        where = f"node {lost} does not exist any more"
+        assessment.supports(0.7, where, f"Node/{lost}")
+        advice = Fix(
+            f"Bring {lost} back under the same name: its disk has the data. Only if it is lost for good, restore the data from "
+            "the peers or a backup into a new claim",
+            (describe("pv", volume), get("nodes")),
+            "a new claim starts empty: keep the old one while the disk may come back",
+        )
+    elif not nodes and (key := _label_of_no_node(case, pinned)):
+        where = f"no node has the label {key} at all"
+        assessment.supports(0.5, where, "Node labels")
+        driver = (pinned["spec"].get("csi") or {}).get("driver")
+        summary = (
+            f"Get the node plugin of {driver} to run on the nodes: it sets this label. If it does not, "
+            if driver
+            else "Find out what set this label before; else "
+        )
+        advice = Fix(
+            f"{summary}label the nodes that can reach the volume",
+            (get("nodes", L=key), get("csinodes")),
+            "a volume cannot move between zones",
+        )
+    elif not nodes and case.evidence.list("nodes"):
+        where = "no node is there"
+        assessment.supports(0.7, where, "Node labels")
+    elif not nodes:
+        where = "the pod cannot run there"
+        assessment.missing("the nodes were not read, so it is not known what keeps the pod from that place")
+    else:
+        where = f"only {node_names(nodes)} {'is' if len(nodes) == 1 else 'are'} there"
+        if nodes and not any(matches_selector(pod.pod, n) and matches_affinity(pod.pod, n) for n in nodes):
+            where += ", which the pod's own node selector or affinity excludes"
+            advice = Fix(
+                f"Let its nodeSelector and affinity allow {node_names(nodes)} again: its data is there",
+                (get("nodes", nodes[0]["metadata"]["name"], show_labels=True),),
+                "elsewhere it would need a new claim, and its data from the peers or a backup",
+            )
+    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {detail}, and {where}"
+    objects = [*(p.label for p in blocked_pods.pods), f"PersistentVolume/{volume}"]
+    return assessment.finding(sentence, objects=objects, advice=advice)
+
+
+def _label_of_no_node(case: Case, volume: Obj) -> str:
+    """Return a label that the volume needs and that no node has, with whatever value; "" if there is none, or no labels were read."""
+    labels = {key for node in case.evidence.list("nodes") for key in node["metadata"].get("labels") or ()}
+    terms = volume["spec"]["nodeAffinity"].get("required", {}).get("nodeSelectorTerms") or ()
+    keys = (e["key"] for term in terms for e in term.get("matchExpressions") or () if e.get("operator") == "In")
+    return next((str(key) for key in keys if key not in labels), "") if labels else ""
+
+
+_ADVICE = Fix(
+    "Add a node where the volume is. With a new volume elsewhere you have to restore the data from the peers or a backup",
+    (
+        get("pv", o="custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,WHERE:.spec.nodeAffinity"),
+        get("nodes", L="topology.kubernetes.io/zone"),
+    ),
+    "a volume cannot move between zones; cluster autoscalers do not always add a node in the right one",
+)

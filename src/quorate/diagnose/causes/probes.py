@@ -1,0 +1,436 @@
+"""Causes in probes and readiness."""
+
+import re
+from dataclasses import replace
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
+from quorate.diagnose.group_probes import group_probe
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.log_advice import meaning_of
+from quorate.diagnose.probe_output import meaning_of_output, refused_login
+from quorate.diagnose.probing import TOO_SLOW, Probe, concerns, find_flaw, probe_of, repair_command, repair_summary
+from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
+from quorate.diagnose.start_work import unfinished_work
+from quorate.diagnose.unready_servers import waiting
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
+from quorate.model.command import describe, get, kubectl, logs
+from quorate.model.fix import Fix
+from quorate.model.logs.messages import is_probed, log_of
+from quorate.model.pod_state import exit_of
+from quorate.model.unseen import is_from_text
+from quorate.model.wording import plural, verb
+
+
+@cause(
+    "liveness-probe-wrong",
+    "The liveness probe kills the container",
+    needs=("pods", "events"),
+    explains=(
+        *ROLLOUT_STALLS,
+        "crash-application",
+        "crash-signal",
+        "crash-out-of-memory",
+        "not-ready",
+        "bootstrap-deadlock",
+    ),
+)
+def liveness_probe_wrong(case: Case) -> Hypothesis | None:
+    """The liveness probe restarts a container that may be healthy: the probe is wrong, or the application does not answer it."""
+    crash = largest_crash(case, lambda c: c.killed_by == "liveness") or _kills_between(case)
+    if crash is None:
+        return None
+    pod = crash.first
+    probe = probe_of(case, pod, "liveness")
+    if probe is None:
+        return None
+    flaw = find_flaw(case, pod, probe)
+    assessment = assess(case, crash, 0.5)
+    killing = [t for t in case.events_of(pod.pod, "Killing") if "liveness" in t.message]
+    if killing:
+        assessment.supports(
+            0.7,
+            f"{killing[-1].message} ({plural(killing[-1].count, 'time')})",
+            f"event on {pod.label}",
+            killing[-1].first,
+        )
+    elif crash.exit is not None and crash.exit.duration is not None:
+        after = human_duration(crash.exit.duration)
+        assessment.supports(
+            0.4,
+            f"it was killed after {after}, about when its liveness probe reaches its failure threshold",
+            f"{pod.status_path}.lastState",
+        )
+    if probe.event is not None:
+        assessment.supports(0.5, probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
+    if flaw is not None:
+        where = f"{pod.label} spec.containers[{pod.container}].livenessProbe"
+        assessment.supports(0.6, f"the probe {flaw.text}", where)
+    slow_start = _before_it_was_up(run_before_kill(crash), probe.time_to_failure)
+    ready = (condition(pod.pod, "Ready") or {}).get("status") == "True"
+    if slow_start and flaw is None and not ready:
+        assessment.contradicts(0.25, "it is killed as early as the probe allows, so it may just be slow to start")
+    problem = flaw.text if flaw is not None else f"fails ({probe.message.strip() or probe.target})"
+    often = "restarted repeatedly" if pod.restarts > 1 else "killed and restarted"
+    sentence = f"{names(crash.pods)} {verb(crash.pods, 'is')} {often}: the liveness probe {problem}"
+    summary = (
+        repair_summary("liveness", flaw)
+        if flaw is not None
+        else "Find out why the application does not answer. A liveness probe must not depend on other services"
+    )
+    if slow_start and flaw is None and not ready and "connection refused" in probe.message:
+        sentence += f": it does not listen there yet when the {human_duration(probe.time_to_failure)} are over that the probe allows"
+        summary = "If it needs longer to start, add a startupProbe that waits longer than the slowest start. Else see in its log what it waits for, and on which port it listens"
+    meaning = meaning_of_output(case, probe) if flaw is None else None
+    if meaning is not None and meaning.advice:
+        sentence = f"{names(crash.pods)} {verb(crash.pods, 'is')} {often}: the liveness probe fails: {meaning.text}: {meaning.line}"
+        summary = meaning.advice
+    commands = repair_command(case, pod, "liveness", flaw)
+    return assessment.finding(
+        sentence,
+        objects=[p.label for p in crash.pods],
+        advice=advice_with_rollback(case, summary, *commands, log_command(case, pod)),
+    )
+
+
+RECENT: Duration = 30 * MINUTE
+
+
+def _kills_between(case: Case) -> Crash | None:
+    """Return the pods that are ready again after their liveness probe has killed a container not long ago."""
+    killed = []
+    for pod in case.in_stage("ready", "unready", "succeeded"):
+        sidecars = (pod.pod.get("status") or {}).get("initContainerStatuses") or []
+        for status in (*((pod.pod.get("status") or {}).get("containerStatuses") or ()), *sidecars):
+            name = status["name"]
+            events = [
+                t
+                for t in case.events_of(pod.pod, "Killing")
+                if "failed liveness probe" in t.message and concerns(t, name) and f" {name} " in t.message
+            ]
+            if events and case.now - events[-1].last < RECENT:
+                exit_ = exit_of((status.get("lastState") or {}).get("terminated"))
+                restarts = int(status.get("restartCount") or 0)
+                killed.append(replace(pod, container=name, init=status in sidecars, exit=exit_, restarts=restarts))
+                break
+    if not killed:
+        return None
+    same = [p for p in killed if p.container == killed[0].container]
+    return Crash(same, same[0].exit, last_log_lines(case, same[0]), "liveness")
+
+
+def _before_it_was_up(lasted: int | None, patience: int) -> bool:
+    return lasted is not None and lasted <= patience * 3 // 2
+
+
+@cause(
+    "readiness-probe-wrong",
+    "The readiness probe is misconfigured",
+    needs=("pods", "events"),
+    explains=(*ROLLOUT_STALLS, "not-ready", "slow-start", "bootstrap-deadlock"),
+)
+def readiness_probe_wrong(case: Case) -> Hypothesis | None:
+    """The readiness probe has the wrong port, path, scheme or command. The application may be healthy."""
+    for pod in case.in_stage("unready"):
+        probe = probe_of(case, pod, "readiness")
+        if probe is None or not pod.in_stage_for(case.now, 20 * SECOND):
+            continue
+        flaw = find_flaw(case, pod, probe)
+        if flaw is None:
+            continue
+        pods = [p for p in case.in_stage("unready") if p.container == pod.container]
+        assessment = Assessment()
+        if probe.event is not None:
+            assessment.supports(
+                0.85 if flaw.part != "port" else 0.4,
+                probe.message.strip()[:240],
+                f"event on {pod.label}",
+                probe.event.first,
+            )
+        else:
+            assessment.missing("no event shows the result of the probe")
+        where = f"{pod.label} spec.containers[{pod.container}].readinessProbe"
+        assessment.supports(0.75 if flaw.part == "port" else 0.5, f"the probe {flaw.text}", where, pod.since)
+        if caused_by_update(case, [p.name for p in pods]):
+            assessment.supports(
+                0.2, "only pods of the newest revision are affected", f"{case.label} status.updateRevision"
+            )
+        sentence = f"{names(pods)} {verb(pods, 'runs')}, but the readiness probe ({probe.target}) {flaw.text}"
+        commands = repair_command(case, pod, "readiness", flaw)
+        advice = advice_with_rollback(
+            case, repair_summary("readiness", flaw), *(commands or (describe("pod", pod.name, n=case.namespace),))
+        )
+        return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return None
+
+
+@cause(
+    "startup-probe-wrong",
+    "The startup probe kills the container",
+    needs=("pods", "events"),
+    explains=(
+        *ROLLOUT_STALLS,
+        "crash-application",
+        "crash-signal",
+        "crash-out-of-memory",
+        "init-stuck",
+        "not-ready",
+        "bootstrap-deadlock",
+    ),
+)
+def startup_probe_wrong(case: Case) -> Hypothesis | None:
+    """The startup probe asks the wrong port, path or protocol, or gives a wrong password, so the container or sidecar is killed over and over."""
+    crash = largest_crash(case, lambda c: c.killed_by == "startup")
+    probe = probe_of(case, crash.first, "startup") if crash is not None else None
+    if crash is None or probe is None:
+        return None
+    flaw = find_flaw(case, crash.first, probe)
+    if flaw is None:
+        return _not_let_in(case, crash, probe)
+    pod = crash.first
+    kind = "sidecar" if pod.init else "container"
+    assessment = assess(case, crash, 0.5)
+    assessment.supports(0.8, f"the probe {flaw.text}", f"{pod.label} startupProbe of {kind} {pod.container}")
+    if probe.event is not None:
+        assessment.supports(0.5, probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
+    sentence = f"{names(crash.pods)} {verb(crash.pods, 'does')} not start: the startup probe of {kind} {pod.container} {flaw.text}"
+    advice = advice_with_rollback(
+        case,
+        repair_summary("startup", flaw) + (f" of {pod.container}" if flaw.advice is None else ""),
+        *(repair_command(case, pod, "startup", flaw) or (log_command(case, pod),)),
+    )
+    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+
+
+def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
+    meaning = refused_login(case, probe)
+    if meaning is None:
+        return None
+    sentence = (
+        f"{names(crash.pods)} {verb(crash.pods, 'is')} killed by the startup probe: {meaning.text}: {meaning.line}"
+    )
+    assessment = assess(case, crash, 0.5).supports(0.7, meaning.line, f"event on {crash.first.label}")
+    advice = Fix(meaning.advice, (log_command(case, crash.first),), "its data is whole: do not delete the claim")
+    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+
+
+@cause(
+    "readiness-gate",
+    "A readiness gate is not met",
+    needs=("pods",),
+    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock", "readiness-probe-wrong"),
+)
+def readiness_gate(case: Case) -> Hypothesis | None:
+    """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
+    pods = [p for p in case.in_stage("unready") if _open(p.pod) and p.in_stage_for(case.now, case.startup_limit(p))]
+    if not pods:
+        return None
+    pod = pods[0]
+    gates = _open(pod.pod)
+    assessment = Assessment().supports(
+        0.88,
+        f"{names(pods)}: the containers are ready, the gate(s) {', '.join(gates)} are not",
+        f"{pod.label} spec.readinessGates",
+        pod.since,
+    )
+    sentence = f"{names(pods)} {verb(pods, 'is')} not ready: the containers are, but readiness gate {', '.join(gates)} is not met"
+    advice = Fix(
+        f"Check that the controller that sets {gates[0]} (of a load balancer or service mesh) runs and knows the pod",
+        (get("pod", pod.name, n=case.namespace, o="jsonpath={.status.conditions}"),),
+    )
+    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+
+
+def _open(pod: dict[str, object]) -> list[str]:
+    """Return the readiness gates that are not True although the containers are ready."""
+    if (condition(pod, "ContainersReady") or {}).get("status") != "True":
+        return []
+    spec = pod["spec"]
+    gates = [g["conditionType"] for g in spec.get("readinessGates") or ()] if isinstance(spec, dict) else []
+    return [g for g in gates if (condition(pod, g) or {}).get("status") != "True"]
+
+
+_READINESS = lazy_regex(r"(?:\(combined from similar events\): )?Readiness probe (?:failed|errored): ?")
+_OTHER = lazy_regex(r"(Liveness|Startup) probe failed: ?")
+_ANSWER = lazy_regex(r"probe failed: (?:Get |dial |HTTP probe|timeout|command |OCI runtime )|probe errored", re.I)
+"""What the kubelet itself says of a probe."""
+NOT_READY_RECENT = 20
+"""So many lines tell how it fares now."""
+_WAITS = "Check what the application waits for"
+_IN_TIME = "Look at its log and its CPU limit. If it only needs longer for the answer, raise timeoutSeconds of the probe (1 second if it is not set)"
+_ANSWERS = (
+    (
+        r"(?:dial tcp |connect to )\S*?:(\d+)\b.*(?:refused|no route)",
+        ": nothing listens on port {}, which its readiness probe asks",
+        "Compare the port of the probe with the one on which the program listens, and check what the application waits for",
+    ),
+    (
+        r"server gave HTTP response to HTTPS client",
+        ": it answers its readiness probe in plain HTTP, and that asks by HTTPS",
+        "Leave scheme: HTTPS out of the probe",
+    ),
+    (
+        r"malformed HTTP response",
+        ": it answers its readiness probe, but not in HTTP: mostly the port wants TLS",
+        "Set scheme: HTTPS in httpGet of the probe, or ask only whether the port is open (tcpSocket)",
+    ),
+    (
+        r"exec: \"([^\"]+)\": (?:executable file not found|stat |permission denied)",
+        ": its readiness probe runs {}, which its image does not have",
+        "Let the probe run a program that is in the image, each word as an item of its own, or ask by httpGet or tcpSocket",
+    ),
+    (
+        r"statuscode: (404)",
+        ": it answers its readiness probe with status {}: it has no such path",
+        "Correct the path of the probe, also with the prefix under which the application serves",
+    ),
+    (
+        r"statuscode: (400)",
+        ": it refuses the request of its readiness probe (status {}): mostly the host name in it, which is the address of the pod, or its port wants TLS",
+        "Add the host to those that the application answers to (Nextcloud: trusted_domains, Django: ALLOWED_HOSTS), or let the probe send one that it knows "
+        "(httpHeaders with Host). If its log speaks of TLS, set scheme: HTTPS",
+    ),
+    (
+        r"statuscode: (401|403)",
+        ": it answers its readiness probe with status {}: this path wants a login",
+        "Let the probe ask a path that is open to all, such as the one for health, or only whether the port is open (tcpSocket)",
+    ),
+    (
+        r"Readiness probe failed:\s*()$",
+        ": its readiness probe fails without a word, mostly as it takes longer than its timeoutSeconds (1 second if it is not set)",
+        "Run the command of the probe in the container, and see how long it takes and how it ends. If it only needs longer, raise timeoutSeconds",
+    ),
+    (r"statuscode: (\d+)", ": it answers its readiness probe with status {}", _WAITS),
+)
+"""What the kubelet got from a probe, in words, and what to do."""
+
+
+@cause(
+    "not-ready",
+    "A pod runs but does not become ready",
+    needs=("pods", "events"),
+    explains=(*ROLLOUT_STALLS, "budget-blocks"),
+    tells_why=False,
+)
+def not_ready(case: Case) -> Hypothesis | None:
+    """A pod runs but does not become ready, and no other cause explains it. An ordered rollout waits for it forever."""
+    pods = [p for p in case.in_stage("unready") if p.in_stage_for(case.now, case.startup_limit(p))]
+    if not pods:
+        return _now_and_then(case)
+    pod = pods[0]
+    since = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    assessment = Assessment().supports(
+        0.8,
+        f"{names(pods)}: container {pod.container} runs and has not been ready{since}",
+        f"{pod.label} condition Ready",
+        pod.since,
+    )
+    probe = pod.container_spec().get("readinessProbe")
+    unhealthy = case.events_of(pod.pod, "Unhealthy")
+    events = [t for t in unhealthy if _READINESS.match(t.message)]
+    # Of a pod that nothing but such an event tells of, the other probes are the reason.
+    other = next((m for t in unhealthy if (m := _OTHER.match(t.message))), None) if is_from_text(pod.pod) else None
+    if not events and other is not None:
+        events = unhealthy[-1:]
+    if events:
+        assessment.supports(
+            0.4,
+            f"{events[-1].message.strip()[:200]} ({plural(events[-1].count, 'time')})",
+            f"event on {pod.label}",
+            events[-1].first,
+        )
+    elif probe:
+        assessment.missing("no event shows the result of the readiness probe")
+    if case.usual_start is not None:
+        assessment.supports(0.2, f"its other pods took {human_duration(case.usual_start)} to become ready")
+    if caused_by_update(case, [p.name for p in pods]):
+        assessment.supports(0.3, "only pods of the newest revision are affected", f"{case.label} status.updateRevision")
+    waits = "; the rollout waits for it" if case.outdated or (case.ordered and case.missing) else ""
+    # Only the output of a command is a message of the software itself.
+    output = "" if not events or _ANSWER.search(events[-1].message) else _READINESS.sub("", events[-1].message)
+    meaning = meaning_of(case.evidence, output) if output else None
+    answer, summary = _answer(events[-1].message) if events and meaning is None else ("", _WAITS)
+    server = waiting(pod) if meaning is None and not answer else None
+    lines = log_of(case.evidence, pod.pod, pod.container)
+    if (
+        meaning is None
+        and (work := unfinished_work(lines))
+        and not any(w.level in ("error", "fatal") for w in lines[-NOT_READY_RECENT:])
+    ):
+        answer, server = f": it is still at the work of its start: {work[:200]}", None
+        summary = "See in its log whether that work goes on, and let it finish: a restart would begin it again"
+    title = ""
+    if meaning is None and (shared := group_probe(case, pods)) is not None:
+        title, server = "The readiness probe asks for the health of the whole group", None
+        answer = f": the readiness probe asks for the health of the whole group, so one member that is down or catches up makes all unready: {shared[0]}"
+        summary = (
+            "See in the logs which member the group misses, and let it come back: restart none of the others. Then let the probe ask only for the "
+            f"member itself ({shared[1]})"
+        )
+    if other is not None:
+        answer = answer.replace("readiness", other[1].lower())
+    sentence = (
+        f"{names(pods)} {'runs' if len(pods) == 1 else 'run'} but {'does' if len(pods) == 1 else 'do'} not "
+        f"become ready{since}{waits}{f': {meaning.text}: {meaning.line}' if meaning is not None else answer}"
+    )
+    ending = [line.text for line in lines if not is_probed(line.text)][-2:]
+    if meaning is None and summary == _WAITS and len(ending) == 2 and ending[0] == ending[1]:
+        sentence += f"; its log repeats: {ending[0][:200]}"
+    advice = advice_with_rollback(
+        case,
+        meaning.advice if meaning is not None and meaning.advice else summary,
+        logs(pod.name, case.namespace, pod.container),
+        describe("pod", pod.name, n=case.namespace),
+    )
+    if server is not None:
+        command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
+        advice = advice_with_rollback(case, server.advice, command)
+        return assessment.finding(
+            f"{sentence}: {server.why}", title=server.title, objects=[p.label for p in pods], advice=advice
+        )
+    title = title if meaning is None else f"{meaning.text[0].upper()}{meaning.text[1:]}"
+    return assessment.finding(sentence, title=title, objects=[p.label for p in pods], advice=advice)
+
+
+OFTEN, LONG = 100, 1 * HOUR
+
+
+def _now_and_then(case: Case) -> Hypothesis | None:
+    """Find a readiness probe that fails again and again for hours while the pod stays ready: single answers come too late.
+
+    This holds for pasted text, where somebody asks about it. In a whole cluster such events are too common.
+    """
+    for pod in case.in_stage("ready"):
+        events = [t for t in case.events_of(pod.pod, "Unhealthy") if _READINESS.match(t.message)]
+        event = events[-1] if events and is_from_text(pod.pod) else None
+        if event is None or event.count < OFTEN or event.last - event.first < LONG:
+            continue
+        if _READINESS.sub("", event.message).strip() and not TOO_SLOW.search(event.message):
+            continue
+        text = f"{event.message.strip()} ({plural(event.count, 'time')} in {human_duration(event.last - event.first)})"
+        assessment = Assessment().supports(0.8, text, f"event on {pod.label}", event.first)
+        sentence = (
+            f"{pod.name} is ready, and its readiness probe fails now and then: mostly a single answer takes longer than "
+            "timeoutSeconds of the probe (1 second if it is not set)"
+        )
+        advice = Fix(
+            "Raise timeoutSeconds of the readiness probe, say to 5, where the pod is defined: for pods of an operator in its custom resource. If the "
+            "answers became slower, look at the CPU limit. Keep the probe",
+            (describe("pod", pod.name, n=case.namespace),),
+        )
+        return assessment.finding(
+            sentence, title="The readiness probe fails now and then", objects=[pod.label], advice=advice
+        )
+    return None
+
+
+def _answer(message: str) -> tuple[str, str]:
+    """Return what the kubelet got from the readiness probe (": nothing listens on port 8080 ..."), and what to do about it."""
+    for pattern, text, advice in _ANSWERS:
+        if found := re.search(pattern, message):
+            return text.format(*found.groups()), advice
+    return (": it does not answer its readiness probe in time", _IN_TIME) if TOO_SLOW.search(message) else ("", _WAITS)

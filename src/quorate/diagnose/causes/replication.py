@@ -1,0 +1,605 @@
+"""Causes in replication, leader election and bootstrap."""
+
+import re
+from collections.abc import Iterator
+
+from quorate.checks.mistakes import PARALLEL, PUBLISH
+from quorate.diagnose.called_server import called_server, possible_servers
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import APPLICATION_FAILS, ROLLOUT_STALLS, cause
+from quorate.diagnose.connections.addresses import words_of
+from quorate.diagnose.connections.calls import Call, calls_of, service_named
+from quorate.diagnose.connections.complaints import Complaint, complaints_of
+from quorate.diagnose.connections.correction import correct_setting
+from quorate.diagnose.connections.hints import repeated_error
+from quorate.diagnose.connections.listening import ready_behind, servers_of
+from quorate.diagnose.connections.settings import Setting, settings_of
+from quorate.diagnose.controllers import MANAGER, OBSERVE_LIMIT, last_controller_event, leader_of, peers, unobserved_for
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logged_problems import (
+    LoggedProblem,
+    advice_of,
+    assess,
+    assess_complaint,
+    explained,
+    log_command,
+    logged,
+    logged_problems,
+    state_of_pods,
+)
+from quorate.diagnose.side_issues import OF_MEMBERS
+from quorate.diagnose.target import workloads
+from quorate.diagnose.troubled import alert_about
+from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT, pods_of
+from quorate.kube import Obj
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import strings_in
+from quorate.kube.pod import claim_names
+from quorate.kube.quantity import compare
+from quorate.model.command import describe, get, grep, kubectl, logs
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, may_say, messages_of
+from quorate.model.pod_state import PodState
+from quorate.model.wording import verb
+from quorate.software.configuration import says
+from quorate.software.entry import catalogue
+from quorate.software.servers import runs_one_of
+
+
+@cause(
+    "bootstrap-deadlock",
+    "The first pod waits for peers that are created only after it is ready",
+    needs=("pods", "services", "controllerrevisions.apps"),
+    explains=("not-ready", "name-unresolved"),
+)
+def bootstrap_deadlock(case: Case) -> Hypothesis | None:
+    """The first pod waits for its peers, and the StatefulSet creates them only when the first pod is ready."""
+    if not case.ordered or case.desired < 2 or not case.pods:
+        return None
+    first = case.pods[0]
+    later = [p for p in case.pods if p.ordinal > first.ordinal]
+    if (
+        first.ordinal != case.start
+        or first.stage not in ("unready", "crashing")
+        or later
+        or len(case.missing) != case.desired - 1
+    ):
+        return None
+    if first.stage == "unready" and not first.in_stage_for(case.now, case.startup_limit(first)):
+        return None
+    peers = _peers_named(case)
+    messages = messages_of(case.evidence, first.pod, first.container)
+    log_lines = [
+        m.text
+        for m in messages
+        if (m.kind in OF_MEMBERS and any(n in m.text for n in case.missing))
+        # After a stop of the whole group the first member knows the others from its data.
+        or (m.kind == "no-leader" and not m.phrase.routine and runs_one_of(first.container_spec(), m.phrase.servers))
+    ]
+    if not peers and not log_lines:
+        return None
+    assessment = Assessment()
+    assessment.supports(
+        0.5,
+        f"{first.name} is not ready, and OrderedReady creates no later pod before it is",
+        f"{case.label} spec.podManagementPolicy",
+        first.since,
+    )
+    if peers:
+        assessment.supports(
+            0.75, f"its configuration names its peers {', '.join(peers[:3])}", f"{case.label} spec.template"
+        )
+    if log_lines:
+        assessment.supports(0.8, f"its log says: {log_lines[-1]}", f"log of {first.label}")
+    service = case.evidence.get("services", case.namespace, str(case.spec.get("serviceName") or ""))
+    if service is not None and not service["spec"].get("publishNotReadyAddresses"):
+        assessment.supports(
+            0.3,
+            f"Service {service['metadata']['name']} publishes no DNS names for pods that are not ready",
+            f"Service/{service['metadata']['name']} spec.publishNotReadyAddresses",
+        )
+    sentence = (
+        f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once "
+        f"{first.name} is ready"
+    )
+    advice = Fix(
+        "Start the pods together, and let them find each other before they are ready: set podManagementPolicy: Parallel "
+        "(re-create the StatefulSet without deleting its pods) and publishNotReadyAddresses: true on the Service. "
+        "Or configure the first pod so that it becomes ready alone",
+        (
+            Patch(case.ref_to("Service", str(case.spec.get("serviceName"))), PUBLISH, "strategic"),
+            Patch(case.ref, PARALLEL, recreate="orphan"),
+        ),
+        "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay",
+    )
+    return assessment.finding(sentence, objects=[first.label, case.label], advice=advice)
+
+
+def _peers_named(case: Case) -> list[str]:
+    """Return the missing pods whose names occur in commands, arguments or variables of the template."""
+    texts: list[str] = []
+    for container in (case.template.get("spec") or {}).get("containers") or ():
+        texts += [str(t) for t in (*(container.get("command") or ()), *(container.get("args") or ()))]
+        texts += [str(v.get("value")) for v in container.get("env") or () if v.get("value")]
+    whole = "\n".join(texts)
+    return [n for n in case.missing if re.search(rf"\b{re.escape(n)}\b", whole)]
+
+
+@cause(
+    "group-needs-bootstrap",
+    "No member may start the group again by itself",
+    needs=("pods", "persistentvolumeclaims"),
+    explains=(
+        *APPLICATION_FAILS,
+        *ROLLOUT_STALLS,
+        "slow-start",
+        "liveness-probe-wrong",
+        "startup-probe-wrong",
+        "bootstrap-deadlock",
+        "name-unresolved",
+    ),
+)
+def group_needs_bootstrap(case: Case) -> Hypothesis | None:
+    """All members of a group were stopped, and each refuses to start the group again: the one with the newest data has to be chosen."""
+    problem = logged(case, "no-bootstrap")
+    if problem is None:
+        return _each_waits(case)
+    if (finding := explained(case, problem)) is not None:
+        return finding
+    servers = set(problem.message.phrase.servers)
+    entries = (e for e in catalogue().values() if any(servers.intersection(sign.images) for sign in e.recognise))
+    entry = next((e for e in entries if e.members.bootstrap is not None), None)
+    if entry is None or (bootstrap := entry.members.bootstrap) is None:
+        sentence = f"{state_of_pods(problem)}: no member may start the group by itself: {problem.message.text}"
+        return assess(case, problem).finding(
+            sentence, objects=[*problem.labels, case.label], advice=_start_newest(case)
+        )
+    assessment = assess(case, problem)
+    if case.ready:
+        ports = ", ".join(map(str, entry.server.peer_ports))
+        sentence = f"{state_of_pods(problem)}: it does not reach the other members, of which {case.ready} serve: {problem.message.text}"
+        advice = Fix(
+            f"Let it reach the others on all ports of the group ({ports}), by the names in its configuration. Found no new group",
+            (log_command(case, problem),),
+        )
+        return assessment.finding(
+            sentence, title="A member does not reach its group", objects=[*problem.labels, case.label], advice=advice
+        )
+    positions = _positions(case, bootstrap.position)
+    newest = max(positions, key=lambda name: positions[name], default="")
+    if newest:
+        known = ", ".join(f"{name} {number}" for name, number in positions.items())
+        assessment.supports(0.4, f"the last transactions of its members: {known}", "their logs")
+    all_known = len(positions) == case.desired > 1
+    which = (
+        f"{newest} has the newest data (transaction {positions[newest]})"
+        if all_known
+        else f"find the member with the newest data: {bootstrap.newest}"
+    )
+    advice = Fix(
+        f"Start the group from one member, and let the others join it: {which}. {bootstrap.start}",
+        tuple(logs(p.name, case.namespace, p.container or problem.container, tail=100) for p in case.pods[:3]),
+        "from any other member the newest writes are lost; delete no claim",
+    )
+    claims = [f"PersistentVolumeClaim/{c}" for p in case.pods for c in claim_names(p.pod)[:1]]
+    stopped = "all members were stopped, and none may start the group by itself"
+    if says(problem.message.text, bootstrap.unreached) and case.desired < 2:
+        # The others may as well run and only not be reached.
+        stopped = "it reaches no member that is at work. If all were stopped, none may start the group by itself"
+    sentence = f"{state_of_pods(problem)}: {stopped}: {problem.message.text}"
+    return assessment.finding(sentence, objects=[*problem.labels, case.label, *claims], advice=advice)
+
+
+def _each_waits(case: Case) -> Hypothesis | None:
+    """Find a group of which all members run, and each gives up because another one does not answer."""
+    if case.kind != "StatefulSet" or not 1 < case.desired == len(case.in_stage("crashing", "unready")):
+        return None
+    problems = [p for p in logged_problems(case) if p.decides]
+    members = {p.name for p in case.pods}
+    waiting = [p for p in problems if p.message.kind == "refused" and p.named("host").partition(".")[0] in members]
+    hosts = {p.named("host").partition(".")[0] for p in waiting}
+    # If all ask the same one, the trouble is that one's.
+    if len(waiting) < len(problems) or len(hosts) < 2 or {q.name for p in waiting for q in p.pods} != members:
+        return None
+    assessment = assess(case, waiting[0]).contradicts(0.2, "a wrong port for the members would look the same")
+    sentence = (
+        f"no member of {case.label} serves, and each waits for another one to start first: {waiting[0].message.text}"
+    )
+    objects = [*(p.label for p in case.pods), case.label]
+    return assessment.finding(sentence, objects=objects, advice=_start_newest(case))
+
+
+def _start_newest(case: Case) -> Fix:
+    return Fix(
+        "Find in their logs the member that led last, or has the newest data. Start that one without the others, as the documentation of "
+        "the software says for a stop of the whole group; the others then join it",
+        tuple(logs(p.name, case.namespace, p.container, tail=100) for p in case.pods[:3]),
+        "from any other member the newest writes are lost; delete no claim",
+    )
+
+
+def _positions(case: Case, pattern: str) -> dict[str, int]:
+    """Return the last transaction of each member whose log tells it."""
+    out: dict[str, int] = {}
+    for pod in case.pods:
+        for container in pod.pod["spec"].get("containers") or ():
+            lines = log_of(case.evidence, pod.pod, container["name"])
+            found = (m[1] or "" for line in lines for m in re.finditer(pattern, line.text, re.I))
+            numbers = [int(text) for text in found if text.isdecimal()]
+            if numbers:
+                out[pod.name] = max(numbers)
+    return out
+
+
+@cause("leader-churn", "Its leader changes again and again", needs=("pods",), tells_why=False)
+def leader_churn(case: Case) -> Hypothesis | None:
+    """An alert says that the members elect a new leader again and again. They may all be ready meanwhile."""
+    sign = alert_about(case, "leader-churn")
+    if sign is None or not case.template:
+        return None
+    advice = Fix(
+        "Find out why the leader misses its heartbeats: its log names a slow disk or slow peers; else look at its CPU limit",
+        (logs(case.resource, case.namespace, all_pods=True, since="30m", tail=None),),
+    )
+    assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
+    sentence = f"{case.label}: {sign.text}; writes stall at each election"
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+COPIES = frozenset(
+    {
+        "ro",
+        "r",
+        "read",
+        "readonly",
+        "reader",
+        "replica",
+        "replicas",
+        "repl",
+        "secondary",
+        "slave",
+        "slaves",
+        "standby",
+        "follower",
+    }
+)
+WRITERS = frozenset({"rw", "write", "writer", "primary", "master", "leader"})
+OF_CONTROLLERS = ("statefulset.kubernetes.io/pod-name", "controller-revision-hash", "pod-template-hash")
+WRITING = lazy_regex(r"\b(?:writ(?:e|es|ing)|insert\w*|updat\w+|sav(?:e|ed|ing)|stor(?:ed|ing)|commit\w*)\b", re.I)
+ELSEWHERE = lazy_regex(r"\b(?:client|pipe|response|file|disk|cache|log|metrics?|socket|bucket|upload)\b|\s/\w", re.I)
+"""What is written, too, and not to a database."""
+READ_ONLY = lazy_regex(r"(^|[._-])(super[_-])?(default_transaction_)?read[_-]?only$", re.I)
+
+
+BECAME = lazy_regex(
+    r"(?:REPLICAOF|SLAVEOF) (?P<of>\S+?)(?::\d+)? enabled|Connecting to (?:MASTER|PRIMARY) (?P<of2>[^\s:]+)|super_read_only\S* ?(?:=|to) ?ON|"
+    r"entering standby mode|transition to SECONDARY|\"newState\":\"SECONDARY\"",
+    re.I,
+)
+"""What a server logs when it becomes a copy of another one."""
+COPY_WORDS = ("replicaof", "slaveof", "connecting to", "super_read_only", "standby mode", "secondary")
+"""Each such line has one of them."""
+LEADS = lazy_regex(
+    r"MASTER MODE enabled|archive recovery complete|transition to PRIMARY|super_read_only\S* ?(?:=|to) ?OFF", re.I
+)
+
+
+@cause(
+    "read-only-endpoint",
+    "It writes to a database that takes no writes there",
+    needs=("pods", "services", "configmaps"),
+    explains=(*APPLICATION_FAILS, "progress-deadline"),
+)
+def read_only_endpoint(case: Case) -> Hypothesis | None:
+    """Writes fail because the database takes none there: the workload calls the Service of its copies, or the database is set to read-only."""
+    if (found := _became_a_copy(case)) is not None:
+        return found
+    complaints = [c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "read-only"]
+    calls = [c for c in calls_of(case.evidence, case.obj) if c.service is not None]
+    complaints = complaints or _failed_writes(case, calls)
+    if not complaints:
+        return None
+    assessment = Assessment().supports(0.6, complaints[0].text, complaints[0].where, complaints[0].message.since)
+    for call in calls:
+        writer = _writer(case, call)
+        if writer:
+            assessment.supports(
+                0.8,
+                f"{call.where} says {call.host}, a read-only copy; {writer} takes writes",
+                call.address.setting.holder,
+            )
+            sentence = f"{case.label} writes to Service {call.name}, a read-only copy; writes belong to {writer}"
+            advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, writer, 1))
+            return assessment.finding(sentence, objects=[case.label, f"Service/{call.name}"], advice=advice)
+    for call in calls:
+        if call.service is not None and (roles := _roles_of(ready_behind(case.evidence, call.service))) is not None:
+            return _both_selected(case, call, call.service, *roles, assessment)
+    for call in calls:
+        if (finding := _only_copies(case, call, assessment)) is not None:
+            return finding
+    for call in calls:
+        for server in servers_of(case.evidence, call.service or {}):
+            setting = next((s for s in settings_of(case.evidence, server) if _is_on(s)), None)
+            if setting is not None:
+                label = f"{server['kind']}/{server['metadata']['name']}"
+                assessment.supports(
+                    0.8, f"{setting.place} of {setting.holder} sets {setting.key} to {setting.value}", setting.holder
+                )
+                place = setting.place if setting.holder == label else f"{setting.place} of {setting.holder}"
+                sentence = (
+                    f"{case.label} writes to {label}, which {place} sets to read-only ({setting.key}={setting.value})"
+                )
+                advice = Fix(
+                    f"Turn {setting.key} off, unless {label} is meant to be a copy",
+                    tuple(_turn_off(Case(case.evidence, server), setting)),
+                    "its pods have to be restarted to read it",
+                )
+                return assessment.finding(sentence, objects=[label, setting.holder, case.label], advice=advice)
+    return None
+
+
+def _failed_writes(case: Case, calls: list[Call]) -> list[Complaint]:
+    """Return errors in unknown words that are about writing, if a workload calls only the copies of a server."""
+    writers = {writer for call in calls if (writer := _writer(case, call))}
+    if not writers or writers & {call.name for call in calls}:
+        return []
+    found = repeated_error(case.evidence, case.obj, lambda text: WRITING.search(text) and not ELSEWHERE.search(text))
+    return [found] if found is not None else []
+
+
+def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis | None:
+    """Find a Service that selects copies alone, by the roles in the labels of all members."""
+    service = call.service or {}
+    behind = ready_behind(case.evidence, service)
+    roles = _roles_of([p for server in servers_of(case.evidence, service) for p in pods_of(case.evidence, server)])
+    if roles is None or not behind or any(p["metadata"]["labels"].get(roles[0]) == roles[1] for p in behind):
+        return None
+    key, writer, copy = roles
+    text = f"Service {call.name} selects only {', '.join(p['metadata']['name'] for p in behind)} ({key}={copy})"
+    assessment.supports(0.85, text, f"Service/{call.name} spec.selector")
+    sentence = f"{case.label} writes to a read-only copy: {text}, not the pod with {key}={writer}"
+    services = case.evidence.list("services", call.namespace)
+    right = next((s["metadata"]["name"] for s in services if (s["spec"].get("selector") or {}).get(key) == writer), "")
+    if right:
+        advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, right, 1))
+        return assessment.finding(sentence, objects=[call.address.setting.holder, case.label], advice=advice)
+    selector = {**{k: None for k in service["spec"]["selector"] if k in OF_CONTROLLERS}, key: writer}
+    advice = Fix(
+        f"If Service {call.name} is meant for writes, let it select the primary, by {key}={writer}. Leave the copies read-only",
+        (Patch(ObjectRef("Service", call.namespace, call.name), {"spec": {"selector": selector}}),),
+        "all its clients then call the primary",
+    )
+    return assessment.finding(sentence, objects=[f"Service/{call.name}", case.label], advice=advice)
+
+
+def _roles_of(pods: list[Obj]) -> tuple[str, str, str] | None:
+    """Return the label that tells primary and copies apart, with a value of each, if both are among the pods; else None."""
+    labels = [p["metadata"].get("labels") or {} for p in pods]
+    for key in dict.fromkeys(k for pod in labels for k in pod if k not in OF_CONTROLLERS):
+        values = dict.fromkeys(str(pod.get(key, "")) for pod in labels)
+        writers = [v for v in values if WRITERS & {*words_of(v)}]
+        copies = [v for v in values if COPIES & {*words_of(v)} and v not in writers]
+        if len(writers) == 1 and copies:
+            return key, writers[0], copies[0]
+    return None
+
+
+def _both_selected(
+    case: Case, call: Call, service: Obj, key: str, writer: str, copy: str, assessment: Assessment
+) -> Hypothesis | None:
+    selected = ",".join(f"{k}={v}" for k, v in sorted(service["spec"]["selector"].items()))
+    pods = [(p["metadata"]["name"], p["metadata"]["labels"].get(key)) for p in ready_behind(case.evidence, service)]
+    copies = ", ".join(name for name, value in pods if value != writer)
+    assessment.supports(0.85, f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
+    return assessment.finding(
+        f"Service {call.name}, to which {case.label} writes, selects the primary and its read-only copies alike: its selector lacks {key}={writer}",
+        title="A Service sends writes to the read-only copies, too",
+        objects=[f"Service/{call.name}", case.label],
+        advice=Fix(
+            f"Let Service {call.name} select only the primary, by {key}={writer}. Leave the copies read-only",
+            (
+                Patch(
+                    ObjectRef("Service", call.namespace, call.name), {"spec": {"selector": {key: writer}}}, "strategic"
+                ),
+            ),
+            "what only reads there loses the copies: give it a Service of theirs",
+        ),
+    )
+
+
+def _became_a_copy(case: Case) -> Hypothesis | None:
+    """Find a server that has become a copy of another one while others write to it, at itself and at those."""
+    if _turned(case) is not None:
+        clients = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+        complaints = [(c, p) for c in clients if (p := logged(c, "read-only")) is not None]
+        found = [(c, p) for c, p in complaints if case.obj in possible_servers(c, p.message)]
+        if found:
+            # Others repeat what the one that writes has answered.
+            return _copied(case, *min(found, key=lambda f: "rpc error" in f[1].message.text), None)
+    problem = logged(case, "read-only")
+    for server in possible_servers(case, problem.message) if problem is not None else ():
+        if problem is not None and _turned(Case(case.evidence, server)) is not None:
+            by = ObjectRef.of(server)
+            return _copied(Case(case.evidence, server), case, problem, by)
+    return None
+
+
+def _turned(server: Case) -> tuple[PodState, LogLine, str] | None:
+    """Return the pod that has become a copy according to its log, the line, and of which server; None if there is none."""
+    for pod in server.in_stage("ready"):
+        for container in pod.pod["spec"].get("containers") or ():
+            if not may_say(server.evidence, pod.pod, container["name"], COPY_WORDS):
+                continue
+            lines = log_of(server.evidence, pod.pod, container["name"])
+            last = next((w for w in reversed(lines) if BECAME.search(w.text) or LEADS.search(w.text)), None)
+            if last is not None and BECAME.search(last.text):
+                others = (m for w in lines if (m := BECAME.search(w.text)) and (m["of"] or m["of2"]))
+                return pod, last, next((m["of"] or m["of2"] for m in others), "")
+    return None
+
+
+def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Hypothesis | None:
+    turned = _turned(server)
+    assert turned is not None
+    pod, line, of = turned
+    assessment = assess_complaint(problem)
+    assessment.supports(0.8, f"{pod.name} says: {line.text[:200]}", f"log of {pod.label}", line.at)
+    call = called_server(client, problem.message)
+    where = f"{call.where} of {client.name}" if call is not None else f"the address in {client.name}"
+    summary = f"Decide which of the two takes the writes. If it is {of or 'the other one'}, let {where} name that one"
+    commands: tuple[Step, ...] = (logs(pod.name, server.namespace),)
+    if call is not None and of and service_named(server.evidence, of, server.namespace):
+        commands = correct_setting(client, call.address.setting, call.host, of).steps
+    return assessment.finding(
+        f"{server.label} has become a read-only copy{f' of {of}' if of else ''} and takes no more writes, with which {client.label} fails",
+        title="A server has become a read-only copy of another one",
+        objects=[server.label, pod.label, client.label],
+        advice=Fix(
+            summary, commands, "if both take writes, their data part; a restart empties a server without a volume"
+        ),
+        caused_by=by,
+    )
+
+
+def _writer(case: Case, call: Call) -> str:
+    """Return the Service for writes beside one for reading; "" if the name of the called Service does not say that it is for reading."""
+    words = words_of(call.name)
+    if not COPIES & {*words}:
+        return ""
+    stem = [w for w in words if w not in COPIES]
+    names = [
+        s["metadata"]["name"]
+        for s in case.evidence.list("services", call.namespace)
+        if s["metadata"]["name"] != call.name
+    ]
+    same = [n for n in names if [w for w in words_of(n) if w not in WRITERS] == stem]
+    return max(same, key=lambda n: len(WRITERS & {*words_of(n)}), default="")
+
+
+OFF = {"1": "0", "on": "off", "true": "false", "yes": "no"}
+
+
+def _turn_off(server: Case, setting: Setting) -> Iterator[Patch]:
+    """Yield the commands that turn a setting off where it is written as one text; none if it is written otherwise."""
+    off, (kind, _, name) = OFF[setting.value.lower()], setting.holder.partition("/")
+    if setting.container:
+        yield set_env(server.obj, setting.container, {setting.key: off})
+        return
+    holder = server.evidence.get("configmaps", server.namespace, name) if kind == "ConfigMap" else server.template
+    key = setting.key.rpartition(".")[2]  # without the section of the file
+    written = re.compile(rf"(?<![\w-]){re.escape(key)}\s*[=:]\s*{re.escape(setting.value)}(?!\w)")
+    found = next((m[0] for text in strings_in(holder) if (m := written.search(text))), "")
+    if found:
+        ref = server.ref_to(kind, name) if kind == "ConfigMap" else server.ref
+        yield Patch(ref, (found, f"{found.removesuffix(setting.value)}{off}"), "text")
+        if kind == "ConfigMap" and server.kind in ROLLED_OUT:
+            yield restart(server.ref)
+
+
+def _is_on(setting: Setting) -> bool:
+    return bool(READ_ONLY.search(setting.key)) and setting.value.lower() in ("1", "on", "true", "yes")
+
+
+@cause(
+    "replication-stopped",
+    "A copy no longer follows its primary",
+    needs=("pods",),
+    explains=(*APPLICATION_FAILS, "slow-start", "progress-deadline", "login-refused"),
+)
+def replication_stopped(case: Case) -> Hypothesis | None:
+    """A copy of a database no longer follows its primary: it runs and answers, but with old data."""
+    problem = logged(case, "left-behind")
+    if problem is None:
+        return None
+    runs = f"{names(problem.pods)} {verb(problem.pods, 'runs' if problem.is_running else 'crashes')}"
+    state = f"{runs}, but does not follow its primary" if problem.first.stage != "unseen" else state_of_pods(problem)
+    sentence = f"{state}: {problem.message.meaning}: {problem.message.text}"
+    advice = advice_of(
+        problem,
+        "Build the copy again from its primary, and let clients read from the primary until then",
+        log_command(case, problem),
+        risk="make sure that the primary has all data that counts",
+    )
+    return assess(case, problem).finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+
+
+@cause(
+    "writes-rejected",
+    "The controller's own writes are refused",
+    needs=("resourcequotas", "controllerrevisions.apps", "replicasets.apps", "events", "leases.coordination.k8s.io"),
+    explains=("controller-backlogged", "controller-down", "progress-deadline"),
+)
+def writes_rejected(case: Case) -> Hypothesis | None:
+    """The controller's own writes are refused: a ControllerRevision or a ReplicaSet cannot be created, so nothing can start."""
+    if case.kind not in REVISION_RESOURCES:
+        return None
+    for failure in case.creation_failures:
+        if failure.what in ("replicaset", "revision"):
+            assessment = Assessment().supports(0.95, failure.message.strip(), failure.where, failure.first)
+            if case.unobserved:
+                assessment.supports(
+                    0.3,
+                    f"generation {case.generation}, observed {case.observed}: the controller fails before it marks the spec "
+                    "as observed",
+                    f"{case.label} status.observedGeneration",
+                )
+            return _found(case, assessment, f"its ReplicaSet {failure.name} is refused: {failure.message.strip()}")
+    if not case.unobserved:
+        return None
+    unobserved = unobserved_for(case)
+    if unobserved is not None and unobserved < OBSERVE_LIMIT:
+        return None
+    assessment, detail = Assessment(), ""
+    for quota in case.evidence.list("resourcequotas", case.namespace):
+        status = quota.get("status") or {}
+        name = f"count/{REVISION_RESOURCES[case.kind]}"
+        hard, used = (status.get("hard") or {}).get(name), (status.get("used") or {}).get(name, "0")
+        if hard is not None and compare(used, hard) >= 0:
+            detail = f"quota {quota['metadata']['name']} allows {hard} {name.removeprefix('count/')}, and {used} exist"
+            assessment.supports(0.9, detail, f"ResourceQuota/{quota['metadata']['name']} status.used")
+    leader = leader_of(case, MANAGER)
+    if leader is not None and not leader.is_healthy:
+        return None
+    processed, event = peers(case).processed_after, last_controller_event(case, own=True)
+    if (processed or event is not None) and not detail:
+        if processed:
+            message = f"the controller works: it processed {processed[0]} since, but not this one"
+            assessment.supports(0.7, message, "managedFields of its status")
+        elif event is not None:
+            message = (
+                f"the controller works: it has reported an event about {event.regarding} since, but none about this one"
+            )
+            assessment.supports(0.6, message, f"event on {event.regarding}", event.last)
+        assessment.missing(
+            "the error is only in the log of the controller manager: it emits no event for a revision that it cannot create"
+        )
+    if not assessment.supporting:
+        return None
+    assessment.supports(
+        0.3,
+        f"generation {case.generation}, observed {case.observed}",
+        f"{case.label} status.observedGeneration",
+        case.spec_changed_at,
+    )
+    what = "ReplicaSet" if case.kind == "Deployment" else "ControllerRevision"
+    return _found(
+        case,
+        assessment,
+        detail or f"the controller works, but cannot process {case.label}: most likely its {what} is refused",
+    )
+
+
+def _found(case: Case, assessment: Assessment, message: str) -> Hypothesis | None:
+    resource = REVISION_RESOURCES[case.kind].partition(".")[0]
+    advice = Fix(
+        f"Let the controller create {resource} again: raise the quota, or correct the webhook or policy that refuses them",
+        (
+            describe("resourcequota", n=case.namespace),
+            get("validatingwebhookconfigurations,mutatingwebhookconfigurations,validatingadmissionpolicies"),
+            kubectl("logs", n="kube-system", l="component=kube-controller-manager", tail=200) | grep(case.name),
+        ),
+    )
+    return assessment.finding(
+        f"the newest spec of {case.label} cannot be processed: {message}", objects=[case.label], advice=advice
+    )

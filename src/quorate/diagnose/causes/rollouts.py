@@ -1,0 +1,558 @@
+"""Causes for which a rollout does not finish."""
+
+from quorate.checks.mistakes import NO_PARTITION, next_to_replace
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, cause
+from quorate.diagnose.churn import find_churn
+from quorate.diagnose.fixing.revisions import last_healthy
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.owner_settings import change_above, field_above
+from quorate.diagnose.pace import last_progress, time_per_pod
+from quorate.diagnose.rollback import advice_with_rollback
+from quorate.diagnose.unfinished_change import unfinished_change
+from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.kube.pod import condition
+from quorate.kube.times import human_duration
+from quorate.model.command import describe, get, kubectl, logs
+from quorate.model.disruption import gate
+from quorate.model.events import instant
+from quorate.model.external_owners import owner_of_object
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
+from quorate.model.wording import plural, verb
+
+
+@cause(
+    "broken-rollback",
+    "A pod of a bad revision blocks the rollback",
+    needs=("pods", "controllerrevisions.apps"),
+    explains=(
+        *APPLICATION_FAILS,
+        *PROBES_FAIL,
+        "crash-command",
+        "crash-out-of-memory",
+        "crash-signal",
+        "image-not-found",
+        "image-name-invalid",
+        "registry-refused",
+        "registry-unreachable",
+        "config-error",
+        "config-map-missing",
+        "secret-missing",
+        "config-key-missing",
+        "init-stuck",
+        "insufficient-cpu",
+        "insufficient-memory",
+        "node-selector-unmatched",
+        "insufficient-other",
+        "pull-secret-missing",
+        "node-affinity-unmatched",
+        "bootstrap-deadlock",
+        "taints-untolerated",
+        "on-delete-drift",
+        "image-never-pulled",
+        "mount-failed",
+        "file-missing",
+        "setting-wrong",
+        "wrong-architecture",
+        "image-platform",
+        "volume-permission",
+        "read-only-root",
+        "heap-exhausted",
+        "variable-unexpanded",
+        "port-taken",
+        "privilege-missing",
+        "file-too-open",
+        "startup-probe-wrong",
+        "memory-limit-too-low",
+        "mount-path-wrong",
+        "localhost-refused",
+        "host-port-taken",
+        "data-version",
+    ),
+)
+def broken_rollback(case: Case) -> Hypothesis | None:
+    """The template is correct again, but a pod of the bad revision never became ready and blocks the ordered rollout.
+
+    Kubernetes replaces no pod, not even that one, before it is ready (kubernetes/kubernetes#67250).
+    """
+    if case.kind == "StatefulSet" and case.strategy == "OnDelete":
+        return _never_replaced(case)
+    if case.kind != "StatefulSet" or not case.ordered or case.strategy != "RollingUpdate":
+        return None
+    if not case.update_hash:
+        return _by_image(case) if is_from_text(case.obj) else None
+    pod = _blocking(case)
+    if pod is None:
+        return None
+    revision = case.hash_of(pod)
+    assessment = Assessment()
+    assessment.supports(
+        0.85,
+        f"{pod.name} is not ready and runs revision {revision}, not the newest, {case.update_hash}",
+        f"{pod.label} metadata.labels[controller-revision-hash]",
+        pod.since,
+    )
+    assessment.supports(
+        0.4, "the controller replaces no pod before this one is ready", f"{case.label} spec.podManagementPolicy"
+    )
+    template_changed_at, created = case.spec_changed_at, instant(pod.pod["metadata"].get("creationTimestamp"))
+    if template_changed_at is not None and created is not None and template_changed_at >= created:
+        assessment.supports(
+            0.5,
+            f"the template was changed {human_duration(template_changed_at - created)} after the pod was created",
+            f"{case.label} metadata.managedFields",
+            template_changed_at,
+        )
+    older = [p for p in case.pods if p.stage == "ready" and case.updated(p)]
+    if older:
+        assessment.supports(0.2, f"pods of the newest revision are ready ({older[0].name})")
+    sentence = (
+        f"{pod.name}, of the abandoned revision {revision}, never became ready and blocks {case.label} from "
+        f"rolling out {case.update_hash}"
+    )
+    advice = Fix(
+        f"The template is correct now, so delete {pod.name}. The new pod runs {case.update_hash}, and the rollout "
+        "continues",
+        (Delete(case.ref_to("Pod", pod.name)),),
+        "check first that the template is correct: otherwise the new pod fails too",
+        (Remedy("delete-pod", pod.label, (("uid", pod.pod["metadata"].get("uid")), ("revision", revision))),),
+    )
+    return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
+
+
+def _never_replaced(case: Case) -> Hypothesis | None:
+    """Find pods of an old revision that cannot start while those of the newest are ready: under OnDelete nothing replaces them."""
+    stuck = [
+        p
+        for p in case.outdated
+        if p.stage in ("unscheduled", "image", "config") and p.in_stage_for(case.now, 5 * MINUTE)
+    ]
+    good = [p for p in case.in_stage("ready") if case.updated(p)]
+    if not stuck or not good or not _abandoned(case, stuck[0]):
+        return None
+    assessment = Assessment().supports(
+        0.7, f"no pod of revision {case.hash_of(stuck[0])} is ready", stuck[0].label, stuck[0].since
+    )
+    assessment.supports(0.4, f"pods of the newest revision are ready ({good[0].name})")
+    sentence = f"{names(stuck)} cannot start with an old revision, and under OnDelete {case.label} does not replace it by {case.update_hash}, which runs"
+    advice = Fix(
+        f"Delete {names(stuck)}: the new pods have the present template",
+        tuple(Delete(case.ref_to("Pod", p.name)) for p in stuck),
+        "delete no pod that serves",
+    )
+    return assessment.finding(sentence, objects=[*(p.label for p in stuck), case.label], advice=advice)
+
+
+def _by_image(case: Case) -> Hypothesis | None:
+    """Find it in descriptions, which show no revisions: the only pod that fails has another image than the template."""
+    wanted = {
+        c.get("name"): str(c.get("image") or "") for c in (case.template.get("spec") or {}).get("containers") or ()
+    }
+    for pod in case.in_stage("image", "crashing") if len(case.unhealthy_pods) == 1 else ():
+        old, new = str(pod.container_spec().get("image") or ""), wanted.get(pod.container)
+        others = {c.get("image") for p in case.in_stage("ready") for c in p.pod["spec"].get("containers") or ()}
+        # Admission may put a mirror before the name, or a digest behind it. Ready pods that were not described may have the old one.
+        if (
+            not old
+            or not new
+            or new.rpartition("/")[2] in old
+            or old in others
+            or (case.ready and pod.stage != "image")
+        ):
+            continue
+        assessment = Assessment().supports(
+            0.85, f"{pod.name} has the image {old}, and the template {new}", f"{case.label} spec.template"
+        )
+        sentence = (
+            f"{pod.name} still has the image {old}, never became ready, and blocks {case.label} from rolling out {new}"
+        )
+        advice = Fix(
+            f"The template has another image now, so delete {pod.name}. The new pod runs {new}",
+            (Delete(case.ref_to("Pod", pod.name)),),
+            "check first that the template is correct: otherwise the new pod fails too",
+        )
+        return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
+    return None
+
+
+def _blocking(case: Case) -> PodState | None:
+    """Return the lowest pod that is not ready, not terminating, not below the partition, and not of the newest revision."""
+    current = str(case.status.get("currentRevision") or "")
+    for pod in case.pods:
+        if (
+            pod.is_healthy
+            or pod.stage in ("terminating", "lost", "failed")
+            or case.held_back(pod)
+            or pod.ordinal < case.start
+        ):
+            continue
+        if not case.hash_of(pod) or case.updated(pod) or not pod.in_stage_for(case.now, 20 * SECOND):
+            continue
+        # A pod of the current revision is the old state, unless the StatefulSet was rolled back to that revision.
+        if case.hash_of(pod) == current and current != case.update_hash and not _abandoned(case, pod):
+            continue
+        return pod
+    return None
+
+
+def _abandoned(case: Case, pod: PodState) -> bool:
+    """Whether no pod of this pod's revision is ready: then it is not the revision that used to run."""
+    return not any(p.stage == "ready" and case.hash_of(p) == case.hash_of(pod) for p in case.pods)
+
+
+@cause(
+    "deployment-paused",
+    "The Deployment is paused",
+    needs=("deployments.apps", "replicasets.apps"),
+    explains=("progress-deadline",),
+)
+def deployment_paused(case: Case) -> Hypothesis | None:
+    """The Deployment is paused, so changes of its template are not rolled out."""
+    if case.kind != "Deployment" or not case.spec.get("paused"):
+        return None
+    assessment = Assessment().supports(0.85, "spec.paused is true", f"{case.label} spec.paused")
+    progressing = condition(case.obj, "Progressing") or {}
+    since = None
+    if progressing.get("reason") == "DeploymentPaused":
+        since = instant(progressing.get("lastTransitionTime"))
+        assessment.supports(
+            0.5, "Progressing is Unknown: DeploymentPaused", f"{case.label} condition Progressing", since
+        )
+    has_changes = bool(case.outdated) or _unmade(case)
+    severity: Severity = "problem"
+    age = None if since is None else case.now - since
+    if not has_changes:
+        # A pause without a pending change has no effect.
+        severity = "notice"
+    elif age is not None and age < MINUTE:
+        assessment.contradicts(0.2, f"it was paused {human_duration(age)} ago, perhaps on purpose")
+    effect = "a changed template is not rolled out" if has_changes else "no change waits"
+    sentence = f"{case.label} is paused" + (f" for {human_duration(age)}" if age is not None else "") + f": {effect}"
+    advice = Fix(
+        "Resume it, unless it was paused on purpose",
+        (Patch(case.ref, {"spec": {"paused": None}}),),
+        "all changes made while it was paused are rolled out at once",
+        (Remedy("resume", case.label),),
+    )
+    return assessment.finding(sentence, objects=[case.label], since=since, severity=severity, advice=advice)
+
+
+def _unmade(case: Case) -> bool:
+    """Whether the present template has no ReplicaSet yet. Without ReplicaSets in the evidence the pods decide."""
+    if case.evidence.was_read("replicasets.apps", case.namespace) or case.revisions:
+        return case.new_replica_set is None or (not case.revisions and case.desired > 0)
+    return bool(case.pods) and not case.update_hash
+
+
+@cause(
+    "on-delete-drift",
+    "OnDelete: pods are updated only when they are deleted",
+    needs=("pods", "controllerrevisions.apps"),
+)
+def on_delete_drift(case: Case) -> Hypothesis | None:
+    """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
+    if case.kind not in ("StatefulSet", "DaemonSet") or case.strategy != "OnDelete" or not case.outdated:
+        return None
+    if unfinished_change(case) is not None:  # Its rollout chooses the pods, and sets the strategy back.
+        return None
+    assessment = Assessment().supports(
+        0.8,
+        f"updateStrategy is OnDelete, and {names(case.outdated)} {'is' if len(case.outdated) == 1 else 'are'} not "
+        "of the newest revision",
+        f"{case.label} spec.updateStrategy.type",
+    )
+    since = case.spec_changed_at
+    age = None if since is None else case.now - since
+    if age is not None and age >= 30 * MINUTE:
+        assessment.supports(
+            0.4,
+            f"the newest template has waited for {human_duration(age)}",
+            f"{case.label} metadata.managedFields",
+            since,
+        )
+    elif age is not None:
+        assessment.contradicts(
+            0.1, f"the template changed {human_duration(age)} ago: the pods may be deleted soon", at=since
+        )
+    sentence = (
+        f"{names(case.outdated)} {'runs' if len(case.outdated) == 1 else 'run'} an older revision: with "
+        "OnDelete a pod is updated only when it is deleted"
+    )
+    chosen = next_to_replace([p.pod for p in case.outdated])
+    first = next(p for p in case.outdated if p.pod is chosen)
+    decision = gate(case.evidence, [Delete(ObjectRef.of(first.pod))])
+    blocker = None if decision else decision.reason
+    watch = get("pods", n=case.namespace)
+    advice = Fix(
+        "Delete the pods one at a time, and wait each time until the new pod is ready. Or set the strategy to RollingUpdate"
+        + (f". Not now: {blocker}" if blocker else ""),
+        (watch,) if blocker else (Delete(case.ref_to("Pod", first.name)), watch),
+        "a deletion ignores disruption budgets: check first that the other pods are ready and in sync",
+        () if blocker else (Remedy("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),)),),
+    )
+    objects = [case.label, *(p.label for p in case.outdated)]
+    owner = owner_of_object(case.obj, case.evidence)
+    field = field_above(case.evidence, case.obj, "on-delete-drift") if owner is not None else ""
+    if owner is not None and field:
+        assessment.supports(0.5, f"{owner.label} asks for OnDelete", f"{owner.label} {field}", since)
+        sentence += f", and {field} of {owner.label} asks for that"
+        advice = Fix(
+            f"Set {field} of {owner.label} to RollingUpdate, or delete the pods one at a time, and wait each time until the new pod is ready",
+            (change_above(case.evidence, case.obj, "on-delete-drift", owner.ref or case.ref, "RollingUpdate"), watch),
+            "the pods are replaced, one after the other",
+        )
+        objects = [owner.label, *objects]
+    elif owner is not None and owner.label:
+        # Operators choose OnDelete to replace the pods themselves, one by one, in an order that is safe for the data.
+        advice = Fix(f"Leave the deletions to {owner.name}. If it does not go on, see its log", (watch,))
+        is_slow = age is not None and age >= 120 * MINUTE
+        return assessment.finding(
+            sentence, objects=objects, since=since, advice=advice, severity="problem" if is_slow else "progress"
+        )
+    return assessment.finding(sentence, objects=objects, since=since, advice=advice)
+
+
+CANARY = 30 * MINUTE
+"""How long a canary usually runs. A partition that stays longer is probably forgotten."""
+
+
+@cause(
+    "partition-forgotten", "A partition holds the update back", needs=("pods", "controllerrevisions.apps", "configmaps")
+)
+def partition_forgotten(case: Case) -> Hypothesis | None:
+    """A partition has kept the lower ordinals on an older revision for some time."""
+    if case.kind != "StatefulSet" or case.strategy != "RollingUpdate" or not case.partition:
+        return None
+    held_back = [p for p in case.outdated if case.held_back(p)]
+    if not held_back or unfinished_change(case) is not None:
+        return None
+    assessment = Assessment()
+    assessment.supports(
+        0.8,
+        f"partition is {case.partition}, and {names(held_back)} below it {'is' if len(held_back) == 1 else 'are'} not of the "
+        "newest revision",
+        f"{case.label} spec.updateStrategy.rollingUpdate.partition",
+    )
+    since = _since(case)
+    age = None if since is None else case.now - since
+    all_healthy = all(p.is_healthy for p in case.pods)
+    updated = [p for p in case.pods if not case.held_back(p) and case.updated(p)]
+    if updated and all(p.is_healthy for p in updated):
+        assessment.supports(
+            0.3, f"{names(updated)} at or above it {'is' if len(updated) == 1 else 'are'} updated and ready"
+        )
+    elif case.partition >= case.desired:
+        assessment.supports(0.3, "it is above every ordinal, so no pod is updated", f"{case.label} spec.replicas")
+    if age is None:
+        assessment.missing("its start is not known")
+    elif age < CANARY:
+        assessment.contradicts(0.15, f"it has been set for only {human_duration(age)}, so it may be a canary", at=since)
+    else:
+        assessment.supports(
+            0.5, f"it has been set for {human_duration(age)}", f"{case.label} metadata.managedFields", since
+        )
+    if not all_healthy:
+        assessment.contradicts(0.2, "not all of its pods are ready: the update may be held back on purpose")
+    sentence = f"the partition of {case.partition} keeps {names(held_back)} on an older revision" + (
+        f", for {human_duration(age)}" if age is not None else ""
+    )
+    old = last_healthy(case)
+    back = f", or go back to revision {old.number} ({old.name})" if old is not None else ""
+    broken = [p for p in updated if not p.is_healthy]
+    if broken:
+        advice = Fix(
+            f"Leave the partition as it is: {names(broken)} with the newest revision cannot serve, and it keeps the other pods "
+            f"from that revision. Correct the revision first{back}",
+            (describe("pod", broken[0].name, n=case.namespace),),
+        )
+    else:
+        advice = Fix(
+            f"Lower the partition to 0 to finish the rollout, step by step if you like{back}",
+            (Patch(case.ref, NO_PARTITION),),
+            "lowering it updates the remaining pods, highest ordinal first; budgets do not slow a rollout down",
+            (Remedy("partition", case.label, (("to", 0),)),),
+        )
+    return assessment.finding(sentence, objects=[case.label, *(p.label for p in held_back)], since=since, advice=advice)
+
+
+def _since(case: Case) -> Instant | None:
+    """Return when the partition began to hold the newest revision back: the last write of the spec, else the revision's creation."""
+    if case.spec_changed_at is not None:
+        return case.spec_changed_at
+    newest = next((r for r in case.revisions if r.hash == case.update_hash), None)
+    return instant(newest.obj["metadata"].get("creationTimestamp")) if newest is not None else None
+
+
+@cause(
+    "progress-deadline",
+    "The rollout has exceeded its progress deadline",
+    needs=("deployments.apps", "replicasets.apps", "pods"),
+    tells_why=False,
+)
+def progress_deadline(case: Case) -> Hypothesis | None:
+    """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
+    if case.kind != "Deployment":
+        return None
+    progressing = condition(case.obj, "Progressing")
+    if progressing is None or progressing.get("reason") != "ProgressDeadlineExceeded":
+        return None
+    waiting = [p for p in case.unhealthy_pods if case.updated(p)]
+    if waiting and all(case.awaited_job(p) is not None for p in waiting):
+        return None  # It goes on when their Job is done, however late that is.
+    at = instant(progressing.get("lastTransitionTime"))
+    seconds = case.spec.get("progressDeadlineSeconds", 600)
+    assessment = Assessment().supports(
+        0.8, progressing.get("message") or "ProgressDeadlineExceeded", f"{case.label} condition Progressing", at
+    )
+    ready = [p for p in case.outdated if p.stage == "ready"]
+    if ready:
+        assessment.supports(0.1, f"{plural(len(ready), 'pod')} of the previous revision still {verb(ready, 'serves')}")
+    sentence = (
+        f"the rollout of {case.label} has made no progress for {seconds} s; Kubernetes does not roll it back by itself"
+    )
+    advice = advice_with_rollback(
+        case,
+        "Find out why its new pods are not available",
+        kubectl("rollout", "status", case.resource, n=case.namespace, watch="false"),
+    )
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+CREATION = 10 * SECOND
+"""So long at most it takes until the first pod of a new ReplicaSet exists."""
+
+
+@cause(
+    "rollout-in-progress",
+    "Nothing is wrong: a change is in progress",
+    needs=("pods", "events", "controllerrevisions.apps", "replicasets.apps"),
+)
+def rollout_in_progress(case: Case) -> Hypothesis | None:
+    """Nothing is wrong: a change is in progress. The finding estimates how long it still takes."""
+    if case.server_fixed:
+        return _next_start(case)
+    unhealthy = [p for p in case.pods if not p.is_healthy]
+    outdated = [p for p in case.outdated if not case.held_back(p)]
+    if case.strategy == "OnDelete" or case.spec.get("paused"):
+        outdated = []
+    left = len({p.name for p in (*unhealthy, *outdated)}) + case.missing_count
+    if not left and not case.unobserved:
+        return None
+    last_change = last_progress(case)
+    pod_time = time_per_pod(case)
+    assessment = Assessment()
+    jobs = [job for p in unhealthy if (job := case.awaited_job(p)) is not None]
+    if jobs:
+        name = jobs[0]["metadata"]["name"]
+        assessment.supports(0.85, f"{unhealthy[0].name} waits for Job/{name}, which runs", f"Job/{name} status")
+    elif last_change is not None:
+        allowed = (
+            max(2 * (pod_time or 0), max((case.startup_limit(p) for p in unhealthy), default=0), 30 * SECOND)
+            + case.min_ready
+        )
+        if not case.pods and case.kind == "Deployment":
+            allowed = CREATION
+        age = case.now - last_change.at
+        if age <= allowed:
+            assessment.supports(
+                0.8, f"{last_change.message} {human_duration(age)} ago", last_change.regarding, last_change.at
+            )
+        else:
+            assessment.contradicts(
+                0.7, f"nothing has changed for {human_duration(age)}", last_change.regarding, last_change.at
+            )
+            assessment.supports(0.3, f"{plural(left, 'pod')} {verb(left, 'is')} left")
+    if not assessment.supporting:
+        return None
+    starting = [
+        p
+        for p in unhealthy
+        if p.stage in ("unready", "creating", "init") and not p.in_stage_for(case.now, case.startup_limit(p))
+    ]
+    if starting:
+        assessment.supports(0.4, f"{starting[0].name} is still within its normal start time")
+    becoming_available = [p for p in case.pods if case.is_becoming_available(p)]
+    if becoming_available:
+        assessment.supports(
+            0.3, f"{becoming_available[0].name} is ready, and counts as available {case.min_ready // SECOND} s later"
+        )
+    if any(p.stage in ("crashing", "image", "config", "failed", "lost") for p in unhealthy):
+        assessment.contradicts(0.6, "some of its pods fail")
+    loop = find_churn(case)
+    if loop is not None:
+        assessment.contradicts(
+            0.7, f"{loop.pod} was re-created {loop.times} times: that is not progress", case.label, loop.since
+        )
+    done = case.desired - min(left, case.desired)
+    time_left = f"; about {human_duration(pod_time * left)} left" if pod_time else ""
+    # kubectl knows no rollout status for OnDelete.
+    status = kubectl("rollout", "status", case.resource, n=case.namespace, watch="false")
+    has_status = case.has_generation and case.strategy != "OnDelete"
+    advice = Fix("Wait", (status if has_status else get(case.resource, n=case.namespace),))
+    if jobs:
+        name = jobs[0]["metadata"]["name"]
+        time_left = f": its new pods wait for Job/{name}, which runs"
+        advice = Fix(
+            f"Wait until Job/{name} is done. Do not go back to an earlier revision, or delete the Job, while it changes the data",
+            (logs(f"job/{name}", case.namespace, all_containers=True),),
+        )
+    sentence = (
+        f"{case.label} is changing: {done} of {case.desired} pods are done"
+        + (f", one every {human_duration(pod_time)}" if pod_time else "")
+        + time_left
+    )
+    return assessment.finding(sentence, objects=[case.label], severity="progress", advice=advice)
+
+
+def _next_start(case: Case) -> Hypothesis | None:
+    pods = case.unhealthy_pods
+    assessment = Assessment().supports(0.8, f"{case.server_fixed} since the last crash", pods[0].status_path)
+    sentence = f"{names(pods)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"
+    advice = Fix("Wait: the kubelet starts a container again within five minutes. Then diagnose it again")
+    title = "It waits for its next start"
+    return assessment.finding(sentence, title=title, objects=[case.label], severity="progress", advice=advice)
+
+
+@cause(
+    "unhealthy-surge",
+    "The new pods do not become available, so the old ones stay",
+    needs=("deployments.apps", "replicasets.apps", "pods"),
+    explains=("progress-deadline",),
+    tells_why=False,
+)
+def unhealthy_surge(case: Case) -> Hypothesis | None:
+    """The rollout is stuck: its new pods do not become available, so the old ones stay."""
+    if case.kind != "Deployment" or case.strategy != "RollingUpdate" or not case.update_hash or not case.outdated:
+        return None
+    unhealthy = [
+        p
+        for p in case.unhealthy_pods
+        if case.updated(p)
+        and p.stage != "terminating"
+        and p.in_stage_for(case.now, case.startup_limit(p))
+        and case.awaited_job(p) is None
+    ]
+    ready = [p for p in case.outdated if p.stage == "ready"]
+    if not unhealthy or not ready:
+        return None
+    assessment = Assessment().supports(
+        0.55,
+        f"{names(unhealthy)}, of the newest revision, {'is' if len(unhealthy) == 1 else 'are'} not available",
+        f"{unhealthy[0].label} condition Ready",
+        unhealthy[0].since,
+    )
+    assessment.supports(
+        0.2,
+        f"{plural(len(ready), 'pod')} of the previous revision still {verb(ready, 'serves')}",
+        f"{case.label} status.availableReplicas",
+    )
+    sentence = (
+        f"the rollout of {case.label} waits: {names(unhealthy)} {verb(unhealthy, 'does')} not become available, and "
+        f"{plural(len(ready), 'old pod')} still {verb(ready, 'serves')}"
+    )
+    advice = advice_with_rollback(
+        case, "Find out why the new pods are not available", describe("pod", unhealthy[0].name, n=case.namespace)
+    )
+    return assessment.finding(sentence, objects=[case.label, *(p.label for p in unhealthy)], advice=advice)

@@ -1,0 +1,668 @@
+"""Causes at a server that the workload calls."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import lru_cache
+
+from quorate.diagnose.called_server import possible_servers, runs, server_of
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.connections.calls import Call, all_callers_of, calls_of, is_awaited, is_outside
+from quorate.diagnose.connections.complaints import complaint_about
+from quorate.diagnose.connections.correction import correct_setting
+from quorate.diagnose.connections.hints import hint_about
+from quorate.diagnose.connections.host_network import pod_serving, servers_called, uses_host_network
+from quorate.diagnose.connections.listening import ready_behind, servers_of
+from quorate.diagnose.connections.settings import Setting, pod_spec, settings_of
+from quorate.diagnose.fixing.revisions import newest, undo_patch
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logged_problems import (
+    MANY,
+    STILL,
+    LoggedProblem,
+    advice_of,
+    assess,
+    assess_complaint,
+    log_command,
+    logged,
+    logged_problems,
+    title_of,
+)
+from quorate.diagnose.steps import expansion
+from quorate.diagnose.stopped_consumers import stopped_consumer
+from quorate.diagnose.target import workloads
+from quorate.diagnose.template_changes import TemplateChange, latest_changes
+from quorate.diagnose.volatile_data import volatile_place
+from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.kube import Obj
+from quorate.kube.claims import storage_class_name
+from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import repository
+from quorate.kube.owners import WORKLOADS
+from quorate.kube.pod import claim_names, is_ready
+from quorate.kube.quantity import add, parse
+from quorate.kube.times import human_duration
+from quorate.model.command import get, grep, kubectl, logs
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
+from quorate.model.logs.lines import LogLine, searcher
+from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, messages_of, phrases_for
+from quorate.software.log_phrases import built_in_files
+from quorate.software.servers import runs_one_of
+
+_LOGIN = lazy_regex(r"auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b", re.I)
+_DATA = lazy_regex(r"\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create", re.I)
+_VERSION = lazy_regex(r"\bimage\b", re.I)
+_ADDRESS = lazy_regex(r"port|bind|listen|address|auth|pass|tls|ssl|protected|secur", re.I)
+TOUCHES: Mapping[str, re.Pattern[str]] = {
+    "login-denied": _LOGIN,
+    "no-privilege": _LOGIN,
+    "missing-data": _DATA,
+    "migration": _DATA,
+    "other-release": _VERSION,
+    "refused": _ADDRESS,
+    "read-only": lazy_regex(r"replicaof|slaveof|read.?only", re.I),
+}
+"""Which changes of a server can lead to such a complaint of its clients."""
+WHAT: Mapping[str, str] = {
+    "login-denied": "it refuses the login of {client}",
+    "no-privilege": "it no longer allows {client} what that does",
+    "missing-data": "it lacks the data that {client} asks for",
+    "migration": "it lacks the tables that {client} asks for",
+    "other-release": "it does not understand {client}",
+    "refused": "{client} cannot connect to it",
+    "read-only": "it takes no writes of {client}",
+}
+_ANEW = "If {server} is to stay as it is, let {client} log in and connect as it now wants"
+_MAKE = "If {server} is to stay as it is, make there what {client} needs, such as its tables or topics"
+FOLLOW: Mapping[str, str] = {
+    "login-denied": _ANEW,
+    "no-privilege": _ANEW,
+    "refused": _ANEW,
+    "read-only": "If {server} is to stay a copy, let {client} write to the server that it copies",
+    "missing-data": _MAKE,
+    "migration": _MAKE,
+    "other-release": "If {server} is to stay as it is, give {client} a driver that fits it",
+}
+"""What lets the clients go on without taking the change back."""
+PROBE = lazy_regex(r"(?:liveness|readiness|startup)Probe\b")
+SLACK = MINUTE
+"""An old connection may break before the new pod counts as made."""
+
+
+FLOATING = lazy_regex(r"^[^:@]*(?::\d+/[^:@]*)?(?::latest)?$")
+"""An image without a fixed tag."""
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """What changed a server and when, where that is seen, and the command that takes it back, "" if there is none."""
+
+    since: Instant
+    what: str
+    where: str
+    undo: Patch | None
+    is_image: bool
+
+
+@cause(
+    "server-changed",
+    "A server was changed, and its clients no longer fit it",
+    needs=("pods", "services", "replicasets.apps", "controllerrevisions.apps"),
+    explains=(
+        *APPLICATION_FAILS,
+        *PROBES_FAIL,
+        *ROLLOUT_STALLS,
+        "login-refused",
+        "data-lost",
+        "migration-pending",
+        "data-name-wrong",
+        "client-version-wrong",
+        "requests-fail",
+        "server-unavailable",
+        "init-stuck",
+        "service-degraded",
+    ),
+)
+def server_changed(case: Case) -> Hypothesis | None:
+    """A server was changed while others used it, and these, which were not changed, can no longer use it.
+
+    A new image lacks the database that the old one made at its start, a password is asked for or is another one, a port has moved.
+    """
+    # Find it at the server, and at the clients that complain.
+    if case.kind not in ROLLED_OUT:
+        return None
+    problem = logged(case, *TOUCHES)
+    server = _changed_server(case, problem) if problem is not None else None
+    if problem is not None and server is not None:
+        return _finding(server, case, problem, is_server=False)
+    if not any(_change(case, kind) for kind in TOUCHES):
+        return None
+    complaints = (*_complaints(case), *_refusals(case))
+    return next((f for client, p in complaints if (f := _finding(case, client, p, is_server=True)) is not None), None)
+
+
+def _changed_server(client: Case, problem: LoggedProblem) -> Case | None:
+    """Return the server that a client complains about since that was changed."""
+    found = [
+        server
+        for obj in possible_servers(client, problem.message)
+        if obj is not client.obj and obj["kind"] in ROLLED_OUT
+        if _finding(server := Case(client.evidence, obj), client, problem, is_server=False) is not None
+    ]
+    return found[0] if len(found) == 1 else None
+
+
+def _complaints(server: Case) -> list[tuple[Case, LoggedProblem]]:
+    """Return the clients that complain since this server was changed. Their settings need not name it: an address may be built in."""
+    found: dict[str, list[tuple[Case, LoggedProblem]]] | None = server.evidence.cache.get("clients of changed servers")
+    if found is None:
+        found = server.evidence.cache["clients of changed servers"] = {}
+        for client in (Case(server.evidence, w) for w in workloads(server.evidence)):
+            problem = logged(client, *TOUCHES)
+            if problem is not None and (changed := _changed_server(client, problem)) is not None:
+                found.setdefault(changed.obj["metadata"]["uid"], []).append((client, problem))
+    return found.get(server.obj["metadata"]["uid"], [])
+
+
+def _refusals(server: Case) -> Iterator[tuple[None, LoggedProblem]]:
+    """Yield what its own log says of clients whose logs do not say why they fail, or were not read."""
+    for pod in server.in_stage("ready"):
+        for container in pod.pod["spec"]["containers"]:
+            for message in messages_of(server.evidence, pod.pod, container["name"]):
+                is_of_client = message.kind == "login-denied" and runs_one_of(container, message.phrase.servers)
+                if is_of_client and message.count >= MANY and message.lines_after <= STILL:
+                    yield None, LoggedProblem([pod], container["name"], message, True)
+
+
+def _change(server: Case, kind: str) -> Change | None:
+    """Return the last change of a server if it can lead to such complaints."""
+    revision = newest(server)
+    since = instant(revision.obj["metadata"].get("creationTimestamp")) if revision is not None else None
+    if revision is None or since is None:
+        return None
+    if found := [c for c in latest_changes(server) if _touches(c, kind)]:
+        what = f"revision {revision.number} {', '.join(c.text for c in found)}"
+        undo = undo_patch(server, server.revisions[-2])
+        return Change(since, what, f"revisions of {server.label}", undo, any(c.what.startswith("image") for c in found))
+    for pod in server.in_stage("ready") if kind == "other-release" else ():
+        made, image = instant(pod.pod["metadata"].get("creationTimestamp")), pod.pod["spec"]["containers"][0]["image"]
+        if made is not None and made > since + 10 * MINUTE and FLOATING.search(image):
+            what = f"its new pod {pod.name} took what image {image} is now, as the image has no fixed tag"
+            return Change(made, what, pod.label, None, True)
+    return None
+
+
+def _touches(change: TemplateChange, kind: str) -> bool:
+    # Probes ask a server; they do not change what it offers.
+    if PROBE.match(change.what) or not TOUCHES[kind].search(f"{change.what} {change.new} {change.old}"):
+        return False
+    # A newer tag of the same image has the same login, and makes the same database.
+    same_image = change.what.partition(" ")[0] == "image" and _repository(change.old) == _repository(change.new)
+    return kind == "other-release" or not same_image
+
+
+def _repository(image: str) -> str:
+    return re.sub(r"(:[^/:]*)?(@.*)?$", "", image)
+
+
+def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_server: bool) -> Hypothesis | None:
+    kind = problem.message.kind
+    change = _change(server, kind)
+    if change is None or not _began_then(client, problem, change.since):
+        return None
+    ago, name = human_duration(server.now - change.since), client.label if client is not None else "its clients"
+    assessment = assess_complaint(problem)
+    assessment.supports(0.6, change.what, change.where, change.since)
+    if client is not None:
+        assessment.supports(0.3, f"{name} is older than that, and has not been changed since", name)
+    is_database = runs(server.obj, problem.message.phrase.servers)
+    lost = next((k for p in server.pods if is_database and (k := volatile_place(p))), "")
+    risk = f"{server.name} restarts"
+    if lost:
+        risk = (
+            f"{server.name} keeps its data in {lost}: each new pod begins empty. Copy first what it has taken in since"
+        )
+    # A newer version may have changed the data on its volume, so that the older one cannot read it.
+    may_go_back = not (is_database and change.is_image and not lost)
+    back = "take it back" if change.undo else "give its image the tag that it had"
+    command = change.undo or _earlier_image(server)
+    follow = FOLLOW[kind].format(client=name, server=server.name)
+    if may_go_back:
+        advice = Fix(f"{follow}. Until then, {back}", (command,), risk)
+    else:
+        advice = Fix(
+            f"{follow}. Go back to the image before only with a backup from before the change",
+            risk=f"the newer version may have changed the data of {server.name} so that the older one cannot read it",
+        )
+    sentence = f"{server.label} was changed {ago} ago ({change.what}), and since then {WHAT[kind].format(client=name)}"
+    labels = [server.label, *(p.label for p in server.pods), *problem.labels]
+    return assessment.finding(
+        f"{sentence}: {problem.message.text[:300]}",
+        objects=[*labels, *([name] if client is not None else [])],
+        since=change.since,
+        advice=advice,
+        caused_by=None if is_server else ObjectRef.of(server.obj),
+    )
+
+
+def _earlier_image(server: Case) -> Step:
+    """Return the command that gives a server the image that its tag had before: the other one that its nodes still have."""
+    container = pod_spec(server.obj)["containers"][0]
+    name = repository(container["image"])
+    present = {str(s.get("imageID")) for p in server.pods for s in p.pod["status"].get("containerStatuses") or ()}
+    images = (i for n in server.evidence.list("nodes") for i in (n.get("status") or {}).get("images") or ())
+    stored = {str(n) for i in images for n in i.get("names") or () if str(n).startswith(f"{name}@")}
+    old = [image for image in stored if not any(p.endswith(image.partition("@")[2]) for p in present)]
+    if len(old) == 1:
+        return patch_container(server.obj, container["name"], image=old[0])
+    return get("nodes", o='jsonpath={range .items[*].status.images[*]}{.names}{"\\n"}{end}') | grep(name)
+
+
+def _began_then(client: Case | None, problem: LoggedProblem, since: Instant) -> bool:
+    """Whether the trouble began with the change: not before, and the client had run before with the same template."""
+    first = problem.message.first_at
+    if first is not None and first < since - SLACK:
+        return False
+    if client is None:
+        return first is not None and first <= since + HOUR
+    if first is not None and first > since + 2 * HOUR:
+        # A log that says that all went well meanwhile tells of another cause.
+        lines = log_of(client.evidence, problem.first.pod, problem.container)
+        if any(w.at is not None and since + HOUR < w.at < first - HOUR for w in lines):
+            return False
+    present = newest(client)
+    changed = instant((present.obj if present is not None else client.obj)["metadata"].get("creationTimestamp"))
+    return changed is not None and changed < since
+
+
+LIMIT = lazy_regex(
+    r"(^|[._-])(max[_-]?memory|memory[_-]limit|disk_free_limit(\.\w+)?|vm_memory_high_watermark(\.\w+)?|quota-backend-bytes)$",
+    re.I,
+)
+"""Settings that say how much a server may hold."""
+SIZE = lazy_regex(r"(\d+)([kmgt]?i?b?)", re.I)
+DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
+
+
+@cause(
+    "server-full",
+    "A server is full and takes no further data",
+    needs=("pods", "services", "configmaps"),
+    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "server-unavailable"),
+)
+def server_full(case: Case) -> Hypothesis | None:
+    """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
+    if case.kind not in WORKLOADS and case.kind != "Pod":
+        return None
+    problem = logged(case, "full")
+    is_own = problem is not None and runs(case.obj, problem.message.phrase.servers)
+    if problem is not None and not is_own:
+        server = server_of(case, problem.message)
+        if server is None:
+            return None
+        subject = ObjectRef.of(server)
+        sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.message.text}"
+        return assess(case, problem).finding(sentence, objects=[case.label, subject.label], caused_by=subject)
+    complaints = _server_full_complaints(case)
+    if problem is None and not complaints:
+        return None
+    assessment = assess(case, problem) if problem is not None else Assessment()
+    for caller, complaint in complaints[:3]:
+        assessment.supports(0.8, f"{caller.label} cannot write to it: {complaint.message.text[:200]}", complaint.where)
+    text = (problem or complaints[0][1]).message.text
+    if "shared memory" in text:
+        complaint = problem or complaints[0][1]
+        sentence = f"{case.label} fails at queries: {complaint.message.meaning}: {text}"
+        return assessment.finding(
+            sentence, title=title_of(complaint), objects=[case.label], advice=advice_of(complaint, "")
+        )
+    limit = _limit(case)
+    objects, size = [case.label], ""
+    if limit is not None:
+        assessment.supports(0.4, f"{limit.place} of {limit.holder} sets {limit.key} to {limit.value}", limit.holder)
+        objects, size = [case.label, limit.holder], f" ({limit.key} is {limit.value})"
+    looks = log_command(case, problem) if problem is not None else logs(case.resource, case.namespace)
+    advice = advice_of(
+        problem or complaints[0][1],
+        "Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire, messages that "
+        "nobody consumes, old indices",
+        looks,
+        *_enlarge(case, text),
+        risk="what was only in its memory is gone after a restart. An eviction policy is for mere caches: it deletes queues and sessions, too",
+    )
+    consumer = stopped_consumer(case)
+    return assessment.finding(
+        f"{case.label} is full{size} and refuses writes: {text}",
+        objects=objects,
+        advice=advice,
+        suspect=ObjectRef.of(consumer) if consumer is not None else None,
+    )
+
+
+def _limit(case: Case) -> Setting | None:
+    """Return the setting that says how much the server may hold."""
+    return next((s for s in map(_with_key, settings_of(case.evidence, case.obj)) if LIMIT.search(s.key)), None)
+
+
+def _enlarge(case: Case, text: str) -> list[Step]:
+    """Return the commands that double its volume, or its own limit and that of its container."""
+    limit, container = _limit(case), (pod_spec(case.obj).get("containers") or [{}])[0]
+    if DISK.search(text):
+        names = dict.fromkeys(n for p in case.pods for n in claim_names(p.pod))
+        claims = [c for n in names if (c := case.evidence.get("persistentvolumeclaims", case.namespace, n)) is not None]
+        classes = [case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(c)) for c in claims]
+        commands: list[Step] = [c for claim, of in zip(claims, classes, strict=True) for c in expansion(claim, of)]
+        return commands or [kubectl("exec", case.resource, n=case.namespace).running("df", "-h")]
+    commands, new, size = [], 0, SIZE.fullmatch(limit.value) if limit is not None else None
+    if limit is not None and size is not None:
+        value = next(s for s in settings_of(case.evidence, case.obj) if _with_key(s) == limit)
+        commands += correct_setting(case, value, limit.value, f"{2 * int(size[1])}{size[2]}").steps
+        new = 2 * int(size[1]) << 10 * " kmgt".index(size[2][:1].lower() or " ")
+    memory = ((container.get("resources") or {}).get("limits") or {}).get("memory")
+    # A server needs more than its data does.
+    if memory and (not new or parse(memory) < 1.5 * new):
+        commands.insert(0, set_resources(case.obj, container["name"], limits={"memory": add(memory, memory)}))
+    return commands or [kubectl("top", "pod", n=case.namespace, containers=True)]
+
+
+def _with_key(setting: Setting) -> Setting:
+    """Return a line such as "maxmemory 512mb" with its first word as key."""
+    key, _, value = setting.value.partition(" ")
+    return setting if setting.key else replace(setting, key=key, value=value.strip())
+
+
+def _server_full_complaints(case: Case) -> list[tuple[Case, LoggedProblem]]:
+    """Return the workloads whose logs say that this server is full. Their settings need not name it: an address may be built in."""
+    found: dict[str, list[tuple[Case, LoggedProblem]]] | None = case.evidence.cache.get("complaints about full servers")
+    if found is None:
+        found = case.evidence.cache["complaints about full servers"] = {}
+        for caller in (Case(case.evidence, w) for w in workloads(case.evidence)):
+            problem = logged(caller, "full")
+            server = server_of(caller, problem.message) if problem is not None else None
+            if problem is not None and server is not None and server is not caller.obj:
+                found.setdefault(server["metadata"]["uid"], []).append((caller, problem))
+    return found.get(case.obj["metadata"]["uid"], [])
+
+
+@cause(
+    "server-unavailable",
+    "A server that it calls is not available",
+    needs=("services", "pods", "configmaps"),
+    explains=(
+        *APPLICATION_FAILS,
+        *PROBES_FAIL,
+        "name-unresolved",
+        "crash-command",
+        "init-stuck",
+        "progress-deadline",
+        "start-silent",
+    ),
+)
+def server_unavailable(case: Case) -> Hypothesis | None:
+    """A workload does not reach a server that it calls, because that one has a problem itself."""
+    # Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it.
+    calls = [c for c in calls_of(case.evidence, case.obj) if c.service is not None]
+    found = [*(_assess(case, c) for c in calls), _on_node(case)]
+    return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
+
+
+def _assess(case: Case, call: Call) -> Hypothesis | None:
+    assert call.service is not None
+    complaint = complaint_about(
+        case.evidence, case.obj, call, "refused", "unresolved", "no-leader", "too-many-connections"
+    )
+    servers = [s for s in servers_of(case.evidence, call.service) if s is not case.obj]
+    is_awaited_ = is_awaited(case.evidence, case.obj, call) and bool(call.service["spec"].get("selector"))
+    is_down = (bool(servers) or is_awaited_) and not ready_behind(case.evidence, call.service)
+    waits = bool(case.in_stage("unready", "crashing", "init"))
+    hint = hint_about(case.evidence, case.obj, call) if complaint is None else None
+    if complaint is None and hint is None and not (is_down and waits):
+        return _by_its_service(case, call) if waits else None
+    assessment = Assessment()
+    if hint is not None:
+        assessment.supports(0.6, hint.text, hint.where, hint.message.since)
+    if complaint is not None:
+        assessment.supports(0.8, complaint.text, complaint.where, complaint.message.since)
+    if is_down:
+        assessment.supports(
+            0.6, f"{call.where} says {call.text}, and no pod of Service {call.name} is ready", f"Service/{call.name}"
+        )
+    if is_down and is_awaited_:
+        assessment.supports(0.6, "an init container waits for it", case.label)
+    server, service = (
+        ObjectRef(o["kind"], call.namespace, o["metadata"]["name"])
+        for o in (*servers[:1], call.service, call.service)[:2]
+    )
+    # The Service comes first: a wrong port there explains why ready pods are not reached. Else they may fail themselves.
+    return assessment.finding(
+        f"{case.label} {'fails in what it asks of' if hint is not None and not is_down else 'does not reach'} {call.text}",
+        objects=[case.label, (server if is_down else service).label],
+        caused_by=server,
+        suspect=None if is_down else service,
+    )
+
+
+def _by_its_service(case: Case, call: Call) -> Hypothesis | None:
+    """Suspect the Service, where the log does not say in known words why the pods fail: it holds only if that leads nowhere."""
+    if logged_problems(case):
+        return None
+    service = ObjectRef("Service", call.namespace, call.name)
+    assessment = Assessment().supports(0.6, f"{call.where} says {call.text}", call.address.setting.holder)
+    sentence = f"{case.label} does not reach {call.text}"
+    return assessment.finding(sentence, objects=[case.label, service.label], caused_by=service)
+
+
+def _on_node(case: Case) -> Hypothesis | None:
+    """Name the server that fails on the network of the node: etcd for the API server, which the scheduler and others need."""
+    pod = next((p for p in case.in_stage("crashing", "unready", "init") if uses_host_network(p.pod)), None)
+    if pod is None:
+        return None
+    logged = [p for p in logged_problems(case) if p.message.kind in ("refused", "no-leader") and p.named("port")]
+    addresses = [(p.named("host"), int(p.named("port")), p) for p in logged]
+    for host, port, problem in (*addresses, *((h, n, None) for h, n in servers_called(case.evidence, pod.pod))):
+        server = pod_serving(case.evidence, pod.pod, host, port)
+        if server is None or is_ready(server):
+            continue
+        name = server["metadata"]["name"]
+        assessment = assess(case, problem) if problem is not None else Assessment()
+        assessment.supports(0.7, f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
+        subject = ObjectRef("Pod", server["metadata"].get("namespace", ""), name)
+        sentence = f"{pod.name} does not reach {name} on port {port}"
+        return assessment.finding(sentence, objects=[pod.label, subject.label], caused_by=subject)
+    return None
+
+
+@cause(
+    "outside-service-fails",
+    "A service outside of the cluster fails",
+    needs=("pods", "services"),
+    explains=("logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong"),
+)
+def outside_service_fails(case: Case) -> Hypothesis | None:
+    """A service outside of the cluster fails or does not answer, and an application that needs it fails with it."""
+    outside = [
+        p
+        for p in logged_problems(case)
+        if p.message.kind in ("server-error", "refused")
+        and not p.message.phrase.meaning  # it says more exactly what that means
+        and is_outside(case.evidence, p.named("host"), case.namespace)
+    ]
+    problem = min(outside, key=lambda p: (not p.decides, p.message.kind != "server-error"), default=None)
+    if problem is None or any(
+        p.decides for p in logged_problems(case) if p.message.kind not in ("server-error", "refused")
+    ):
+        return None
+    hosts, status = list(dict.fromkeys(p.named("host") for p in outside)), problem.named("status")
+    assessment = assess(case, problem)
+    if status:
+        assessment.supports(0.4, f"{hosts[0]} has answered, with status {status}: it can be reached", problem.where)
+    elif len(hosts) > 1:
+        assessment.contradicts(0.3, f"{', '.join(hosts[1:4])} cannot be reached either")
+    what = f"answers with status {status}" if status else "does not answer"
+    if status == "429":
+        what, summary = (
+            "refuses further requests for a while (429)",
+            "Ask it less often, or let its owner raise the limit",
+        )
+    elif status == "402":
+        summary = "Look at the bill and the quota of the account there"
+    elif status:
+        summary = f"Look at the status page of {hosts[0]}, or ask its owner. Until it is back, queue what it is needed for, or use another"
+    else:
+        summary = f"Look whether {hosts[0]} answers elsewhere. If it does, look at the way out of the cluster: proxy, firewall, NAT gateway"
+    return assessment.finding(
+        f"{hosts[0]}, outside of the cluster, {what}, and {case.label} needs it",
+        objects=[case.label, *problem.labels],
+        advice=Fix(f"{summary}. {case.name} itself needs no change", (log_command(case, problem),)),
+    )
+
+
+MAX_PODS = 2
+TIMES = 2
+"""A single error is what somebody typed."""
+REQUESTS_FAIL_STILL = 12
+"""So many other messages after the last error say that it is over."""
+FEW = 3
+"""One of so many errors may be of another kind."""
+TELLING = 16
+"""Shorter messages are found in others by chance."""
+REQUESTS_FAIL_MANY = 0.2
+"""With this share of its messages an error that nobody else complains about counts, too."""
+THROWN = lazy_regex(
+    r"\b[\w.$]*[a-z](?:Exception|Error)\b(?!\w)|\bpanic(?:ked)?\b|\bunhandled\b|\buncaught\b|\bsegfault\b", re.I
+)
+OF_OTHERS = lazy_regex(
+    r"rpc error|RpcException|StatusRuntimeException|RpcError|https?://|HTTP\S*Pool|upstream|status code|time(?:d )?.?out|connect|socket|"
+    r"broken pipe|ClientAbort|cancel|unauthori[sz]ed|forbidden|invalid (?:user|password|token|credential)|not found|validation|deprecat",
+    re.I,
+)
+"""Errors that a server or a client of the application causes."""
+NO_PAGE = lazy_regex(
+    r"RoutingError|No route matches|NoRouteFound|NotFoundHttpException|Http404|NoHandlerFoundException|NoResourceFoundException|"
+    r"No static resource|RouteNotFound|Cannot (?:GET|POST|HEAD) /"
+)
+"""Somebody asked for a page that there is not, as bots do all day."""
+WRAPPED = lazy_regex(
+    r"rpc error|RpcException|StatusRuntimeException|https?://|connect|refused|time(?:d )?.?out|no such host", re.I
+)
+"""The message of another server, passed on."""
+ANSWERED = lazy_regex(
+    r"\b50\d\b(?! ?m?s\b)|internal server error|server error|code = (?:Internal|Unknown)|\bINTERNAL\b|StatusCode\W+Internal",
+    re.I,
+)
+"""How a caller says that it was answered with an error."""
+PARTS = lazy_regex(r"[0-9a-f]{6,}|\d+|\"[^\"]*\"|'[^']*'", re.I)
+"""What differs when the same error happens again."""
+is_thrown, is_wrapped, is_answered = searcher(THROWN), searcher(WRAPPED), searcher(ANSWERED)
+
+
+@cause("requests-fail", "The application answers with errors of its own", needs=("pods", "services"))
+def requests_fail(case: Case) -> Hypothesis | None:
+    """An application answers requests with errors of its own: its pods are ready, and only logs tell."""
+    if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:
+        return None
+    complaints = [text for _, text in _requests_fail_complaints(case)]
+    for pod in case.in_stage("ready")[:MAX_PODS]:
+        for container in pod.pod["spec"].get("containers") or ():
+            lines = log_of(case.evidence, pod.pod, container["name"])
+            if not lines or runs_one_of(container, _servers()):
+                continue
+            found = _repeated_to_callers(lines, complaints) or _own_error(lines)
+            if found is not None:
+                return _requests_fail_assess(case, pod.name, container["name"], *found)
+    return None
+
+
+@lru_cache(maxsize=1)
+def _servers() -> frozenset[str]:
+    return frozenset(name for file in built_in_files() for name in file.servers)
+
+
+def _repeated_to_callers(lines: Sequence[LogLine], complaints: list[str]) -> tuple[LogLine, int, float] | None:
+    """Return what the application says itself and its callers repeat as the error that they got: it began here."""
+    messages = [w for w in lines if not w.is_frame and len(w.text) >= TELLING and not is_wrapped(w.text)]
+    passed_on = [w for w in messages if any(w.text in complaint for complaint in complaints)]
+    return (passed_on[-1], len(passed_on), len(passed_on) / len(messages)) if passed_on else None
+
+
+def _own_error(lines: Sequence[LogLine]) -> tuple[LogLine, int, float] | None:
+    """Return the last error that repeats and that no other server is the reason of, how often it happened, and its share of the log."""
+    messages = [w for w in lines if not w.is_frame and not is_probed(w.text)]
+    errors = [
+        (i, w)
+        for i, w in enumerate(messages)
+        if (w.level in ("error", "fatal") or is_thrown(w.text)) and not NO_PAGE.search(w.text)
+    ]
+    errors = [(i, w) for i, w in errors if not ASIDE.search(w.text)]
+    others = [
+        w for _, w in errors[-REQUESTS_FAIL_STILL:] if OF_OTHERS.search(w.text) or message_in(w, phrases_for([w]))
+    ]
+    # What a server does to it may be the reason of all the rest. A few errors of clients are not.
+    if len(others) * FEW > len(errors[-REQUESTS_FAIL_STILL:]) or any(
+        is_wrapped(w.text) or message_in(w, phrases_for([w])) for w in others
+    ):
+        return None
+    errors = [(i, w) for i, w in errors if not OF_OTHERS.search(w.text)]
+    counts = Counter(PARTS.sub("", w.text) for _, w in errors)
+    repeated = [(i, w) for i, w in errors if counts[PARTS.sub("", w.text)] >= TIMES]
+    if not repeated or sum(not is_request(w.text) for w in messages[repeated[-1][0] + 1 :]) > REQUESTS_FAIL_STILL:
+        return None
+    # The exception says more than the line of the framework above it.
+    last = next((w for _, w in reversed(repeated) if is_thrown(w.text)), repeated[-1][1])
+    return last, counts[PARTS.sub("", last.text)], len(repeated) / len(messages)
+
+
+def _requests_fail_assess(
+    case: Case, pod: str, container: str, error: LogLine, times: int, share: float
+) -> Hypothesis | None:
+    thrown = is_thrown(error.text) is not None
+    weight = (0.5 if thrown else 0.35) + (0.05 if thrown and share >= REQUESTS_FAIL_MANY else 0)
+    assessment = Assessment().supports(
+        weight, f"its log says {times} times: {error.text[:300]}", f"log of {pod} ({container})", error.at
+    )
+    for caller, text in list(_requests_fail_complaints(case))[:2]:
+        named = any(re.search(rf"(?<![\w-]){re.escape(s['metadata']['name'])}(?![\w-])", text) for s in case.services)
+        name = caller["metadata"]["name"]
+        assessment.supports(0.7 if named else 0.3, f"{name} is answered with errors: {text[:200]}", f"log of {name}")
+    advice = Fix(
+        f"This is for the developers of {case.name}. If it began with a new version or setting, go back to the one before",
+        (
+            logs(pod, case.namespace, container, tail=100),
+            kubectl("rollout", "history", case.resource, n=case.namespace),
+        ),
+    )
+    return assessment.finding(
+        f"{case.label} is ready, but requests fail in it: {error.text[:300]}",
+        objects=[case.label, f"Pod/{pod}"],
+        advice=advice,
+    )
+
+
+def _requests_fail_complaints(case: Case) -> Iterator[tuple[Obj, str]]:
+    """Yield the callers that were answered with errors, with the last line that says so."""
+    known: dict[str, str] = case.evidence.cache.setdefault("answered with errors", {})
+    callers = {
+        w["metadata"]["uid"]: w for s in case.services for w, _ in all_callers_of(case.evidence, s) if w is not case.obj
+    }
+    for uid, caller in callers.items():
+        if uid not in known:
+            known[uid] = _answered(case.evidence, caller)
+        if known[uid]:
+            yield caller, known[uid]
+
+
+def _answered(evidence: Evidence, caller: Obj) -> str:
+    """Return the last line of a caller that says that it was answered with an error; "" if there is none."""
+    lines = (
+        w.text
+        for pod in reversed(pods_of(evidence, caller)[:MAX_PODS])
+        for container in reversed(pod["spec"].get("containers") or ())
+        for w in reversed(log_of(evidence, pod, container["name"]))
+        if not w.is_frame and is_answered(w.text)
+    )
+    return next(lines, "")

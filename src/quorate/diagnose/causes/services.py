@@ -1,0 +1,445 @@
+"""Causes in the selector and the endpoints of a Service."""
+
+from collections.abc import Mapping
+
+from quorate.diagnose.called_server import label_of
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import cause
+from quorate.diagnose.concerned import backend_names, selected_workloads
+from quorate.diagnose.connections.calls import callers_of, calls_of, is_awaited
+from quorate.diagnose.connections.complaints import complaining_callers, complaint_about
+from quorate.diagnose.connections.listening import declared_ports, is_headless, pods_behind, servers_of
+from quorate.diagnose.connections.missing import is_unserved
+from quorate.diagnose.connections.ports import add_complaints, ports_of
+from quorate.diagnose.connections.settings import pod_spec
+from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.pods_with_labels import labels_of_pods
+from quorate.diagnose.target import workloads
+from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers, troubled_server
+from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.kube import Obj
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
+from quorate.kube.pod import is_ready
+from quorate.kube.selectors import of_labels
+from quorate.kube.suggestions import nearest
+from quorate.model.command import describe, get, kubectl, logs
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
+from quorate.model.unseen import NO_ENDPOINTS, is_from_text
+from quorate.software.configuration import image_name
+from quorate.software.servers import has_data
+
+
+@cause(
+    "endpoints-unfit",
+    "The ports of a Service and of its endpoints have different names",
+    needs=("services", "endpoints"),
+    explains=("logged-error",),
+)
+def endpoints_unfit(case: Case) -> Hypothesis | None:
+    """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
+    endpoints = case.evidence.get("endpoints", case.namespace, case.name) if case.kind == "Service" else None
+    if endpoints is None or case.spec.get("selector"):
+        return None
+    wanted = [str(p.get("name") or "") for p in case.spec.get("ports") or ()]
+    for number, subset in enumerate(endpoints.get("subsets") or ()):
+        names = [str(p.get("name") or "") for p in subset.get("ports") or ()]
+        if not names or not wanted or set(names) & set(wanted):
+            continue
+        has, needs = (f"named {n}" if n else "without a name" for n in (names[0], wanted[0]))
+        text = f"the port of its endpoints is {has}, and that of the Service {needs}"
+        assessment = Assessment().supports(0.93, text, f"Endpoints/{case.name} subsets[{number}].ports")
+        sentence = f"Service {case.name} leads nowhere: {text}. They belong together only if they have the same name"
+        patch = [{"op": "add", "path": f"/subsets/{number}/ports/0/name", "value": wanted[0]}]
+        advice = Fix(
+            f"Give the port of the endpoints the name {wanted[0]}"
+            if wanted[0]
+            else "Leave out the name of the port in the endpoints",
+            (Patch(case.ref, patch, "json"),),
+        )
+        return assessment.finding(sentence, objects=[case.label, f"Endpoints/{case.name}"], advice=advice)
+    return None
+
+
+@cause("service-degraded", "It is slow, fails or loses packets", needs=("services", "pods"), tells_why=False)
+def service_degraded(case: Case) -> Hypothesis | None:
+    """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
+    # Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect.
+    signs = [s for s in signs_about(case) if s.kind in DEGRADED] if case.template else []
+    if not signs:
+        return None
+    assessment = Assessment()
+    for sign in {s.text: s for s in signs}.values():
+        assessment.supports(0.75, sign.text, "metrics", sign.since)
+    server = troubled_server(case)
+    callers = troubled_callers(case)
+    if callers and server is None:
+        assessment.supports(
+            0.5, f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
+        )
+    recent = logs(case.resource, case.namespace, all_containers=True, since="1h", tail=100)
+    advice = Fix(
+        "Compare its log with the time at which it began",
+        (recent, kubectl("rollout", "history", case.resource, n=case.namespace))
+        if case.kind in ROLLED_OUT
+        else (recent,),
+    )
+    return assessment.finding(f"{case.label}: {signs[0].text}", objects=[case.label], advice=advice, suspect=server)
+
+
+KINDS = ("StatefulSet", "Deployment", "DaemonSet")
+ROLE = lazy_regex(r"(?:role|Role|active|leader|primary|master)$")
+"""Labels that members of a group get while they run."""
+
+
+@cause(
+    "service-selector-mismatch",
+    "A Service does not select the pods",
+    needs=("services", "pods", "endpointslices.discovery.k8s.io"),
+    explains=(
+        "dns-not-ready",
+        "not-ready",
+        "bootstrap-deadlock",
+        "logged-error",
+        "target-port-name-missing",
+        "target-port-unserved",
+    ),
+)
+def service_selector_mismatch(case: Case) -> Hypothesis | None:
+    """A Service selects none of the pods that it is for: its selector does not match their labels, or matches those of other pods."""
+    if case.kind == "Service" and not case.spec.get("selector") and (found := _without_selector(case)) is not None:
+        return found
+    service, workload, governing = _pair(case)
+    if service is None or workload is None:
+        return _nothing_behind(case) if case.kind == "Service" else None
+    selected, labels = dict(service["spec"].get("selector") or {}), labels_of_pods(workload)
+    if not selected or not labels or of_labels(selected).matches(labels):
+        return None
+    if not governing and workload["kind"] == "StatefulSet" and _without_role(Case(case.evidence, service)) is not None:
+        return _nothing_behind(case) if case.kind == "Service" else None
+    name, label = service["metadata"]["name"], f"{workload['kind']}/{workload['metadata']['name']}"
+    assessment = Assessment().supports(
+        0.85 if governing else 0.6,
+        f"Service {name} selects {_text(selected)}; the pods have {_text(labels)}",
+        f"Service/{name} spec.selector",
+    )
+    others = pods_behind(case.evidence, service)
+    if not others:
+        assessment.supports(0.4, f"no pod of {case.namespace} matches: it has no endpoints", f"Service/{name}")
+    else:
+        other, pod = _with_own_service(case, service), others[0]["metadata"]["name"]
+        if other:
+            assessment.supports(
+                0.5, f"it selects the pods of {other}, which has a Service of its own", f"Service/{name}"
+            )
+        else:
+            assessment.contradicts(0.2 if governing else 0.7, f"it selects other pods, e.g. {pod}")
+    for _, complaint in complaining_callers(case.evidence, service)[:1]:
+        assessment.supports(0.5, complaint.text, complaint.where, complaint.message.since)
+    key = next(k for k, v in selected.items() if labels.get(k) != v)
+    selects = "selects none of the pods of" if workload["kind"] != "Pod" else "does not select"
+    sentence = (
+        f"Service {name} {selects} {label}: it requires {key}={selected[key]}, they "
+        f"have {key}={labels.get(key, '(nothing)')}"
+    )
+    right = dict(sorted(((workload["spec"].get("selector") or {}).get("matchLabels") or labels).items()))
+    advice = Fix(
+        "Set the selector of the Service to the labels of the pods",
+        (Patch(case.ref_to("Service", name), [{"op": "replace", "path": "/spec/selector", "value": right}], "json"),),
+        "clients of the Service then reach these pods",
+    )
+    subject = None if case.kind == "Service" else ObjectRef("Service", case.namespace, name)
+    return assessment.finding(sentence, objects=[f"Service/{name}", label], advice=advice, caused_by=subject)
+
+
+def _without_selector(case: Case) -> Hypothesis | None:
+    """Find a Service that has no selector, and for which nobody has written endpoints instead."""
+    evidence = case.evidence
+    slices = [
+        s
+        for s in evidence.list("endpointslices.discovery.k8s.io", case.namespace)
+        if (s["metadata"].get("labels") or {}).get("kubernetes.io/service-name") == case.name
+    ]
+    written = (evidence.get("endpoints", case.namespace, case.name) or {}).get("subsets") or any(
+        s.get("endpoints") for s in slices
+    )
+    is_unseen = is_from_text(case.obj) and case.status.get("endpoints") != NO_ENDPOINTS
+    if written or case.spec.get("type") == "ExternalName" or is_unseen:
+        return None
+    complaints = complaining_callers(evidence, case.obj)
+    named = (evidence.get(WORKLOADS[kind], case.namespace, case.name) for kind in KINDS)
+    workload = next((w for w in named if w is not None and is_unserved(evidence, w)), None)
+    is_read = evidence.was_read("endpointslices.discovery.k8s.io", case.namespace)
+    if not complaints or (workload is None and not is_read):
+        return None
+    assessment = Assessment().supports(
+        0.6, "it has no selector, and no endpoints were written for it", f"{case.label} spec.selector"
+    )
+    assessment.supports(0.6, complaints[0][1].text, complaints[0][1].where, complaints[0][1].message.since)
+    sentence = f"Service {case.name} leads nowhere: it has no selector, and no endpoints"
+    if workload is None:
+        advice = Fix(
+            "Write an EndpointSlice with the addresses of its server, or give it a selector",
+            (describe("service", case.name, n=case.namespace),),
+        )
+    else:
+        labels = (workload["spec"].get("selector") or {}).get("matchLabels") or labels_of_pods(workload)
+        command = Patch(case.ref, {"spec": {"selector": labels}})
+        advice = Fix(
+            f"Let it select the pods of {workload['kind']}/{case.name}, unless an operator writes its endpoints",
+            (command,),
+        )
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+def _nothing_behind(case: Case) -> Hypothesis | None:
+    """Find a Service that others need and for which nothing runs: its workload was deleted, or never installed."""
+    selected, evidence = dict(case.spec.get("selector") or {}), case.evidence
+    if (
+        not selected
+        or not evidence.was_read("pods", case.namespace)
+        or servers_of(evidence, case.obj)
+        or pods_behind(evidence, case.obj)
+    ):
+        return None
+    complaints = (
+        complaint_about(evidence, workload, call)
+        for workload in workloads(evidence, case.namespace)
+        for call in calls_of(evidence, workload)
+        if call.service is case.obj
+    )
+    complaint = next((c for c in complaints if c is not None), None)
+    ingress = _ingress_to(case)
+    waiting = next((w for w, call in callers_of(evidence, case.obj) if is_awaited(evidence, w, call)), None)
+    if (
+        complaint is None
+        and ingress is None
+        and waiting is None
+        and not (case.is_asked_for and not is_from_text(case.obj))
+    ):
+        return None
+    text = _text(selected)
+    assessment = Assessment().supports(
+        0.7, f"no pod and no workload of {case.namespace} has {text}", f"{case.label} spec.selector"
+    )
+    sentence = f"nothing runs behind Service {case.name}: it selects {text}, and no workload has that. It was deleted, or never installed"
+    summary = f"Install what {case.name} is for again, from where it came (manifest, chart, GitOps)"
+    if complaint is not None:
+        assessment.supports(0.7, complaint.text, complaint.where, complaint.message.since)
+    else:
+        sentence = f"no pod is behind Service {case.name}: it selects {text}, and no pod of {case.namespace} has that"
+        summary = f"Correct its selector, or the labels of the pods that it is for. If there are none: {summary[0].lower()}{summary[1:]}"
+    if waiting is not None:
+        assessment.supports(0.5, f"an init container of {label_of(waiting)} waits for it", label_of(waiting))
+    if (group := _without_role(case)) is not None:
+        workload, role = group
+        sentence = f"no pod is behind Service {case.name}: it selects {role}, and no member of {label_of(workload)} has that role"
+        advice = Fix(
+            "Its members, or their operator, set this label when one of them has the role: read in their logs why none has",
+            (logs(label_of(workload).lower(), case.namespace, all_containers=True),),
+            "set neither the label nor another selector by hand: clients would write to a member that does not lead",
+        )
+        title = "No member has the role that a Service selects"
+        return assessment.finding(
+            sentence,
+            title=title,
+            objects=[label_of(workload), case.label],
+            advice=advice,
+            suspect=ObjectRef.of(workload),
+        )
+    if ingress is not None:
+        assessment.supports(0.3, f"Ingress {ingress} sends requests to it", f"Ingress/{ingress}")
+        sentence += f". Ingress {ingress} sends requests to it"
+    advice = Fix(summary, (get("deployments,statefulsets,pods", n=case.namespace, show_labels=True),))
+    objects = [case.label]
+    if (full := full_count(evidence, case.namespace, "deployments.apps", "count/statefulsets.apps")) is not None:
+        sentence += f", and {full.text}"
+        advice, objects = full.before(advice), [full.label, *objects]
+    return assessment.finding(
+        sentence, title="Nothing runs behind a Service that others need", objects=objects, advice=advice
+    )
+
+
+def _without_role(case: Case) -> tuple[Obj, str] | None:
+    """Return the workload that the Service selects but for a label of roles, and that label."""
+    selected = dict(case.spec.get("selector") or {})
+    roles = {k: v for k, v in selected.items() if ROLE.search(k)}
+    rest = {k: v for k, v in selected.items() if k not in roles}
+    found = selected_workloads(case.evidence, case.namespace, of_labels(rest)) if roles and rest else []
+    # What a template sets is no role that changes.
+    group = next((w for w in found if w["kind"] == "Pod" or roles.keys().isdisjoint(labels_of_pods(w))), None)
+    return None if group is None else (group, _text(roles))
+
+
+def _ingress_to(case: Case) -> str | None:
+    """Return the name of an Ingress that sends requests to the Service; None if there is none, or a table hides the labels of pods."""
+    if any(map(is_from_text, case.evidence.list("pods", case.namespace))):
+        return None
+    ingresses = case.evidence.list("ingresses.networking.k8s.io", case.namespace)
+    return next((i["metadata"]["name"] for i in ingresses if case.name in backend_names(i.get("spec") or {})), None)
+
+
+def _pair(case: Case) -> tuple[Obj | None, Obj | None, bool]:
+    """Return a Service and the workload that it is for, and whether it governs a StatefulSet.
+
+    For other kinds it is the Service of the same name, if no Service selects the pods.
+    """
+    if case.kind == "Service":
+        for stateful_set in case.evidence.list(WORKLOADS["StatefulSet"], case.namespace):
+            if stateful_set["spec"].get("serviceName") == case.name:
+                return case.obj, stateful_set, True
+        found = (case.evidence.get(WORKLOADS[kind], case.namespace, case.name) for kind in KINDS)
+        workload = next((w for w in found if w is not None and is_unserved(case.evidence, w)), None)
+        return case.obj, workload or _workload_alike(case) or _pod_alike(case), False
+    if case.kind == "StatefulSet":
+        return case.evidence.get("services", case.namespace, str(case.spec.get("serviceName") or "")), case.obj, True
+    if case.kind not in KINDS or case.services:
+        return None, None, False
+    return case.evidence.get("services", case.namespace, case.name), case.obj, False
+
+
+def _workload_alike(case: Case) -> Obj | None:
+    """Return the only workload without a Service that has a port and nearly the labels of a Service that is called in vain."""
+    if (
+        servers_of(case.evidence, case.obj)
+        or pods_behind(case.evidence, case.obj)
+        or not complaining_callers(case.evidence, case.obj)
+    ):
+        return None
+    targets, wanted = (
+        {p.target for p in ports_of(case.obj)},
+        [str(v) for v in (case.spec.get("selector") or {}).values()],
+    )
+    found = [
+        w
+        for w in workloads(case.evidence, case.namespace)
+        if w["kind"] in KINDS and is_unserved(case.evidence, w)
+        if any(targets & {p.number, p.name} for p in declared_ports(pod_spec(w)))
+        if w["metadata"]["name"] in case.name or any(nearest(v, [*labels_of_pods(w).values()], 1) for v in wanted)
+    ]
+    return found[0] if len(found) == 1 else None
+
+
+def _pod_alike(case: Case) -> Obj | None:
+    """Return a pod that a Service without endpoints was probably meant to select, where only a text tells of both."""
+    if case.status.get("endpoints") != NO_ENDPOINTS:
+        return None
+    wanted = [str(v) for v in (case.spec.get("selector") or {}).values()]
+    for pod in case.evidence.list("pods", case.namespace):
+        values = list(labels_of_pods(pod).values())
+        if is_ready(pod) and any(value in values or nearest(value, values, 1) for value in wanted):
+            return pod
+    return None
+
+
+def _with_own_service(case: Case, service: Obj) -> str:
+    """Return the workload whose pods a Service selects, if another Service has its name; "" if it may be what was meant."""
+    for server in servers_of(case.evidence, service):
+        name = server["metadata"]["name"]
+        if name != service["metadata"]["name"] and case.evidence.get("services", case.namespace, name) is not None:
+            return f"{server['kind']}/{name}"
+    return ""
+
+
+def _text(labels: Mapping[str, str]) -> str:
+    return ", ".join(f"{k}={v}" for k, v in sorted(labels.items()))
+
+
+_VERSION = lazy_regex(r"-(?:v?\d+|blue|green|stable|canary|primary)$")
+COMPONENT = "app.kubernetes.io/component"
+
+
+@cause(
+    "service-selector-too-wide",
+    "A Service selects the pods of another application, too",
+    needs=("services", "pods"),
+    explains=("logged-error",),
+)
+def service_selector_too_wide(case: Case) -> Hypothesis | None:
+    """A Service selects the pods of another application, too, so some of its requests go to the wrong one."""
+    # Compare images: versions, shards and roles of one application may well share a Service.
+    if case.kind != "Service" or not case.spec.get("selector") or is_headless(case.obj):
+        return None
+    servers = servers_of(case.evidence, case.obj)
+    own = next((s for s in servers if s["metadata"]["name"] == case.name), None)
+    is_named = own is not None
+    if own is None:
+        serving = [s for s in servers if _served_ports(case, s)]
+        own = serving[0] if len(serving) == 1 else None
+    if own is None:
+        return None
+    name = own["metadata"]["name"]
+    others = [s for s in servers if not _is_related(s, own)]
+    strangers = [s for s in others if is_named and _has_service(case, s, own)]
+    why = "has a Service of its own"
+    if not strangers:
+        strangers, why = [s for s in others if _lacks_ports(case, s, own)], "declares none of its ports"
+    if not strangers:
+        return None
+    other = strangers[0]["metadata"]["name"]
+    selected = ", ".join(f"{k}={v}" for k, v in sorted(case.spec["selector"].items()))
+    assessment = Assessment().supports(
+        0.85, f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
+    )
+    add_complaints(assessment, case, 0.4)
+    right = dict(sorted(((own["spec"].get("selector") or {}).get("matchLabels") or {}).items()))
+    commands: list[Step] = []
+    if not right or of_labels(right).matches(labels_of_pods(strangers[0])):
+        # No label tells the two apart: the pods get one before the Service selects it.
+        right[COMPONENT] = name
+        ref = ObjectRef.of(own)
+        commands = [patch_template(ref, {"metadata": {"labels": {COMPONENT: name}}}), Wait(ref, "rolled-out")]
+    selector = [{"op": "replace", "path": "/spec/selector", "value": right}]
+    advice = Fix(
+        f"Let the Service select a label that only the pods of {name} have",
+        (*commands, Patch(case.ref, selector, "json")),
+    )
+    if commands and (own["kind"] == "StatefulSet" or any(map(has_data, pod_spec(own).get("containers") or ()))):
+        # A new label would restart the database.
+        resource = f"{strangers[0]['kind'].lower()}/{other}"
+        advice = Fix(
+            f"Give the pods of {other} other labels than {selected}. If its selector has them, it has to be created again",
+            (get(resource, n=case.namespace, o="yaml"),),
+        )
+    sentence = f"Service {case.name} sends a part of its requests to {other}: it selects {selected}, which both have"
+    return assessment.finding(sentence, objects=[case.label], advice=advice)
+
+
+def _is_related(workload: Obj, own: Obj) -> bool:
+    """Whether both are parts or versions of one application, by their images or their names: web and web-canary."""
+    name, other = (_VERSION.sub("", o["metadata"]["name"]) for o in (own, workload))
+    return (
+        bool(_images(workload) & _images(own))
+        or f"{other}-".startswith(f"{name}-")
+        or f"{name}-".startswith(f"{other}-")
+    )
+
+
+def _lacks_ports(case: Case, workload: Obj, own: Obj) -> bool:
+    """Whether its ready pods are among the endpoints, though only `own` declares a port to which the Service leads.
+
+    A port with a name leads only to pods that have it.
+    """
+    is_lacking = bool(_served_ports(case, own)) and not _served_ports(case, workload)
+    return is_lacking and any(map(is_ready, pods_of(case.evidence, workload)))
+
+
+def _served_ports(case: Case, workload: Obj) -> set[int]:
+    """Return the ports of a workload to which the Service leads by their numbers."""
+    targets = [p.target for p in ports_of(case.obj)]
+    return {p.number for p in declared_ports(pod_spec(workload)) if p.number in targets}
+
+
+def _images(workload: Obj) -> set[str]:
+    return {image_name(c) for c in pod_spec(workload).get("containers") or ()}
+
+
+def _has_service(case: Case, workload: Obj, own: Obj) -> bool:
+    """Whether another Service is for this workload and not for `own`."""
+    selectors = [
+        of_labels(s["spec"].get("selector"))
+        for s in case.evidence.list("services", case.namespace)
+        if s is not case.obj
+    ]
+    return any(s.matches(labels_of_pods(workload)) and not s.matches(labels_of_pods(own)) for s in selectors)
