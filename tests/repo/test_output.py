@@ -15,19 +15,19 @@ EXCEPTIONS = {
     "cli/main.py": "it discards the streams when their reader has ended",
     "simulator/server/api.py": "the traceback of a bug in the simulator, which lies below quorate.report",
     "watch/questions/child.py": "stdout is a pipe to the parent process",
-    "sources/cluster/exec_plugin.py": "a login plugin may talk to its user",
+    "sources/cluster/kubeconfig.py": "a login plugin may talk to its user",
 }
 
 
 def writers_in(code: str) -> Iterator[str]:
     nodes = list(ast.walk(ast.parse(code)))
-    asked = {node.value for node in nodes if isinstance(node, ast.Attribute) and node.attr in HARMLESS}
+    inspected = {node.value for node in nodes if isinstance(node, ast.Attribute) and node.attr in HARMLESS}
     for node in nodes:
         match node:
             case ast.Call(func=ast.Name(id=name)) if name in WRITERS:
                 yield name
             case ast.Attribute(value=ast.Name(id=module), attr=name) if (
-                f"{module}.{name}" in WRITERS and node not in asked
+                f"{module}.{name}" in WRITERS and node not in inspected
             ):
                 yield f"{module}.{name}"
             case ast.ImportFrom(module=str(module)):

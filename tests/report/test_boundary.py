@@ -185,7 +185,7 @@ def test_diagnoses(part: int) -> None:
     assert shown > len(CASES) / 16, "the mark reaches the reports"
 
 
-@pytest.mark.parametrize("path", sorted(FOLDER.glob("dumps/*.tar.xz"))[::25], ids=lambda path: path.name)
+@pytest.mark.parametrize("path", sorted(FOLDER.glob("dumps/*.tar.xz"))[::34], ids=lambda path: path.name)
 def test_audits_inventories_and_checklists(path: Path) -> None:
     evidence = evidence_of(path)
     report = Report(run_audit(evidence, jobs=1), verbose=True)

@@ -194,5 +194,5 @@ def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> Non
         for owner in ("Kafka/bus", "Cluster/pg")
     ]
     text = terminal_text(Report(result(undecided=tuple(missing))), None)
-    assert "9 checks, for namespace a and namespace b\n    kubectl get pods -A -o yaml" in text
+    assert "9 checks, for namespace a and namespace b\n    kubectl auth can-i list pods -A" in text
     assert text.count("may take backups") == 1
