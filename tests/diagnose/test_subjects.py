@@ -6,7 +6,7 @@ import pytest
 
 from quorate.diagnose import detection
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import Cause, load
+from quorate.diagnose.causes import Cause, cause, load
 from quorate.diagnose.causes.autoscaling import autoscalers_conflict
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.data import report
@@ -120,13 +120,16 @@ def _detect(case: Case) -> Hypothesis | None:
     if case.name not in causes:
         return None
     found = Assessment().supports(0.9, "it was seen")
-    return found.finding(
-        f"{case.name}-fails", f"{case.name} fails", f"{case.name} does not work", caused_by=causes[case.name]
-    )
+    return found.finding(f"{case.name} does not work", caused_by=causes[case.name])
 
 
 def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(detection, "load", lambda: (Cause("front-fails", "", "", (), frozenset(), True, _detect),))
+    def fails(name: str) -> Cause:
+        return cause(f"{name}-fails", f"{name} fails", needs=())(
+            lambda case: _detect(case) if case.name == name else None
+        )
+
+    monkeypatch.setattr(detection, "load", lambda: tuple(map(fails, ("front", "web", "caller"))))
     service = ObjectRef("Service", "shop", "front")
     result = diagnose_evidence(evidence, DiagnosisRequest(namespace="shop"))
     assert [(d.label, d.caused_by) for d in result.diagnoses if d.verdict == "problem"] == [

@@ -152,7 +152,7 @@ def _of_budget(case: Case) -> Hypothesis | None:
     """Find what a budget does to the workloads that it protects. If their pods are not ready, the cause lies there."""
     for obj in concerned_objects(case.evidence, case.obj):
         protected = Case(case.evidence, obj)
-        finding = budget_blocks(protected)
+        finding = budget_blocks.function(protected)
         if finding is not None and case.label in finding.objects:
             by = ObjectRef(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
             return replace(finding, suspect=by)
