@@ -115,8 +115,7 @@ def _fix(finding: Finding, report: Report, format: str) -> Iterator[Block]:
 def _gaps(report: Report, limit: int | None) -> Iterator[Block]:
     found = gaps(report)
     for gap in found[:limit]:
-        is_command = gap.advice.startswith(("kubectl ", "quorate ", "helm ", "velero ", "mkdir "))
-        advice = Code(gap.advice) if is_command else Paragraph(gap.advice)
+        advice = Code(gap.advice) if gap.is_command else Paragraph(gap.advice)
         yield Item(Span(gap.reason, "warning"), [Paragraph(gap.concerns), advice])
     if limit is not None and len(found) > limit:
         yield Paragraph(f"and {plural(len(found) - limit, 'more reason')}: add -v", "dim")

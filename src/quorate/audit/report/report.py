@@ -66,6 +66,7 @@ class Gap:
     reason: str
     concerns: str
     advice: str = ""
+    is_command: bool = False
 
 
 def subject_of(source: str, namespaces: tuple[str, ...] | None) -> str:
@@ -109,7 +110,8 @@ def gaps(report: Report) -> list[Gap]:
             reason = f"{', '.join(r.partition(':')[0].partition('.')[0] for r in (first, *others))}: {NOT_IN_DUMP}"
         checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
         which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else plural(len(checks), "check")
-        found.append(Gap(reason, f"{which}, for {join_words(places)}", advice_text(_advice(group), report.kubeconfig)))
+        fix, concerns = _advice(group), f"{which}, for {join_words(places)}"
+        found.append(Gap(reason, concerns, advice_text(fix, report.kubeconfig), bool(fix.steps) and not fix.title))
     return found
 
 
