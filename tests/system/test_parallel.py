@@ -77,7 +77,7 @@ def test_the_first_error_is_raised_at_its_place() -> None:
 
 
 def test_a_killed_worker_is_an_error() -> None:
-    with ParallelMap(2) as mapper, pytest.raises(WorkerError, match="a worker process ended"):
+    with ParallelMap(2) as mapper, pytest.raises(WorkerError, match="ended with code -9"):
         list(mapper(die, range(4)))
 
 

@@ -1,30 +1,42 @@
-"""A parallel `map` over loky's processes, which any signal ends at once (docs/decisions/021-worker-processes.md)."""
+"""A parallel `map` over processes, which any signal ends at once (docs/decisions/021-worker-processes.md)."""
 
+import contextlib
 import os
 import signal
 import threading
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
-from queue import SimpleQueue
-from typing import Any, TypeVar
+from types import TracebackType
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from quorate.errors import QuorateError
 from quorate.system.signals import SIGNALS, signals_blocked
 
+if TYPE_CHECKING:
+    from multiprocessing.connection import Connection
+    from multiprocessing.process import BaseProcess
+
 T = TypeVar("T")
 R = TypeVar("R")
-WORKER_ENDED = "a worker process ended before its task was done: is there enough memory? Run the command again"
 
 
 class WorkerError(QuorateError):
     """A worker process ended before its task was done, e.g. because the system ran out of memory."""
 
 
+@dataclass(frozen=True, slots=True)
+class _Worker:
+    """A process, and the parent's end of its own pipe. No other process reads or writes there, so it can be killed at any time."""
+
+    process: "BaseProcess"
+    pipe: "Connection"
+
+
 _around: list[Callable[[Callable[[Any], Any], Any], Any]] = []
 
 
-@contextmanager
+@contextlib.contextmanager
 def around_tasks(around: Callable[[Callable[[Any], Any], Any], Any]) -> Iterator[None]:
     """Meanwhile let workers run `around(call, task)`. It brings them a state of this process, which only a fork would inherit."""
     _around.append(around)
@@ -47,84 +59,150 @@ class ParallelMap:
 
     def __init__(self, jobs: int | None = None) -> None:
         self._jobs = jobs or cores()
-        self._executor: Any = None
+        self._workers: list[_Worker] = []
 
     def __enter__(self) -> "ParallelMap":
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
         self._stop()
 
     def __call__(self, call: Callable[[T], R], tasks: Sequence[T], /) -> Iterable[R]:
-        """Yield the results in the order of the tasks. Raises WorkerError, and what `call` raises."""
-        return (result for _, result in self._run(call, tasks, in_order=True))
+        """Raises WorkerError, and what `call` raises."""
+        return self._in_order(call, tasks) if self._needs_workers(tasks) else map(call, tasks)
 
     def as_completed(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
         """Yield (position of the task, its result) as soon as each is done. Raises WorkerError, and what `call` raises."""
-        return self._run(call, tasks, in_order=False)
-
-    def _run(self, call: Callable[[T], R], tasks: Sequence[T], *, in_order: bool) -> Iterator[tuple[int, R]]:
-        if self._jobs < 2 or len(tasks) < 2:
+        if not self._needs_workers(tasks):
             yield from enumerate(map(call, tasks))
             return
-        # A signal must not raise while this thread holds the lock of a future, so it waits on a queue instead.
-        done = SimpleQueue[tuple[int, Any]]()
-        with signals_blocked():
-            from loky import BrokenProcessPool
-
-            self._executor = self._executor or _executor(self._jobs)
-            try:
-                for position, task in enumerate(tasks):
-                    self._executor.submit(for_worker(call), task).add_done_callback(partial(_hand_over, done, position))
-            except BrokenProcessPool:
-                raise WorkerError(WORKER_ENDED) from None
-        finished: dict[int, tuple[Any, BaseException | None]] = {}
-        try:
-            for count in range(len(tasks)):
-                while not finished or (in_order and count not in finished):
-                    finished.update([done.get()])
-                position = count if in_order else next(iter(finished))
-                result, error = finished.pop(position)
+        with contextlib.closing(self._run(call, tasks)) as completed:
+            for position, result, error in completed:
                 if error is not None:
-                    raise WorkerError(WORKER_ENDED) if isinstance(error, BrokenProcessPool) else error
+                    raise error
                 yield position, result
-        except BaseException:  # also if the rest is not read: it would delay the next call
-            self._stop()
-            raise
+
+    def _needs_workers(self, tasks: Sequence[T]) -> bool:
+        return self._jobs > 1 and len(tasks) > 1
+
+    def _in_order(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[R]:
+        results, next_position = dict[int, tuple[Any, Exception | None]](), 0
+        with contextlib.closing(self._run(call, tasks)) as completed:
+            for position, result, error in completed:
+                results[position] = result, error
+                while next_position in results:
+                    value, error = results.pop(next_position)
+                    if error is not None:
+                        raise error
+                    yield value
+                    next_position += 1
+
+    def _run(
+        self, call: Callable[[T], R], tasks: Sequence[T]
+    ) -> Generator[tuple[int, Any, Exception | None], None, None]:
+        """Yield (position, result, error) as soon as each task is done."""
+        self._start()
+        # Loaded by now, with signals blocked: Python ignores what a handler raises at some moments of an import.
+        from multiprocessing.connection import wait
+
+        running, waiting = dict[Any, tuple[_Worker, int]](), iter(enumerate(tasks))
+
+        def start_next(worker: _Worker) -> None:
+            if (task := next(waiting, None)) is not None:
+                running[worker.pipe] = worker, task[0]
+                _send(worker, (for_worker(call), task[1]))
+
+        try:
+            for worker in self._workers:
+                start_next(worker)
+            while running:
+                for pipe in wait(list(running)):
+                    worker, position = running.pop(pipe)
+                    result, error = _receive(worker)
+                    start_next(worker)
+                    yield position, result, error
+        finally:
+            if running:  # their results would be taken for those of the next call
+                self._stop()
+
+    def _start(self) -> None:
+        with signals_blocked():
+            while len(self._workers) < self._jobs:
+                self._workers.append(_start_worker())
 
     def _stop(self) -> None:
+        """Pipes and processes have finalizers, so the last references to them are dropped while signals are blocked."""
         with signals_blocked():
-            if self._executor is not None:
-                self._executor.shutdown(kill_workers=True)
-            self._executor = None
+            _kill(self._workers)
+            self._workers.clear()
 
 
-def _hand_over(done: SimpleQueue[tuple[int, Any]], position: int, future: Any) -> None:
-    error = future.exception()
-    done.put((position, (future.result() if error is None else None, error)))
-
-
-def _executor(jobs: int) -> Any:
-    import multiprocessing
-
-    from loky import ProcessPoolExecutor
-
+def _start_worker() -> _Worker:
     # Fork if possible, so that the workers need not import everything again.
-    context = multiprocessing.get_context("fork" if hasattr(os, "fork") else "spawn")
-    return ProcessPoolExecutor(jobs, context=context, initializer=_prepare_worker)
+    import multiprocessing
+    from multiprocessing.connection import Pipe
+
+    context: Any = multiprocessing.get_context("fork" if "fork" in multiprocessing.get_all_start_methods() else None)
+    ours, theirs = Pipe()
+    process = context.Process(target=_work, args=(theirs,), daemon=True)
+    process.start()
+    theirs.close()
+    return _Worker(process, ours)
 
 
-def _prepare_worker() -> None:
-    """Leave signals to the parent, also those that a terminal sends to every process, and end with it."""
+def _kill(workers: Sequence[_Worker]) -> None:
+    for worker in workers:
+        worker.process.kill()
+        worker.pipe.close()
+    for worker in workers:
+        worker.process.join()
+
+
+def _send(worker: _Worker, task: Any) -> None:
+    try:
+        worker.pipe.send(task)
+    except OSError:
+        raise _ended(worker) from None
+
+
+def _receive(worker: _Worker) -> tuple[Any, Exception | None]:
+    try:
+        result: tuple[Any, Exception | None] = worker.pipe.recv()
+        return result
+    except (EOFError, OSError):
+        raise _ended(worker) from None
+
+
+def _ended(worker: _Worker) -> WorkerError:
+    worker.process.join(1)
+    reason = "it was killed; is there enough memory?" if worker.process.exitcode == -9 else "run the command again"
+    return WorkerError(f"a worker process ended with code {worker.process.exitcode}: {reason}")
+
+
+def _work(pipe: "Connection") -> None:
+    """Run tasks until the parent ends. A terminal sends Ctrl-C to every process, but only the parent handles it."""
     for number in SIGNALS:
-        signal.signal(number, signal.SIG_IGN)
+        signal.signal(number, signal.SIG_IGN if number == signal.SIGINT else signal.SIG_DFL)
+    if hasattr(signal, "pthread_sigmask"):
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
     threading.Thread(target=_end_with_parent, daemon=True).start()
+    with contextlib.suppress(EOFError, OSError):  # the parent has ended
+        while True:
+            call, task = pipe.recv()
+            try:
+                pipe.send((call(task), None))
+            except Exception as error:
+                pipe.send((None, error))
 
 
 def _end_with_parent() -> None:
+    """End this worker with its parent, also in the middle of a task."""
     import multiprocessing
 
-    if (parent := multiprocessing.parent_process()) is not None:
+    parent = multiprocessing.parent_process()
+    if parent is not None:
         parent.join()
         os._exit(1)
 
