@@ -3,7 +3,7 @@
 for requests in STEPS: read(requests(evidence so far, request))
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.api_services import API_SERVICES, api_service
@@ -160,51 +160,51 @@ def server_requests(evidence: Evidence) -> list[ListRequest]:
 
 def further_requests(cases: Iterable[Case]) -> list[ListRequest]:
     """Return further requests that the state of the cases calls for, the most useful first."""
-    out: dict[ListRequest, None] = {}
-    for case in cases:
-        stages = {p.stage for p in case.pods}
-        out |= dict.fromkeys(OF_KIND.get(case.kind, ()))
-        if case.missing_count or case.pending_claims or case.kind not in (*WORKLOADS, "Pod"):
-            out[ListRequest("resourcequotas")] = None
-        if case.missing_count or case.unobserved or "unscheduled" in stages or case.kind in ("CronJob", "Node"):
-            out[ListRequest(LEASES, "kube-system")] = None
-        if case.kind == "Ingress" and case.spec.get("tls"):
-            out[ListRequest("secrets")] = None
-        if case.kind == "Namespace" and case.obj["metadata"].get("deletionTimestamp"):
-            out |= {ListRequest(API_SERVICES, "cluster"): None, OPERATORS: None}
-            out |= dict.fromkeys(ListRequest(r) for r in remaining_resources(case.obj)[:MAX_CUSTOM])
-        if case.obj["metadata"].get("deletionTimestamp") and case.obj["metadata"].get("finalizers"):
-            out[OPERATORS] = None
-        if stages & {"config", "creating", "init", "image"}:
-            out |= {ListRequest("configmaps"): None, ListRequest("secrets"): None}
-        if case.pending_claims or (stages & {"unscheduled", "creating"} and any(claim_names(p.pod) for p in case.pods)):
-            out |= dict.fromkeys(_STORAGE)
-            out[OPERATORS] = None  # The driver of a claim runs somewhere, too.
-        if any("free storage" in p.message for p in case.in_stage("unscheduled")):
-            out[ListRequest("csistoragecapacities.storage.k8s.io", "everywhere")] = None
-        if any(_troubled(c) for c in case.claims):
-            out |= dict.fromkeys(_STORAGE[1:3])
-        if case.missing_count or case.unobserved:
-            out |= dict.fromkeys(_ADMISSION)
-        if any("failed calling webhook" in f.message for f in case.creation_failures):
-            out |= dict.fromkeys((*SERVERS, ListRequest("replicasets.apps", "everywhere")))
-        if case.unobserved:
-            out[ListRequest("pods", "kube-system")] = (
-                None  # The controller manager runs there, unless the cluster hides it.
-            )
-        if case.unobserved and case.kind in WATCHED:
-            out[ListRequest(WATCHED[case.kind], "everywhere")] = (
-                None  # They show whether the controller processes other objects.
-            )
-        if case.missing_count and (case.template.get("spec") or {}).get("priorityClassName"):
-            out[ListRequest("priorityclasses.scheduling.k8s.io", "cluster")] = None
-        if "unscheduled" in stages:
-            out |= {ListRequest("pods", "everywhere"): None, ListRequest("csinodes.storage.k8s.io", "cluster"): None}
-        if stages & {"unready", "crashing"}:
-            out |= {ListRequest("pods", "kube-system"): None, ListRequest("endpointslices.discovery.k8s.io"): None}
+    out = [request for case in cases for request in (*_for_object(case), *_for_pods(case))]
     if any(case.kind == "StatefulSet" or (case.kind == "Pod" and controller_of(case.obj) is None) for case in cases):
-        out[ListRequest("configmaps")] = None  # the records of unfinished changes
-    return list(out)
+        out.append(ListRequest("configmaps"))  # the records of unfinished changes
+    return list(dict.fromkeys(out))
+
+
+def _for_object(case: Case) -> Iterator[ListRequest]:
+    yield from OF_KIND.get(case.kind, ())
+    if case.missing_count or case.pending_claims or case.kind not in (*WORKLOADS, "Pod"):
+        yield ListRequest("resourcequotas")
+    if case.missing_count or case.unobserved or case.in_stage("unscheduled") or case.kind in ("CronJob", "Node"):
+        yield ListRequest(LEASES, "kube-system")
+    if case.kind == "Ingress" and case.spec.get("tls"):
+        yield ListRequest("secrets")
+    if case.kind == "Namespace" and case.obj["metadata"].get("deletionTimestamp"):
+        yield from (ListRequest(API_SERVICES, "cluster"), OPERATORS)
+        yield from map(ListRequest, remaining_resources(case.obj)[:MAX_CUSTOM])
+    if case.obj["metadata"].get("deletionTimestamp") and case.obj["metadata"].get("finalizers"):
+        yield OPERATORS
+
+
+def _for_pods(case: Case) -> Iterator[ListRequest]:
+    stages = {p.stage for p in case.pods}
+    if stages & {"config", "creating", "init", "image"}:
+        yield from (ListRequest("configmaps"), ListRequest("secrets"))
+    if case.pending_claims or (stages & {"unscheduled", "creating"} and any(claim_names(p.pod) for p in case.pods)):
+        yield from (*_STORAGE, OPERATORS)  # The driver of a claim runs somewhere, too.
+    if any("free storage" in p.message for p in case.in_stage("unscheduled")):
+        yield ListRequest("csistoragecapacities.storage.k8s.io", "everywhere")
+    if any(_troubled(c) for c in case.claims):
+        yield from _STORAGE[1:3]
+    if case.missing_count or case.unobserved:
+        yield from _ADMISSION
+    if any("failed calling webhook" in f.message for f in case.creation_failures):
+        yield from (*SERVERS, ListRequest("replicasets.apps", "everywhere"))
+    if case.unobserved:
+        yield ListRequest("pods", "kube-system")  # The controller manager runs there, unless the cluster hides it.
+    if case.unobserved and case.kind in WATCHED:
+        yield ListRequest(WATCHED[case.kind], "everywhere")  # They show whether the controller processes other objects.
+    if case.missing_count and (case.template.get("spec") or {}).get("priorityClassName"):
+        yield ListRequest("priorityclasses.scheduling.k8s.io", "cluster")
+    if "unscheduled" in stages:
+        yield from (ListRequest("pods", "everywhere"), ListRequest("csinodes.storage.k8s.io", "cluster"))
+    if stages & {"unready", "crashing"}:
+        yield from (ListRequest("pods", "kube-system"), ListRequest("endpointslices.discovery.k8s.io"))
 
 
 def _troubled(claim: dict[str, object]) -> bool:
