@@ -189,6 +189,11 @@ def _of(setting: Setting, words: tuple[str, ...], port: Setting | None) -> Itera
                 yield Address(match["host"].lower(), int(number) if number else None, setting)
         if found:
             return
+    yield from _bare_names(setting, text, words, port)
+
+
+def _bare_names(setting: Setting, text: str, words: tuple[str, ...], port: Setting | None) -> Iterator[Address]:
+    """Yield the hosts of a setting that has nothing but names."""
     if _FULL_NAMES.fullmatch(text) and not {"domain", "suffix", "search"} & {*words}:
         yield from (
             Address(part.lower(), int(port.value) if port else None, setting, port_setting=port)
