@@ -1,16 +1,14 @@
 """HorizontalPodAutoscalers: their targets and conditions."""
 
 import json
-from typing import Any
 
 from quorate.diagnose.case import Case
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.conditions import find_condition
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.events import instant
 from quorate.model.fix import ObjectRef
-
-Obj = dict[str, Any]
 
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 KEDA_LABEL = "scaledobject.keda.sh/name"

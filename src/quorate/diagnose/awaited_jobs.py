@@ -1,9 +1,9 @@
 """The Job for which pods wait before they start: a migration or setup of their application."""
 
 import re
-from typing import Any
 
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
@@ -11,8 +11,6 @@ from quorate.kube.pod import condition
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import messages_of
-
-Obj = dict[str, Any]
 
 WAITS = lazy_regex(r"wait|depend|migrat|schema|until|not (?:yet )?ready|pending|initiali[sz]", re.I)
 """How init containers are called, and what they log, that wait for the work of another pod."""

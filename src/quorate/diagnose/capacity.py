@@ -6,11 +6,10 @@ from fractions import Fraction
 from typing import Any
 
 from quorate.diagnose.node_states import node_states
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished, totals
 from quorate.kube.quantity import parse
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import Any
 
 from quorate.diagnose.awaited_jobs import awaited_job, is_at_work
 from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
@@ -15,6 +14,7 @@ from quorate.diagnose.recovered import fixed_since, has_recovered
 from quorate.diagnose.retries import successful_retry
 from quorate.diagnose.standbys import is_standby
 from quorate.diagnose.workload import desired_pods, pods_of
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
@@ -27,9 +27,6 @@ from quorate.model.logs.messages import messages_of
 from quorate.model.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
-
-Obj = dict[str, Any]
-
 
 UNREADY_TOLERANCE: Duration = 20 * SECOND
 """How long a pod that was ready may be unready before that counts: it may have missed a probe."""

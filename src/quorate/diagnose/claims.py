@@ -1,15 +1,13 @@
 """Claims that are not bound, with their storage classes and events."""
 
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment
+from quorate.kube import Obj
 from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
 from quorate.kube.clock import Instant
 from quorate.model.events import Event, instant
-
-Obj = dict[str, Any]
 
 CLASSES = "storageclasses.storage.k8s.io"
 NO_PROVISIONER = "kubernetes.io/no-provisioner"

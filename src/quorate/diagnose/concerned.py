@@ -1,16 +1,14 @@
 """The workloads that another object concerns: those behind a Service, of an autoscaler or a custom resource."""
 
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from quorate.diagnose.pods_with_labels import labels_of_pods, with_labels
 from quorate.diagnose.workload import claim_owner, workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.selectors import Selector, of_labels, selector
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 _BUDGET = lazy_regex(r"(?i)\bpdb\b[^/]{0,60}?([\w-]+)/([\w.-]+)")
 """How Karpenter names the budget that keeps it from a node."""

@@ -3,13 +3,14 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Literal
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, describe, get, kubectl, placeholder
@@ -20,7 +21,6 @@ from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 
-Obj = dict[str, Any]
 Holder = Literal["ConfigMap", "Secret"]
 
 RESOURCES: dict[str, str] = {"ConfigMap": "configmaps", "Secret": "secrets"}

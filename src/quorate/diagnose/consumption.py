@@ -2,14 +2,12 @@
 
 from dataclasses import dataclass
 from fractions import Fraction
-from typing import Any
 
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 _USE = lazy_regex(
     r"Container (?P<container>\S+) was using (?P<used>\d+\w*), (?:request is|which exceeds its request of) (?P<request>\d+\w*)"

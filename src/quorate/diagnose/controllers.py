@@ -1,14 +1,12 @@
 """Signs of life of the control plane: Leases, events, writes, and other objects of the same kind."""
 
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.case import Case
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.managed_fields import managed_fields_of, spec_writes
-
-Obj = dict[str, Any]
 
 LEASES = "leases.coordination.k8s.io"
 MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"

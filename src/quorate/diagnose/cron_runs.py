@@ -2,15 +2,12 @@
 
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.kube import cron
+from quorate.kube import Obj, cron
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.pod import condition
 from quorate.model.events import instant
-
-Obj = dict[str, Any]
 
 JOBS = "jobs.batch"
 MAX_MISSED = 200

@@ -1,14 +1,12 @@
 """Devices of nodes, such as GPUs, and the plugins that offer them to the kubelet as resources like nvidia.com/gpu."""
 
 import re
-from typing import Any
 
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_finished, totals
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 PLUGIN = lazy_regex(r"device-?plugin|gpu|sriov|rdma|fpga|tpu|npu", re.I)
 

@@ -1,16 +1,14 @@
 """The diagnosed object alone: its generation, revisions and update strategy."""
 
 from functools import cached_property
-from typing import Any
 
 from quorate.diagnose.workload import Revision, made_from, pods_of, revisions_of
+from quorate.kube import Obj
 from quorate.kube.owners import hash_label
 from quorate.kube.pod import condition, is_finished
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_state import PodState
-
-Obj = dict[str, Any]
 
 ASKED_FOR = "objects that were asked for"
 """Where the cache of the evidence keeps their uids."""

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from quorate.diagnose import reading
 from quorate.diagnose.detection import MALFORMED
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from quorate.simulator.world import World  # other diagnoses need not load the control plane
     from quorate.sources.cluster.client import ClusterClient
 
-Obj = dict[str, Any]
 AT_ONCE = 2
 """After so many requests it is decided again which are the most useful."""
 

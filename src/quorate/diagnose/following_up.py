@@ -7,7 +7,6 @@ those from whole dumps.
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from quorate.diagnose import reading
 from quorate.diagnose.case import Case
@@ -20,7 +19,7 @@ from quorate.diagnose.detection import culprits_of
 from quorate.diagnose.reading import POLICIES_REQUEST
 from quorate.diagnose.symptoms import symptoms_of
 from quorate.diagnose.workload import KINDS
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_ready
@@ -30,7 +29,6 @@ from quorate.model.evidence import Evidence, ListRequest, LogKey
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 
-Obj = dict[str, Any]
 Request = ListRequest | LogKey
 
 SYSTEM = "kube-system"

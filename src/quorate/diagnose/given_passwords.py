@@ -6,7 +6,6 @@ No password is ever printed: commands read it from where it is right.
 import json
 import re
 from dataclasses import dataclass
-from typing import Any
 from urllib.parse import unquote
 
 from quorate.diagnose.case import Case
@@ -15,12 +14,11 @@ from quorate.diagnose.connections.missing import is_slip
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, restart
-
-Obj = dict[str, Any]
 
 _URL = lazy_regex(r"://(?P<user>[^:/@\s]*):(?P<password>[^@\s/]+)@(?P<host>[\w.-]+)")
 _WORDS = frozenset({"password", "passwd", "pass", "pwd"})

@@ -1,12 +1,10 @@
 """Ordinary containers that help others and never end by themselves: proxies, log shippers, servers that a test needs."""
 
 import re
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.software.servers import has_data
-
-Obj = dict[str, Any]
 
 _HELPERS = lazy_regex(
     r"proxy|sidecar|envoy|istio|linkerd|consul|mesh|cloud-?sql|pgbouncer|vault|agent|fluent|filebeat|promtail|vector|logging|"

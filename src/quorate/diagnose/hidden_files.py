@@ -1,12 +1,9 @@
 """Files of an image that a volume hides, because it is mounted on the folder in which they are."""
 
-from typing import Any
-
 from quorate.diagnose.case import Case
 from quorate.diagnose.template_changes import latest_changes
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-
-Obj = dict[str, Any]
 
 PROGRAM = lazy_regex(
     r"\.(?:[cm]?js|ts|py|pyc|rb|php|pl|jar|war|class|dll|exe|so|sh|wasm|beam)$|/(?:bin|sbin|node_modules|vendor)/"

@@ -1,11 +1,8 @@
 """Check pods and claims against a LimitRange, as the API server does."""
 
-from typing import Any
-
+from quorate.kube import Obj
 from quorate.kube.pod import totals
 from quorate.kube.quantity import compare
-
-Obj = dict[str, Any]
 
 
 def limit_violations(limit_range: Obj, pod: Obj) -> list[str]:

@@ -3,14 +3,12 @@
 from collections import Counter
 from dataclasses import dataclass
 from posixpath import basename, join
-from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.hidden_files import source_of
 from quorate.diagnose.target import workloads
-
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,17 +4,15 @@ import json
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.scheduling import taint_text
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.taints import untolerated
 from quorate.model.command import describe
 from quorate.model.components import matches, pod_on, words_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, patch_pod_spec, set_labels
-
-Obj = dict[str, Any]
 
 _MAKERS = frozenset(
     {"csi", "aws", "azure", "google", "gke", "alibabacloud", "cloud", "ibm", "vmware", "oracle", "node"}

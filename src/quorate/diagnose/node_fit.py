@@ -6,10 +6,10 @@ cordoned node of the control plane, nodes for other purposes, nodes where its vo
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.capacity import could_hold
 from quorate.diagnose.device_plugins import is_device, offers
+from quorate.kube import Obj
 from quorate.kube.pod import totals
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.evidence import Evidence
@@ -19,8 +19,6 @@ from quorate.simulator.scheduler.obstacles import PLACE, VOLUMES, obstacles
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import Cluster, ClusterView
 from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume_claim
-
-Obj = dict[str, Any]
 
 CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 """Labels and taints of the nodes that run the control plane."""

@@ -4,13 +4,13 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import DAY, MINUTE, Duration
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration, time_text
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 
-Obj = dict[str, Any]
 YEAR: Duration = 365 * DAY
 
 

@@ -2,14 +2,12 @@
 
 import re
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import Command, logs
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import parse_lines
-
-Obj = dict[str, Any]
 
 OPERATOR = lazy_regex(r"operator|controller|manager")
 RETRIED = lazy_regex(r"the object has been modified|context canceled|already exists")

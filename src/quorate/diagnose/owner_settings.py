@@ -6,12 +6,11 @@ from functools import reduce
 from typing import Any, cast
 
 from quorate.diagnose.steps import is_complete
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of
 from quorate.model.command import VALUE, get
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step
-
-Obj = dict[str, Any]
 
 FIELDS = {
     "taints-untolerated": ("tolerations",),

@@ -1,9 +1,9 @@
 """Which nodes satisfy the nodeSelector, affinity and volumes of a pod."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from quorate.diagnose.case import Case
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.selectors import (
@@ -13,8 +13,6 @@ from quorate.kube.selectors import (
     required_affinity,
     selector,
 )
-
-Obj = dict[str, Any]
 
 _NAMES_NODE = lazy_regex(r"(node|host|^metadata\.)(name)?$")
 """Keys whose value is the name of a node. Drivers of local volumes have their own: topology.topolvm.io/node."""

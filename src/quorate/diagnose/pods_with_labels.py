@@ -1,12 +1,11 @@
 """Pods and workloads by their labels, and Services by those that they select: found by index, because large namespaces have thousands."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.selectors import Selector, SelectorIndex, of_labels
 from quorate.model.evidence import Evidence
 
-Obj = dict[str, Any]
 Index = dict[tuple[str, str], list[Obj]]
 
 

@@ -4,13 +4,14 @@ import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from math import ceil
-from typing import Any, Literal
+from typing import Literal
 
 from quorate.diagnose.case import Case, time_to_failure
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.clock import Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event
@@ -19,7 +20,6 @@ from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.software.servers import WEB, at_port
 
-Obj = dict[str, Any]
 Which = Literal["readiness", "liveness", "startup"]
 
 NOT_LISTENING = lazy_regex(r"connection refused|no route to host|connection reset", re.I)

@@ -4,19 +4,17 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.fixing.revisions import template_of
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.target import workloads
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import repository
 from quorate.model.logs.lines import KNOWN_LINES, searcher
 from quorate.model.redaction import redact
-
-Obj = dict[str, Any]
 
 _SHELL = lazy_regex(r"^(?:\S*/)?(?:ba|da|a|z)?sh\b(?:\s+-\w+)*\s*")
 _NO_WORK = lazy_regex(

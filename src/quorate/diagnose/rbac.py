@@ -3,16 +3,14 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.called_server import label_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual
-
-Obj = dict[str, Any]
 
 GROUP = "rbac.authorization.k8s.io"
 BUILT_IN = ("view", "edit", "admin", "cluster-admin")

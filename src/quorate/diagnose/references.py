@@ -5,20 +5,18 @@ Certificate to Challenge, a Helm release to its chart and repository.
 """
 
 from collections.abc import Iterator
-from typing import Any
 
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.kind_names import built_in_resource, find_custom, kinds_of_custom_resources
 from quorate.diagnose.pods_with_labels import with_labels
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Evidence
 from quorate.model.operator_status import complaints
-
-Obj = dict[str, Any]
 
 _FIELD = lazy_regex(r"^(\w+?)(?:Refs?|References?|Name)$")
 _STEM = lazy_regex(r"[A-Z]?[a-z\d]+|[A-Z]+(?![a-z])")

@@ -4,12 +4,11 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_ready, phase
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 OF_TRY = lazy_regex(r"(?:^|[/_.-])(?:try|retry|retries|attempt)(?:$|[_.-])|hash$|uid$|job[-_]?id$", re.I)
 """Labels and annotations in which the tries of one task differ."""

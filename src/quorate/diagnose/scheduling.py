@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import Any
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.placement import affinity_terms, anti_terms
 from quorate.diagnose.scheduler_messages import SchedulingFailure, parse
+from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.kube.selectors import matches_affinity, matches_selector
 from quorate.kube.taints import untolerated
@@ -15,8 +15,6 @@ from quorate.model.events import instant
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
-
-Obj = dict[str, Any]
 
 AFTER_VOLUMES = ("pod affinity", "anti-affinity", "topology spread")
 """The scheduler names the first reason of each node, and tries these after the volumes."""

@@ -4,10 +4,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.diagnose.kind_names import custom_resources
+from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.operator_status import complaints
-
-Obj = dict[str, Any]
 
 _PLACES = (
     ("secretName",),

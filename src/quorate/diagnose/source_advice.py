@@ -1,7 +1,6 @@
 """Advice for objects that others write: it goes to the custom resource, the chart or the repository that they come from."""
 
 from dataclasses import dataclass, replace
-from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
@@ -9,6 +8,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.owner_settings import change_above, field_above, value_in
 from quorate.diagnose.steps import changed_container
 from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
@@ -26,8 +26,6 @@ from quorate.model.fix import (
     value_at,
 )
 from quorate.model.unseen import readable
-
-Obj = dict[str, Any]
 
 _BY_HAND = lazy_regex(r"^(Set (an?|securityContext)|Correct|Give|Let|Put) |\bto the template\b")
 """Advice to change a field to a value that only a person knows, so without a command for it."""

@@ -1,9 +1,9 @@
 """Pods that are not ready as they are meant to be: the standby of a pair answers no requests until it leads."""
 
 import re
-from typing import Any
 
 from quorate.diagnose.workload import pods_of, workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
@@ -11,8 +11,6 @@ from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.software.configuration import image_name
 from quorate.software.servers import images_where, is_named_after
-
-Obj = dict[str, Any]
 
 LEASES = "leases.coordination.k8s.io"
 RECENT = 20

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import Any
 
 from quorate.diagnose.concerned import concerned_objects, unique
 from quorate.diagnose.connections.calls import callers_of
@@ -16,12 +15,10 @@ from quorate.diagnose.kind_names import (
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.errors import QuorateError
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 
 class TargetError(QuorateError):

@@ -8,12 +8,11 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.revisions import newest, template_of, unhealthy_pods
 from quorate.diagnose.rollback import reason_against_update
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.redaction import may_be_secret
-
-Obj = dict[str, Any]
 
 MAX_CHANGES = 4
 """A revision that changes more is another version of the whole: a list of that tells nothing."""

@@ -2,15 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.case import Case
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import Event, instant
 from quorate.model.managed_fields import SYSTEM_MANAGERS
 from quorate.model.pod_state import PodState
-
-Obj = dict[str, Any]
 
 MAX_ENTRIES = 60
 """Maximum number of entries."""

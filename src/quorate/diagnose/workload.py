@@ -2,14 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.connections.calls import Call, calls_of, is_outside, service_of_host
 from quorate.diagnose.connections.complaints import (
@@ -23,6 +22,7 @@ from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
@@ -32,8 +32,6 @@ from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.software.configuration import says
 from quorate.software.servers import entries_of
-
-Obj = dict[str, Any]
 
 DNS: Obj = {"metadata": {"namespace": "kube-system", "labels": {"k8s-app": "kube-dns"}}, "spec": {}}
 _OF_PEERS = lazy_regex(

@@ -4,20 +4,18 @@ import ipaddress
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import Any
 
 from quorate.diagnose.connections.addresses import Address, addresses_in, words_of
 from quorate.diagnose.connections.settings import Setting, containers_at_work, pod_spec, settings_of
 from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
 from quorate.diagnose.workload import pods_of, workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import ASIDE, PEER_KINDS, messages_of
 from quorate.model.pod_state import state_of
-
-Obj = dict[str, Any]
 
 STILL = 12
 """So many other messages after the last complaint say that it is over."""

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.connections.calls import (
     Call,
@@ -16,11 +15,10 @@ from quorate.diagnose.connections.calls import (
 )
 from quorate.diagnose.connections.settings import containers_at_work
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import LogMessage, messages_of
-
-Obj = dict[str, Any]
 
 UNREACHABLE = ("refused", "unresolved")
 """Kinds of messages of a caller that does not reach a server."""

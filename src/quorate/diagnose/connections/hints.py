@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Callable
-from typing import Any
 
 from quorate.diagnose.connections.calls import MAX_PODS, STILL, Call, configured_calls
 from quorate.diagnose.connections.complaints import Complaint
 from quorate.diagnose.connections.listening import specs_behind
 from quorate.diagnose.connections.settings import containers_at_work
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
@@ -16,8 +16,6 @@ from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import LogMessage, log_of, messages_of
 from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import by_name, runs_one_of, usual_ports
-
-Obj = dict[str, Any]
 
 ERROR = lazy_regex(
     r"\b(?:\w*error|\w*exception|fail(?:ed|ure|s)?|lost|cannot|can't|could not|couldn't|unable|wasn't able|timed? ?out|unavailable|"

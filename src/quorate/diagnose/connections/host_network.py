@@ -2,14 +2,12 @@
 
 import re
 from collections.abc import Iterator
-from typing import Any
 
 from quorate.diagnose.connections.calls import LOCAL, calls_of
 from quorate.diagnose.connections.listening import declared_ports
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 API_SERVER, API_PORT = "kube-apiserver", 6443
 ITS_CLIENTS = ("kube-controller-manager", "kube-scheduler", "cloud-controller-manager")

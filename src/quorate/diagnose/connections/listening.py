@@ -3,17 +3,15 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.concerned import selected_workloads
 from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.pods_with_labels import with_labels
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 ASIDE = lazy_regex(r"metric|prom|admin|debug|health|probe|monitor|telemetry|status|pprof|jmx", re.I)
 """Names of ports that are not what a server is for."""

@@ -8,12 +8,12 @@ from typing import Any
 
 from quorate.diagnose.connections.policies import namespace_labels
 from quorate.diagnose.pods_with_labels import labels_of_pods, with_labels
+from quorate.kube import Obj
 from quorate.kube.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.selectors import selector
 from quorate.model.evidence import Evidence
 
-Obj = dict[str, Any]
 Labels = Mapping[str, str]
 
 ALIKE = 0.6

@@ -3,18 +3,16 @@
 import re
 from collections.abc import Sequence
 from difflib import SequenceMatcher
-from typing import Any
 
 from quorate.diagnose.connections.calls import Call
 from quorate.diagnose.connections.listening import specs_behind
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
 from quorate.software.servers import WEB, runs_one_of, usual_ports
-
-Obj = dict[str, Any]
 
 LIMITS = ("services", "count/services", "services.loadbalancers", "services.nodeports")
 MEMBERS_OF_RELEASE = 3

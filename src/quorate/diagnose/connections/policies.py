@@ -1,14 +1,11 @@
 """Which NetworkPolicy keeps the pods of one workload from those of another."""
 
-from typing import Any
-
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 
 def peer_of(evidence: Evidence, workload: Obj) -> Obj:

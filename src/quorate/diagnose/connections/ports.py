@@ -2,16 +2,14 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import complaining_callers
 from quorate.diagnose.connections.listening import ContainerPort, declared_ports, is_headless, specs_behind
 from quorate.diagnose.hypothesis import Assessment
+from quorate.kube import Obj
 from quorate.model.command import NUMBER
 from quorate.model.fix import Fix, Patch
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

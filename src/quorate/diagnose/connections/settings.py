@@ -6,12 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import pairwise
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
-
-Obj = dict[str, Any]
 
 MAX_LENGTH = 100_000
 """Longer files, such as bundled pages, are not searched."""

@@ -1,11 +1,8 @@
 """Show changes as a unified diff of YAML, without the fields that the API server manages."""
 
 from difflib import unified_diff
-from typing import Any
 
-from quorate.kube import go_yaml
-
-Obj = dict[str, Any]
+from quorate.kube import Obj, go_yaml
 
 SERVER_FIELDS = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp", "selfLink")
 

@@ -1,8 +1,6 @@
 """Detect changes of an object since its diagnosis. A fix must not act on another state than the diagnosed one."""
 
-from typing import Any
-
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 CONTROLLER_FIELDS = {"Node": ("taints", "podCIDR", "podCIDRs", "providerID"), "PersistentVolumeClaim": ("volumeName",)}
 """Fields of a spec that controllers set."""

@@ -6,13 +6,14 @@ execute   the steps in order, up to the first that fails
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Literal
 
 from quorate.diagnose.fixing.diff import diff
 from quorate.diagnose.fixing.drift import find_drift
 from quorate.diagnose.fixing.forbidden import forbidden_reason
 from quorate.diagnose.fixing.steps import Plan, PlanStep
 from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.pod import is_ready
@@ -23,7 +24,6 @@ from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
-Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]
 """would: the dry run succeeded. failed: the step failed and ended the fix. left: not executed, because an earlier step failed."""
 

@@ -1,19 +1,16 @@
 """Choose a revision that is known to have been healthy, and go back to it."""
 
-from typing import Any
-
 from quorate.diagnose.awaited_jobs import preparing_job
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.steps import PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.workload import Revision
+from quorate.kube import Obj
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
 from quorate.model.events import instant
 from quorate.model.fix import Delete, ObjectRef, Patch, Remedy, Wait, restart
 from quorate.model.pod_state import PodState
-
-Obj = dict[str, Any]
 
 TEMPLATE_CAUSES = frozenset(
     {

@@ -4,11 +4,9 @@ No step deletes without a grace period, removes a finalizer, or deletes a claim 
 """
 
 from dataclasses import dataclass, field
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.model.fix import Create, Delete, Evict, Patch, Wait
-
-Obj = dict[str, Any]
 
 
 class RemedyError(Exception):

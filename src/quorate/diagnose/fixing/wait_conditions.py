@@ -1,11 +1,10 @@
 """The conditions that a fix can wait for."""
 
-from typing import Any, assert_never
+from typing import assert_never
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.fix import Wait
-
-Obj = dict[str, Any]
 
 
 def is_met(wait: Wait, obj: Obj | None) -> bool:
