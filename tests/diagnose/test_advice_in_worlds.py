@@ -12,9 +12,9 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import claim, mounts
 
+from quorate.diagnose.advice.steps import is_complete
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.steps import is_complete
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import MINUTE, WallClock
 from quorate.model.kubectl import shell_lines

@@ -21,8 +21,7 @@ from quorate.diagnose.alerts import (
     target_of,
     targets_of_alerts,
 )
-from quorate.diagnose.playbook import built_in_names
-from quorate.diagnose.playbook_file import parse
+from quorate.diagnose.playbook import built_in_names, parse
 from quorate.diagnose.target import Target, TargetError
 
 NAMES = """

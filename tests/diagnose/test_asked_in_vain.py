@@ -6,8 +6,8 @@ import pytest
 
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.node_fit import meant_nodes
-from quorate.diagnose.unexpanded import unexpanded
+from quorate.diagnose.nodes.scheduling import meant_nodes
+from quorate.diagnose.pods.variables import unexpanded
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, collect
 from quorate.simulator.scheduler.framework import UNTOLERATED

@@ -21,7 +21,7 @@ from scenarios.scenario import Scenario
 from quorate.diagnose.causes import load
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
+from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.target import parse_target, resolve
 from quorate.model.evidence import Evidence
 from quorate.model.kubectl import shell_lines

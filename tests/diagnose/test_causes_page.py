@@ -7,8 +7,8 @@ from types import ModuleType
 import pytest
 
 from quorate.diagnose.causes import load
-from quorate.diagnose.checks import CHECKS
 from quorate.diagnose.playbook import built_in, built_in_names
+from quorate.diagnose.playbook_checks import CHECKS
 
 ROOT = Path(__file__).parents[2]
 

@@ -4,7 +4,7 @@ import pytest
 from scenarios.cluster import ScenarioCluster
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.checks import CHECKS
+from quorate.diagnose.playbook_checks import CHECKS
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence, collect
 

@@ -3,8 +3,8 @@
 from scenarios.cluster import ScenarioCluster
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.churn import find_churn
 from quorate.diagnose.engine import diagnose
+from quorate.diagnose.pods.crashes import find_churn
 from quorate.kube.clock import MINUTE
 
 STS = "statefulsets.apps"

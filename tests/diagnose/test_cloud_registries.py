@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.diagnose.cloud_registries import cloud_login
+from quorate.diagnose.pods.images import cloud_login
 from quorate.model.kubectl import shell_lines
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.diagnose.component_errors import last_error
+from quorate.diagnose.logs.messages import last_error
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import ObjectRef
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.consumption import largest_consumer
+from quorate.diagnose.nodes.states import largest_consumer
 from quorate.model.evidence import Evidence, collect
 
 

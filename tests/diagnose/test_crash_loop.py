@@ -3,7 +3,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
+from quorate.diagnose.pods.states import crash_loop_start, estimated_start
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import parse_time
 from quorate.model.events import Event

@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.diagnose.deciding_line import deciding_line
+from quorate.diagnose.logs.messages import deciding_line
 from quorate.model.logs.lines import parse_lines
 
 PYTHON = """\

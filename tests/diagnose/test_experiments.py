@@ -4,8 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.experiment import Experiment
-from quorate.diagnose.experiments import experiments_of
+from quorate.diagnose.cluster.chaos import Experiment, experiments_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect

@@ -8,7 +8,7 @@ import orjson
 import pytest
 
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.pods_with_labels import with_labels
+from quorate.diagnose.related import with_labels
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time

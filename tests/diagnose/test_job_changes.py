@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from quorate.diagnose.advice.following import for_job, for_pod
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import for_job, for_pod
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, patch_pod_spec, restart, set_env

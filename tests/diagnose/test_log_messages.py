@@ -6,7 +6,7 @@ import pytest
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes.servers import ANSWERED
-from quorate.diagnose.logged_problems import logged_problems
+from quorate.diagnose.logs.problems import logged_problems
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect

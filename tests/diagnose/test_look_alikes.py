@@ -7,7 +7,7 @@ import pytest
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.fixing.revisions import revision_before_trouble
+from quorate.diagnose.rollouts import revision_before_trouble
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, collect
 

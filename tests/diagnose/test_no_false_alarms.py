@@ -9,7 +9,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes.crashes import crash_application
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.programs import program_mismatches
+from quorate.diagnose.pods.containers import program_mismatches
 from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 

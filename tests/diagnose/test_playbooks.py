@@ -11,12 +11,11 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.record import ABOUT, FOLDER
 
 from quorate.cli.main import main
-from quorate.diagnose import checks, symptoms
+from quorate.diagnose import playbook_checks, symptoms
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.playbook import Playbook, built_in, built_in_names
-from quorate.diagnose.playbook_file import parse, parse_folder
+from quorate.diagnose.playbook import Playbook, built_in, built_in_names, parse, parse_folder
 from quorate.diagnose.target import parse_target, resolve
 from quorate.errors import ConfigError
 from quorate.kube.clock import HOUR, MINUTE
@@ -131,7 +130,7 @@ def test_control_plane_check_reads_the_pods_of_the_manager() -> None:
     with_manager = Evidence(collect([*objects, manager]), evidence.now)
     obj = with_manager.get("statefulsets.apps", NAMESPACE, db)
     assert obj is not None
-    observation = checks.CHECKS["control-plane"](Case(with_manager, obj))
+    observation = playbook_checks.CHECKS["control-plane"](Case(with_manager, obj))
     assert "kube-controller-manager-cp: Running, not ready, restarted 7 times" in observation.lines
     assert "its log: kubectl logs -n kube-system kube-controller-manager-cp --tail=100" in observation.lines
     assert [s.message for s in observation.signals] == ["kube-controller-manager-cp ended with code 1"]
@@ -236,7 +235,7 @@ def test_the_list(capsys: pytest.CaptureFixture[str]) -> None:
 
     assert [b["name"] for b in json.loads(output("-o", "json"))] == list(built_in_names())
     assert [line.split()[0] for line in output().splitlines()] == list(built_in_names())
-    assert {c["name"] for c in json.loads(output("--checks", "-o", "json"))} == set(checks.CHECKS)
+    assert {c["name"] for c in json.loads(output("--checks", "-o", "json"))} == set(playbook_checks.CHECKS)
     assert "The claims of the pods" in output("--checks")
     assert parse(output("KubePodNotReady"), "x").name == "KubePodNotReady"
     with pytest.raises(SystemExit):

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from quorate.diagnose.images import kind_of_error
+from quorate.diagnose.pods.images import kind_of_error
 
 IMAGE = "registry.example.net/shop/not-found-page:2.1"
 MESSAGES = yaml.safe_load(Path(__file__).with_name("pull_errors.yaml").read_text())

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.rbac import RefusedAccess, access_fault
-from quorate.diagnose.references import references
+from quorate.diagnose.cluster.custom_resources import references
+from quorate.diagnose.cluster.rbac import RefusedAccess, access_fault
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]

@@ -3,7 +3,7 @@
 import pytest
 
 from quorate.diagnose.causes.configuration import is_raised_limit
-from quorate.diagnose.template_changes import TemplateChange
+from quorate.diagnose.rollouts import TemplateChange
 
 
 @pytest.mark.parametrize(

@@ -8,10 +8,9 @@ import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
+from quorate.diagnose.fixing.plan import Plan
 from quorate.diagnose.fixing.result import FixResult, report, report_all
-from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
-from quorate.diagnose.fixing.steps import Plan
-from quorate.diagnose.fixing.targets import world_target
+from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each, world_target
 from quorate.diagnose.report.fixing import FixPrinter
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.template_changes import latest_changes
+from quorate.diagnose.rollouts import latest_changes
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]

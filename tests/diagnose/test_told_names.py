@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.diagnose.told_names import told_names
+from quorate.diagnose.advice.following import told_names
 from quorate.model.command import Command
 
 COMMAND = "helm history <release> -n <namespace>"

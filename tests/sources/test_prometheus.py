@@ -13,7 +13,7 @@ from threading import Thread
 import pytest
 from tests.programs import program
 
-from quorate.diagnose.prometheus_signs import read_signs
+from quorate.diagnose.alerts import read_signs
 from quorate.kube.clock import SECOND
 from quorate.sources.alerts import InputError
 from quorate.sources.prometheus import Prometheus, stats_queries

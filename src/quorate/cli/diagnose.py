@@ -28,7 +28,7 @@ from quorate.errors import UsageError
 from quorate.report.output import echo, is_terminal, print_data, progress
 
 if TYPE_CHECKING:
-    from quorate.diagnose.fixing.targets import FixRequest
+    from quorate.diagnose.fixing.session import FixRequest
     from quorate.diagnose.playbook import Playbook
     from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
     from quorate.diagnose.target import AmbiguousTargetError, Target
@@ -188,7 +188,7 @@ def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full
     if not options.dump:
         kube.cluster.max_requests = options.requests
     if options.fix:
-        from quorate.diagnose.fixing.targets import FixRequest
+        from quorate.diagnose.fixing.session import FixRequest
 
         to_fix = FixRequest(
             request,
@@ -212,7 +212,7 @@ def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full
 def _fix(request: FixRequest, cluster: ClusterClient, output: str) -> int:
     """Fix what is wrong and return the exit code. Raises TargetError, and RequestError if the cluster does not answer."""
     from quorate.diagnose.fixing.result import report_all
-    from quorate.diagnose.fixing.targets import fix_each, live_target
+    from quorate.diagnose.fixing.session import fix_each, live_target
     from quorate.diagnose.report.fixing import FixPrinter
 
     where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
@@ -230,7 +230,7 @@ def _fix(request: FixRequest, cluster: ClusterClient, output: str) -> int:
 def _with_metrics(request: DiagnosisRequest, options: Options, default_namespace: str) -> DiagnosisRequest:
     if options.prometheus is None:
         return request
-    from quorate.diagnose.prometheus_signs import read_signs
+    from quorate.diagnose.alerts import read_signs
     from quorate.kube.clock import wall_microseconds
     from quorate.sources.prometheus import Prometheus
 
@@ -258,7 +258,7 @@ def _request(
     words: Sequence[str], namespace: str | None, alert: Path | None, playbook: str | None, folder: Path | None
 ) -> DiagnosisRequest:
     from quorate.diagnose.alerts import alerts_in, targets_of_alerts
-    from quorate.diagnose.playbook_file import parse_folder
+    from quorate.diagnose.playbook import parse_folder
     from quorate.diagnose.request import DiagnosisRequest
     from quorate.diagnose.target import parse_target
     from quorate.diagnose.telemetry import signs_of_alerts

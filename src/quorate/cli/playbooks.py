@@ -33,8 +33,8 @@ def playbook_names(_: Typed) -> Iterable[str]:
 @text_output
 def playbooks(name: str | None, checks: bool, verify: Path | None, output: str) -> int:
     """List the playbooks of quorate diagnose, or the checks that they can use."""
-    from quorate.diagnose.checks import CHECKS
     from quorate.diagnose.playbook import built_in, built_in_names
+    from quorate.diagnose.playbook_checks import CHECKS
 
     if verify is not None:
         return _verify(verify)
@@ -57,7 +57,7 @@ def playbooks(name: str | None, checks: bool, verify: Path | None, output: str) 
 
 
 def _verify(folder: Path) -> int:
-    from quorate.diagnose import playbook_file
+    from quorate.diagnose import playbook
     from quorate.errors import ConfigError
     from quorate.software import log_phrases
     from quorate.sources.alerts import read_playbooks
@@ -69,7 +69,7 @@ def _verify(folder: Path) -> int:
                 phrases = log_phrases.parse(text, path)
                 echo(f"{path}: {len(phrases)} phrases of {phrases[0].software if phrases else 'nobody'}")
             else:
-                book = playbook_file.parse(text, path)
+                book = playbook.parse(text, path)
                 echo(f"{path}: {book.name}: {len(book.steps)} steps, {len(book.rules)} rules")
         except ConfigError as error:
             echo(f"quorate: {error}", err=True)

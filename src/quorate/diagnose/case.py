@@ -1,32 +1,282 @@
 """The object of a diagnosis and the facts that follow from the evidence. Causes decide what they mean."""
 
+import re
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import Literal
 
-from quorate.diagnose.awaited_jobs import awaited_job, is_at_work
-from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
-from quorate.diagnose.creation_failures import CreationFailure, creation_failures_of
-from quorate.diagnose.diagnosed_object import DiagnosedObject
-from quorate.diagnose.node_states import node_states
-from quorate.diagnose.pods_with_labels import services_selecting
-from quorate.diagnose.recovered import fixed_since, has_recovered
-from quorate.diagnose.retries import successful_retry
-from quorate.diagnose.standbys import is_standby
-from quorate.diagnose.workload import desired_pods, pods_of
+from quorate.diagnose.nodes.states import node_states
+from quorate.diagnose.pods.states import (
+    awaited_job,
+    crash_loop_start,
+    estimated_start,
+    fixed_since,
+    has_recovered,
+    is_at_work,
+    is_standby,
+    successful_retry,
+)
+from quorate.diagnose.related import services_selecting
+from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.owners import WORKLOADS
-from quorate.kube.pod import claim_names
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS, hash_label
+from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.model.application import Application
 from quorate.model.discovery import application_of
 from quorate.model.events import Event, instant
+from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 from quorate.model.logs.messages import messages_of
 from quorate.model.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+
+# The diagnosed object alone: its generation, revisions and update strategy.
+
+ASKED_FOR = "objects that were asked for"
+"""Where the cache of the evidence keeps their uids."""
+
+
+class DiagnosedObject:
+    """A workload, a pod or claim without one, or any other object."""
+
+    def __init__(self, evidence: Evidence, obj: Obj) -> None:
+        self.evidence, self.obj, self.now = evidence, obj, evidence.now
+        self.kind: str = obj["kind"]
+        self.name: str = obj["metadata"]["name"]
+        self.namespace: str = obj["metadata"].get("namespace", "")
+        self.spec: Obj = obj.get("spec") or {}
+        self.status: Obj = obj.get("status") or {}
+
+    @property
+    def label(self) -> str:
+        return f"{self.kind}/{self.name}"
+
+    @property
+    def resource(self) -> str:
+        """The name for kubectl: "statefulset/web"."""
+        return f"{self.kind.lower()}/{self.name}"
+
+    @cached_property
+    def ref(self) -> ObjectRef:
+        return ObjectRef.of(self.obj)
+
+    def ref_to(self, kind: str, name: str) -> ObjectRef:
+        """Return the reference to another object of its namespace."""
+        return ObjectRef(kind, self.namespace, name)
+
+    @property
+    def is_asked_for(self) -> bool:
+        """Whether somebody has named it: then it is not one of the leftovers that each cluster has."""
+        return self.obj["metadata"]["uid"] in self.evidence.cache.get(ASKED_FOR, ())
+
+    # Generation and revisions
+
+    @cached_property
+    def generation(self) -> int:
+        return int(self.obj["metadata"].get("generation") or 0)
+
+    @cached_property
+    def observed(self) -> int:
+        return int(self.status.get("observedGeneration") or 0)
+
+    @property
+    def has_generation(self) -> bool:
+        return self.kind in ("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet")
+
+    @property
+    def unobserved(self) -> bool:
+        """Whether its controller has not processed the newest spec."""
+        return self.has_generation and self.generation > self.observed
+
+    @cached_property
+    def revisions(self) -> list[Revision]:
+        return revisions_of(self.evidence, self.obj)
+
+    @cached_property
+    def update_hash(self) -> str:
+        """The revision label of pods with the newest template; "" if it is not known yet."""
+        if self.kind == "StatefulSet":
+            return "" if self.unobserved else str(self.status.get("updateRevision") or "")
+        if self.kind == "Deployment":
+            found = self.new_replica_set
+            return found.hash if found is not None else self._newest_hash
+        if self.kind == "DaemonSet" and self.revisions and not self.unobserved:
+            return self.revisions[-1].hash
+        return ""
+
+    @cached_property
+    def _newest_hash(self) -> str:
+        """The hash of a pod with the present template. Used if the ReplicaSets were not read."""
+        if self.revisions or self.unobserved:
+            return ""
+        template = self.spec.get("template") or {}
+        # In a table all pods look alike, and one that has ended may be of any revision.
+        same = sorted((p for p in pods_of(self.evidence, self.obj) if made_from(p, template)), key=is_finished)
+        return str((same[0]["metadata"].get("labels") or {}).get("pod-template-hash") or "") if same else ""
+
+    @cached_property
+    def new_replica_set(self) -> Revision | None:
+        """The ReplicaSet with the Deployment's newest template; None if there is none."""
+        if self.kind != "Deployment":
+            return None
+        template = _without_hash(self.spec.get("template") or {})
+        same = [r for r in self.revisions if _without_hash(r.obj["spec"].get("template") or {}) == template]
+        if same:
+            return same[0]
+        # A paused Deployment observes a changed template, but creates no ReplicaSet for it.
+        if self.unobserved or self.spec.get("paused") or not self.revisions:
+            return None
+        return self.revisions[-1]
+
+    def hash_of(self, pod: PodState) -> str:
+        return str((pod.pod["metadata"].get("labels") or {}).get(hash_label(self.kind)) or "")
+
+    def updated(self, pod: PodState) -> bool:
+        return bool(self.update_hash) and self.hash_of(pod) == self.update_hash
+
+    @cached_property
+    def condition_failed(self) -> Obj | None:
+        """The Failed condition of a Job; None if it has not failed."""
+        found = condition(self.obj, "Failed") if self.kind == "Job" else None
+        return found if found is not None and found.get("status") == "True" else None
+
+    @cached_property
+    def strategy(self) -> str:
+        found = self.spec.get("updateStrategy") or self.spec.get("strategy") or {}
+        return str(found.get("type") or "RollingUpdate")
+
+    @cached_property
+    def partition(self) -> int:
+        rolling = (self.spec.get("updateStrategy") or {}).get("rollingUpdate") or {}
+        return int(rolling.get("partition") or 0)
+
+    def held_back(self, pod: PodState) -> bool:
+        """Whether the partition keeps the pod from being updated. It counts replicas from the first ordinal."""
+        if self.kind != "StatefulSet" or self.strategy != "RollingUpdate":
+            return False
+        return pod.ordinal - self.start < self.partition
+
+    @property
+    def ordered(self) -> bool:
+        return self.kind == "StatefulSet" and self.spec.get("podManagementPolicy", "OrderedReady") == "OrderedReady"
+
+    @cached_property
+    def start(self) -> int:
+        return int((self.spec.get("ordinals") or {}).get("start") or 0)
+
+
+def _without_hash(template: Obj) -> Obj:
+    """Return the template without the label that the Deployment controller adds."""
+    meta = template.get("metadata") or {}
+    labels = {k: v for k, v in (meta.get("labels") or {}).items() if k != "pod-template-hash"}
+    annotations = meta.get("annotations") or {}
+    return {"labels": labels, "annotations": annotations, "spec": template.get("spec")}
+
+
+# Objects that a controller could not create, from its events and conditions.
+
+_POD_OF_SET = lazy_regex(r"(?i)^create Pod (\S+) in StatefulSet \S+ failed error: (.*)", re.S)
+_CLAIM_OF_SET = lazy_regex(r"(?i)^create Claim (\S+) (?:for )?Pod \S+ in StatefulSet \S+ failed error: (.*)", re.S)
+_PLAIN = lazy_regex(r"^Error creating: (.*)", re.S)
+_JOB = lazy_regex(r"^Error creating job: (.*)", re.S)
+_REPLICA_SET = lazy_regex(r'^Failed to create new replica set "?([^":]+)"?: (.*)', re.S)
+
+
+@dataclass(frozen=True, slots=True)
+class CreationFailure:
+    """A `what` that could not be created, with the message of the API server. `last` is None for a condition."""
+
+    what: Literal["pod", "claim", "replicaset", "revision", "job"]
+    name: str
+    message: str
+    where: str
+    first: Instant | None
+    last: Instant | None = None
+    count: int = 1
+
+
+def creation_failures_of(case: "Case") -> list[CreationFailure]:
+    found = [*_conditions(case), *(r for t in case.events if (r := _event(t)) is not None)]
+    out = [r for r in found if _matters(case, r)]
+    return sorted(out, key=lambda r: (r.last is not None, r.last or 0), reverse=True)
+
+
+def _event(event: Event) -> CreationFailure | None:
+    if event.reason == "ReplicaSetCreateError":
+        match = _REPLICA_SET.match(event.message)
+        name, message = (match[1], match[2]) if match else ("", event.message)
+        return CreationFailure(
+            "replicaset", name, message, f"event on {event.regarding}", event.first, event.last, event.count
+        )
+    if event.reason != "FailedCreate":
+        return None
+    text = event.message.removeprefix("(combined from similar events): ")
+    what: Literal["pod", "claim", "job"] = "pod"
+    name, message = "", text
+    if match := _POD_OF_SET.match(text):
+        name, message = match[1], match[2]
+    elif match := _CLAIM_OF_SET.match(text):
+        what, name, message = "claim", match[1], match[2]
+    elif match := _JOB.match(text):
+        what, message = "job", match[1]
+    elif match := _PLAIN.match(text):
+        message = match[1]
+    return CreationFailure(what, name, message, f"event on {event.regarding}", event.first, event.last, event.count)
+
+
+def _conditions(case: "Case") -> list[CreationFailure]:
+    out = []
+    holders = [case.obj, *(r.obj for r in case.revisions)] if case.kind == "Deployment" else [case.obj]
+    for obj in holders:
+        failure = condition(obj, "ReplicaFailure")
+        if failure is not None and failure.get("status") == "True" and failure.get("reason") == "FailedCreate":
+            where = (
+                f"{obj['kind'] if obj.get('kind') else 'ReplicaSet'}/{obj['metadata']['name']} condition ReplicaFailure"
+            )
+            out.append(
+                CreationFailure(
+                    "pod", "", failure.get("message") or "", where, instant(failure.get("lastTransitionTime"))
+                )
+            )
+    progressing = condition(case.obj, "Progressing")
+    if progressing is not None and progressing.get("reason") == "ReplicaSetCreateError":
+        match = _REPLICA_SET.match(progressing.get("message") or "")
+        name, message = (match[1], match[2]) if match else ("", progressing.get("message") or "")
+        where = f"{case.label} condition Progressing"
+        out.append(CreationFailure("replicaset", name, message, where, instant(progressing.get("lastTransitionTime"))))
+    return out
+
+
+def _matters(case: "Case", refusal: CreationFailure) -> bool:
+    """Whether the object is still missing."""
+    if refusal.what == "replicaset":
+        return case.unobserved or not case.revisions
+    if refusal.what == "job":
+        made = (instant(j["metadata"].get("creationTimestamp")) for j in case.evidence.owned("jobs.batch", case.obj))
+        return (refusal.last or 0) >= max((at for at in made if at is not None), default=0)
+    if refusal.what == "claim":
+        return case.evidence.get("persistentvolumeclaims", case.namespace, refusal.name) is None
+    if case.kind == "StatefulSet" and refusal.name:
+        return refusal.name in case.missing or (not case.pods_read and _may_be_missing(case, refusal.name))
+    return (
+        case.missing_count > 0
+        or (not case.pods_read and _may_be_missing(case, refusal.name))
+        or (case.kind == "Job" and not case.pods)
+    )
+
+
+def _may_be_missing(case: "Case", pod: str) -> bool:
+    """Whether a pod may not exist, when the pods were not read. A table of workloads has no count of all pods."""
+    if "replicas" in case.status or case.observed:
+        return case.missing_count > 0
+    return case.ready < case.desired and all(p.name != pod for p in case.pods)
+
 
 UNREADY_TOLERANCE: Duration = 20 * SECOND
 """How long a pod that was ready may be unready before that counts: it may have missed a probe."""

@@ -3,15 +3,14 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from quorate.diagnose.advice.following import followable
+from quorate.diagnose.advice.safety import gated
+from quorate.diagnose.advice.source import advise_at_source
+from quorate.diagnose.advice.steps import corrects_template
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import explanations, load
-from quorate.diagnose.commands import followable
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis, calibrated, in_order, rank_findings
 from quorate.diagnose.kind_names import built_in_resource, find_custom
-from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
-from quorate.diagnose.source_advice import advise_at_source
-from quorate.diagnose.steps import corrects_template
-from quorate.diagnose.update_order import gated
 from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence

@@ -15,7 +15,7 @@ from quorate.model.evidence import Evidence, ListRequest
 from quorate.sources.dump.reader import Dump
 
 if TYPE_CHECKING:
-    from quorate.diagnose.following_up import Request
+    from quorate.diagnose.reading import Request
     from quorate.simulator.world import World  # other diagnoses need not load the control plane
     from quorate.sources.cluster.client import ClusterClient
 
@@ -48,7 +48,7 @@ def diagnose_cluster(
     cluster: "ClusterClient", request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
 ) -> DiagnosisResult:
     """Diagnose a live cluster, by default in its context's namespace. Raises ClusterError, TargetError."""
-    from quorate.diagnose.following_up import STEPS, Progress, subjects_of
+    from quorate.diagnose.reading import FOLLOW_UPS, Progress, subjects_of
     from quorate.sources.cluster.reader import ClusterReader
 
     cluster.begin()
@@ -62,7 +62,9 @@ def diagnose_cluster(
 
     def most_useful() -> "list[Request]":
         progress = Progress(evidence, subjects)
-        return next((new for step in STEPS if (new := [*filter(reader.is_new, dict.fromkeys(step(progress)))])), [])
+        return next(
+            (new for step in FOLLOW_UPS if (new := [*filter(reader.is_new, dict.fromkeys(step(progress)))])), []
+        )
 
     evidence = read(())
     for next_requests in reading.STEPS:

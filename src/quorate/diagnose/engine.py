@@ -3,19 +3,23 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from quorate.diagnose.blast_radius import blast_radius_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.controllers import LEASES
+from quorate.diagnose.cluster.controllers import LEASES
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
-from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
-from quorate.diagnose.next_steps import next_steps, unseen_parts
-from quorate.diagnose.onset import onset_of
+from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, EvidenceItem, Hypothesis
 from quorate.diagnose.playbook import Playbook, choose_playbook
 from quorate.diagnose.playbook_run import run_playbook
-from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
-from quorate.diagnose.symptoms import SYMPTOMS, Symptom, symptoms_of
-from quorate.diagnose.template_changes import recent_update, update_that_began_it
+from quorate.diagnose.rollouts import recent_update, update_that_began_it
+from quorate.diagnose.symptoms import (
+    SYMPTOMS,
+    Symptom,
+    blast_radius_of,
+    next_steps,
+    onset_of,
+    symptoms_of,
+    unseen_parts,
+)
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
 from quorate.kube.times import human_duration

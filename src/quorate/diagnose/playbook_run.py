@@ -6,11 +6,10 @@ from functools import partial
 from typing import Literal
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.checks import CHECKS, Observation, Signal
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis
 from quorate.diagnose.playbook import Playbook, Rule
-from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
-from quorate.diagnose.rollback import reason_against_update
+from quorate.diagnose.playbook_checks import CHECKS, Observation, Signal
+from quorate.diagnose.rollouts import reason_against_update
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.times import human_duration
 from quorate.model.events import EVENT_TTL

@@ -3,13 +3,15 @@
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosed_object import ASKED_FOR
+from quorate.diagnose.case import ASKED_FOR, Case
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, target_of
 from quorate.diagnose.diagnosis import Diagnosis, worst
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.neighbours import complaining_callers_of, neighbours_of
-from quorate.diagnose.node_states import NodeSummary, summarize_node
+from quorate.diagnose.network.calls import callers_of, calls_of
+from quorate.diagnose.network.complaints import complaints_of
+from quorate.diagnose.nodes.states import NodeSummary, summarize_node
 from quorate.diagnose.playbook import Playbook
+from quorate.diagnose.related import unique
 from quorate.diagnose.shared_causes import SharedCause, by_importance, shared_causes
 from quorate.diagnose.target import (
     Target,
@@ -26,6 +28,28 @@ from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
 from quorate.model.measurements import Sign
 from quorate.software.log_phrases import Phrase
+
+# The objects beside a workload that can be wrong while its pods are well: its Services and autoscalers, and the Services that it
+# calls.
+
+MAX_CALLERS = 5
+"""More callers say the same."""
+
+
+def neighbours_of(case: Case) -> list[Case]:
+    """Return them as far as they were read. Who asks about a workload wants to know whether it does its work."""
+    if case.kind not in WORKLOADS or not case.desired:
+        return []
+    scalers = [s for s in case.evidence.list(AUTOSCALERS, case.namespace) if target_of(s) == (case.kind, case.name)]
+    called = [c.service for c in calls_of(case.evidence, case.obj) if c.service is not None and c.address.sure]
+    return [Case(case.evidence, obj) for obj in unique([*case.services, *scalers, *called])]
+
+
+def complaining_callers_of(case: Case) -> list[Case]:
+    """Return the callers whose logs tell of trouble: that a server is full or has an old certificate shows only there."""
+    callers = unique(w for service in case.services for w, _ in callers_of(case.evidence, service) if w is not case.obj)
+    return [Case(case.evidence, w) for w in callers[:MAX_CALLERS] if complaints_of(case.evidence, w)]
+
 
 ShowProgress = Callable[[str], None]
 """Takes what the diagnosis does now, for the user."""

@@ -5,9 +5,9 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from quorate.diagnose.advice.safety import safe
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.update_order import safe
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names

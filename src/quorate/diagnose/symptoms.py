@@ -1,19 +1,32 @@
-"""Symptoms: what is wrong, without the cause."""
+"""What is wrong, since when and how far it reaches, without the cause; and what would tell more."""
 
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, names
+from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
 from quorate.diagnose.target import workloads
+from quorate.diagnose.workload import ALONE
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.pod import condition, grace_period
-from quorate.model.command import get
+from quorate.kube.owners import WORKLOADS
+from quorate.kube.pod import condition, grace_period, is_ready
+from quorate.model.command import Command, describe, get, logs
 from quorate.model.events import PINGED, instant
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import NO_ENDPOINTS, UNNAMED_CONTAINER, is_from_text, is_unnamed, readable, without_unseen
+from quorate.model.unseen import (
+    AT_LEAST,
+    NO_ENDPOINTS,
+    UNNAMED_CONTAINER,
+    is_from_text,
+    is_unnamed,
+    readable,
+    without_unseen,
+)
 from quorate.model.wording import verb
+
+# Symptoms: what is wrong, without the cause.
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,3 +207,138 @@ def _rollout(case: Case) -> list[Symptom]:
 def overdue(case: Case, pod: PodState) -> bool:
     """Whether a terminating pod is past its grace period, plus 30 s for the kubelet to report its end."""
     return pod.since is None or case.now - pod.since > grace_period(pod.pod) + 30_000_000
+
+
+# When the problem began. Playbook rules use this time, since an alert fires later by its `for` duration.
+
+
+def onset_of(case: Case, symptoms: list[Symptom]) -> Instant | None:
+    """Return the earliest time of the present symptoms; None if there are none or their times are not known."""
+    if not symptoms:
+        return None
+    times: list[Instant] = [s.since for s in symptoms if s.since is not None]
+    times += [p.since for p in case.unhealthy_pods if p.since is not None]
+    times += [r.first for r in case.creation_failures if r.first is not None]
+    for claim in case.pending_claims:
+        created = instant(claim["metadata"].get("creationTimestamp"))
+        if created is not None:
+            times.append(created)
+    progressing = condition(case.obj, "Progressing")
+    if progressing is not None and progressing.get("status") == "False":
+        # It has been failing since its last progress, not only since the deadline.
+        at = instant(progressing.get("lastTransitionTime"))
+        if at is not None:
+            times.append(at)
+    return min(times, default=None)
+
+
+# The blast radius of a problem: replicas, quorum, claims at risk, Services without endpoints.
+
+
+def blast_radius_of(case: Case, findings: list[Hypothesis]) -> BlastRadius:
+    unhealthy = [p.name for p in case.unhealthy_pods]
+    # Between two crashes a pod serves.
+    serving = case.ready + _between_crashes(case)
+    may_be_more = bool(case.status.get(AT_LEAST))
+    # Of a group whose size is not known, only this is: no members serve, if all that exist were seen.
+    is_known = not may_be_more or (not case.ready and case.evidence.was_read("pods", case.namespace))
+    quorum = case.needed if case.is_ready_known and is_known else None
+    return BlastRadius(
+        ready=serving,
+        desired=case.desired,
+        quorum=quorum,
+        has_quorum=None if quorum is None else case.ready >= quorum,
+        software=case.application.software.name if case.needed and case.application else "",
+        pods=(*unhealthy, *case.missing),
+        claims_at_risk=tuple(_claims_at_risk(case)),
+        services_without_endpoints=tuple(_empty_services(case)),
+        quorum_lost_at=quorum_lost_at(case) if is_known else None,
+        may_be_more=may_be_more and bool(unhealthy),
+        pods_counted=case.kind in (*WORKLOADS, *ALONE) and case.is_ready_known,
+    )
+
+
+def _between_crashes(case: Case) -> int:
+    return sum(is_ready(p.pod) for p in case.in_stage("crashing")) if case.pods_read else 0
+
+
+def quorum_lost_at(case: Case) -> Instant | None:
+    """Return when the quorum was lost; None if it holds, or if a missing pod does not tell since when it is missing."""
+    if case.needed is None or case.ready >= case.needed or case.missing or not case.is_ready_known:
+        return None
+    times = []
+    for pod in case.unhealthy_pods:
+        ready = condition(pod.pod, "Ready") or {}
+        at = instant(ready.get("lastTransitionTime")) if ready.get("status") != "True" else pod.since
+        times.append(at if at is not None else pod.since)
+    known = sorted(t for t in times if t is not None)
+    spare = case.desired - case.needed  # so many members may be lost
+    return known[spare] if len(known) == len(times) > spare else None
+
+
+def _claims_at_risk(case: Case) -> list[str]:
+    """Return claims that are lost or being deleted. With the reclaim policy Delete their data is deleted too."""
+    claims = []
+    for claim in case.claims:
+        name = claim["metadata"]["name"]
+        if (claim.get("status") or {}).get("phase") == "Lost":
+            claims.append(f"{name} (its volume is gone)")
+        elif claim["metadata"].get("deletionTimestamp"):
+            volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+            policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
+            is_retained = policy == "Retain"
+            claims.append(
+                f"{name} (being "
+                f"deleted{', its volume is kept' if is_retained else ', and its volume with it' if policy else ''})"
+            )
+    return claims
+
+
+def _empty_services(case: Case) -> list[str]:
+    if case.ready or _between_crashes(case) or not case.is_ready_known:
+        return []
+    return (
+        [s["metadata"]["name"] for s in case.services if not s["spec"].get("publishNotReadyAddresses")]
+        if case.desired
+        else []
+    )
+
+
+# What a diagnosis that found no cause has not seen, and the commands that would tell more.
+
+MAX_STEPS = 3
+
+
+def next_steps(case: Case) -> tuple[Command, ...]:
+    """Return the commands that tell most about a case whose symptoms have no known cause, the most telling first."""
+
+    pods = [p for p in case.unhealthy_pods if p.stage != "terminating"] or case.unhealthy_pods
+    steps = []
+    if not case.pods_read:
+        steps.append(get("pods", n=case.namespace, o="wide"))
+    for pod in pods[:1]:
+        if pod.stage in ("crashing", "failed", "unready", "init") and pod.container:
+            previous = bool(pod.restarts) and pod.running_since is None and pod.stage != "failed"
+            steps.append(logs(pod.name, case.namespace, pod.container, previous=previous))
+        steps.append(describe("pod", pod.name, n=case.namespace))
+    if case.ready and not pods and (case.kind in WORKLOADS or case.kind == "Pod"):
+        steps.append(logs(case.resource, case.namespace, all_containers=True, tail=100))
+    steps += [describe("pvc", c["metadata"]["name"], n=case.namespace) for c in case.pending_claims[:1]]
+    if not case.evidence.was_read("events", case.namespace):
+        steps.append(get("events", n=case.namespace, sort_by=".lastTimestamp"))
+    if case.kind not in ("Pod", "PersistentVolumeClaim"):
+        steps.append(describe(case.resource, n=case.namespace))
+    return tuple(dict.fromkeys(steps))[:MAX_STEPS]
+
+
+def unseen_parts(case: Case) -> list[str]:
+    """Return what could show trouble of an object that seems healthy, but was not read."""
+    parts = []
+    if (case.kind in WORKLOADS or case.kind == "Pod") and case.desired:
+        if not case.pods_read or case.in_stage("unseen"):
+            parts.append("pods")
+        if case.evidence.read is not None and not case.evidence.logs:
+            parts.append("logs")
+    if not case.evidence.was_read("events", case.namespace):
+        parts.insert(min(1, len(parts)), "events")
+    return parts

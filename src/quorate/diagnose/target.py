@@ -3,8 +3,6 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.concerned import concerned_objects, unique
-from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.kind_names import (
     built_in_names,
     built_in_resource,
@@ -12,6 +10,8 @@ from quorate.diagnose.kind_names import (
     custom_resources,
     unknown_kind,
 )
+from quorate.diagnose.network.calls import callers_of
+from quorate.diagnose.related import concerned_objects, unique
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.errors import QuorateError

@@ -1,7 +1,4 @@
-"""What alerts and metrics say about workloads: slow or failing answers, loss, and limits that are reached.
-
-telemetry.yaml has the kinds, with the names of alerts and the queries for Prometheus.
-"""
+"""What alerts and metrics say is wrong, and which workloads that is about."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -10,8 +7,17 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from quorate.kube.clock import Instant
+from quorate.diagnose.case import Case
+from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
+from quorate.diagnose.target import workloads
+from quorate.kube.clock import MINUTE, Instant
+from quorate.model.fix import ObjectRef
+from quorate.model.logs.messages import log_of
 from quorate.model.measurements import Sign
+
+# What alerts and metrics say about workloads: slow or failing answers, loss, and limits that are reached.
+#
+# telemetry.yaml has the kinds, with the names of alerts and the queries for Prometheus.
 
 Points = Sequence[tuple[Instant, float]]
 """The values of a metric, oldest first."""
@@ -116,3 +122,113 @@ def sign_of_metric(telemetry: Telemetry, labels: Mapping[str, str], points: Poin
 
 def _written(value: float, unit: str) -> str:
     return f"{value:.0%}" if unit == "percent" else f"{value:.1f} s" if value >= 1 else f"{value * 1000:.0f} ms"
+
+
+# Which workloads the alerts and metrics are about, and which server of a slow or failing one has trouble, too.
+
+DEGRADED = ("latency", "errors", "loss")
+"""Kinds of signs that show what clients notice, but not why."""
+NAMES = (
+    "deployment",
+    "statefulset",
+    "daemonset",
+    "destination_workload",
+    "workload",
+    "service",
+    "destination_service_name",
+    "service_name",
+    "app",
+    "application",
+    "job",
+)
+"""Labels that name a workload or its Service."""
+MAX_PODS = 2
+"""Pods of one workload say the same."""
+SLACK = 10 * MINUTE
+"""Alerts fire some time after what they are about, each with its own delay."""
+
+
+def signs_about(case: Case) -> list[Sign]:
+    """Return what alerts and metrics say about a workload, oldest first."""
+    found = [s for s in case.evidence.signs if s.kind not in ALERT_ONLY.values() and _concerns(case, s.labels)]
+    return sorted(found, key=lambda s: s.since or 0)
+
+
+def alert_about(case: Case, kind: str) -> Sign | None:
+    """Return a sign of one of the kinds that only alerts give."""
+    return next((s for s in case.evidence.signs if s.kind == kind and _concerns(case, s.labels)), None)
+
+
+def _concerns(case: Case, labels: Mapping[str, str]) -> bool:
+    def label(name: str) -> str:
+        return labels.get(f"exported_{name}") or labels.get(name) or ""
+
+    namespace = label("destination_workload_namespace") or label("namespace")
+    if namespace and namespace != case.namespace:
+        return False
+    if claim := label("persistentvolumeclaim"):
+        return claim in {c["metadata"]["name"] for c in case.claims}
+    if (pod := label("pod")) and "kube-state-metrics" not in pod:
+        return pod in {p.name for p in case.pods}
+    names = {case.name, *(s["metadata"]["name"] for s in case.services)} if case.template else {case.name}
+    return any(label(name).rpartition("/")[2] in names for name in NAMES)
+
+
+def troubled_server(case: Case) -> ObjectRef | None:
+    """Return a server that the workload calls and that has trouble as well, not well in the API first; None if there is none.
+
+    Where no setting says whom it calls, as with a registry, it is the one that has reached a limit.
+    """
+    found = []
+    for call in calls_of(case.evidence, case.obj):
+        for server in servers_of(case.evidence, call.service) if call.service is not None else ():
+            other = Case(case.evidence, server)
+            signs = signs_about(other)
+            if server is not case.obj and (signs or other.unhealthy_pods):
+                since = min((s.since for s in signs if s.since is not None), default=case.now)
+                found.append((not other.unhealthy_pods, since, ObjectRef(other.kind, other.namespace, other.name)))
+    if found:
+        return min(found, key=lambda f: f[:2])[2]
+    neighbour = limited_neighbour(case)
+    return None if neighbour is None else ObjectRef(neighbour.kind, neighbour.namespace, neighbour.name)
+
+
+def limited_neighbour(case: Case) -> Case | None:
+    """Return the workload of the namespace that has reached a limit while this one is slow: that of which its log complains, or the only one."""
+    slow = [s.since or 0 for s in signs_about(case) if s.kind in DEGRADED]
+    if not slow:
+        return None
+    others = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+    # What has reached its limit only later suffers from the same cause.
+    limited = {
+        c.name: (c, signs)
+        for c in others
+        if (signs := [s for s in signs_about(c) if s.kind not in DEGRADED and (s.since or 0) <= min(slow) + SLACK])
+    }
+    found = [c for c, _ in limited.values() if _complains_of(case, c.name)]
+    # Healthy applications, too, use most of their memory.
+    found = found or [c for c, signs in limited.values() if any(s.kind != "memory-nearly-full" for s in signs)]
+    return found[0] if len(found) == 1 else None
+
+
+def _complains_of(case: Case, name: str) -> bool:
+    """Whether the log has a line of trouble with the name of another workload, or with that part of it that only this one has."""
+    word = re.escape(name.rpartition("-")[2] if name.partition("-")[0] == case.name.partition("-")[0] else name)
+    line = re.compile(rf"(?=.*(?:time-?out|timed out|deadline|slow|unavailable|refused)).*\b{word}\b", re.I)
+    return any(
+        line.search(w.text)
+        for pod in case.pods[:MAX_PODS]
+        for container in pod.pod["spec"].get("containers") or ()
+        for w in log_of(case.evidence, pod.pod, container["name"])
+    )
+
+
+def troubled_callers(case: Case) -> list[str]:
+    """Return the names of callers that are slow or fail."""
+    callers = {w["metadata"]["uid"]: w for s in case.services for w, _ in callers_of(case.evidence, s)}
+    cases = (Case(case.evidence, w) for w in callers.values() if w is not case.obj)
+    found = [c.name for c in cases if any(s.kind in DEGRADED for s in signs_about(c))]
+    if found or not case.evidence.signs:
+        return found
+    others = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+    return [c.name for c in others if (n := limited_neighbour(c)) is not None and n.obj is case.obj]

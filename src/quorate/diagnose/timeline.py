@@ -1,14 +1,17 @@
-"""A timeline of events, conditions, container states, spec writes, revisions and Leases."""
+"""A timeline of events, conditions, container states, spec writes, revisions and Leases; and the pace of a rollout."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, Instant
+from quorate.kube.clock import HOUR, Duration, Instant
+from quorate.kube.pod import condition
 from quorate.model.events import Event, instant
 from quorate.model.managed_fields import SYSTEM_MANAGERS
 from quorate.model.pod_state import PodState
+
+# A timeline of events, conditions, container states, spec writes, revisions and Leases.
 
 MAX_ENTRIES = 60
 """Maximum number of entries."""
@@ -80,21 +83,13 @@ def _of_object(case: Case) -> Iterator[TimelineEntry]:
 
 
 def _of_conditions(label: str, status: Obj) -> Iterator[TimelineEntry]:
-    for condition in status.get("conditions") or ():
-        at = instant(condition.get("lastTransitionTime"))
+    for entry in status.get("conditions") or ():
+        at = instant(entry.get("lastTransitionTime"))
         if at is not None:
-            reason = f" ({condition['reason']})" if condition.get("reason") else ""
-            is_warning = condition.get("status") == "False" and condition.get("type") in (
-                "Ready",
-                "Progressing",
-                "Available",
-            )
+            reason = f" ({entry['reason']})" if entry.get("reason") else ""
+            is_warning = entry.get("status") == "False" and entry.get("type") in ("Ready", "Progressing", "Available")
             yield TimelineEntry(
-                at,
-                f"{condition.get('type')} became {condition.get('status')}{reason}",
-                label,
-                "condition",
-                warning=is_warning,
+                at, f"{entry.get('type')} became {entry.get('status')}{reason}", label, "condition", warning=is_warning
             )
 
 
@@ -130,3 +125,38 @@ def _of_leases(case: Case) -> Iterator[TimelineEntry]:
             )
         if renewed is not None:
             yield TimelineEntry(renewed, "was last renewed", f"Lease/{name}", "lease")
+
+
+# Progress of a rollout: its last change, and the time for one pod.
+
+
+def last_progress(case: Case) -> TimelineEntry | None:
+    """Return the last progress: a pod was created, became ready or was asked to stop, or the spec was written."""
+    entries: list[TimelineEntry] = []
+    for pod in case.pods:
+        created = instant(pod.pod["metadata"].get("creationTimestamp"))
+        if created is not None:
+            entries.append(TimelineEntry(created, f"{pod.name} was created", pod.label, "metadata"))
+        ready = condition(pod.pod, "Ready")
+        at = instant((ready or {}).get("lastTransitionTime"))
+        if ready is not None and ready.get("status") == "True" and at is not None:
+            entries.append(TimelineEntry(at, f"{pod.name} became ready", pod.label, "condition"))
+        if pod.stage == "terminating" and pod.since is not None:
+            entries.append(TimelineEntry(pod.since, f"{pod.name} was asked to stop", pod.label, "metadata"))
+    if case.spec_changed_at is not None:
+        entries.append(TimelineEntry(case.spec_changed_at, "its spec was written", case.label, "managedFields"))
+    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    if created is not None:
+        entries.append(TimelineEntry(created, f"{case.label} was created", case.label, "metadata"))
+    return max(entries, key=lambda m: m.at, default=None)
+
+
+def time_per_pod(case: Case) -> Duration | None:
+    """Return the median time from creation to ready of the updated pods, or of all pods if none is updated."""
+    updated = [p for p in case.in_stage("ready") if case.updated(p)] or case.in_stage("ready")
+    times = []
+    for pod in updated:
+        created = instant(pod.pod["metadata"].get("creationTimestamp"))
+        if created is not None and pod.since is not None and pod.restarts == 0:
+            times.append(max(1_000_000, pod.since - created))
+    return sorted(times)[len(times) // 2] if times else None

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.connections.calls import calls_of, service_named
+from quorate.diagnose.network.calls import calls_of, service_named
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.connections.cluster_dns import silent_upstream
+from quorate.diagnose.network.dns import silent_upstream
 from quorate.model.evidence import Evidence, collect
 
 LINE = "[ERROR] plugin/errors: 2 api.partner.example. A: read udp 10.244.1.3:41735->192.168.10.2:53: {}"

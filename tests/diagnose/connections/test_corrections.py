@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
+from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.engine import diagnose
+from quorate.diagnose.network.settings import settings_of
 from quorate.model.evidence import Evidence, collect
 from quorate.model.kubectl import shell_lines
 

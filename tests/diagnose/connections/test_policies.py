@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.diagnose.connections.policies import peer_of, refusing
+from quorate.diagnose.network.policies import peer_of, refusing
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]

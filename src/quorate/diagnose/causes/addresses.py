@@ -5,19 +5,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import count
 
-from quorate.diagnose.called_server import label_of, runs, server_of, troubled_clients
+from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.configuration import config_references
-from quorate.diagnose.connections.addresses import ADDRESS_WORDS, addresses_in, words_of
-from quorate.diagnose.connections.calls import LOCAL, Call, calls_of, configured_calls, service_at, service_of_host
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.host_network import pod_at, uses_host_network
-from quorate.diagnose.connections.listening import ASIDE, declared_ports, servers_of
-from quorate.diagnose.connections.ports import ports_of
-from quorate.diagnose.connections.settings import Setting, containers_at_work, pod_spec, settings_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.problems import (
     LoggedProblem,
     advice_of,
     assess,
@@ -30,9 +23,33 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.steps import list_variables
-from quorate.diagnose.unexpanded import Unexpanded, correction, may_refer, unexpanded
+from quorate.diagnose.logs.servers import label_of, runs, server_of, troubled_clients
+from quorate.diagnose.network.calls import (
+    LOCAL,
+    SIDE_PORTS,
+    Call,
+    calls_of,
+    configured_calls,
+    declared_ports,
+    pod_at,
+    servers_of,
+    service_at,
+    service_of_host,
+    uses_host_network,
+)
+from quorate.diagnose.network.ports import ports_of
+from quorate.diagnose.network.settings import (
+    ADDRESS_WORDS,
+    Setting,
+    addresses_in,
+    containers_at_work,
+    pod_spec,
+    settings_of,
+    words_of,
+)
+from quorate.diagnose.pods.configuration import config_references
+from quorate.diagnose.pods.variables import Unexpanded, correction, may_refer, unexpanded
+from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
@@ -499,7 +516,7 @@ def _argument(problem: LoggedProblem, port: str) -> str:
     words += [f"{v['name']}={v['value']}" for v in spec.get("env") or () if v.get("value")]
     found = [w for w in words if port and re.search(rf"(?<!\d){port}$", w)]
     # Of two listeners of one program, that for its clients stays where it is.
-    return min(found, key=lambda w: not ASIDE.search(w), default="")
+    return min(found, key=lambda w: not SIDE_PORTS.search(w), default="")
 
 
 def _on_node(case: Case, problem: LoggedProblem, port: str) -> str:

@@ -3,16 +3,21 @@
 import re
 from dataclasses import replace
 
-from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods, retried_soon
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, CreationFailure
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.listening import declared_ports, ready_behind, servers_of
-from quorate.diagnose.connections.policies import closed_from_outside
-from quorate.diagnose.connections.ports import ports_of
-from quorate.diagnose.creation_failures import CreationFailure
+from quorate.diagnose.cluster.admission import (
+    advice_for,
+    assess,
+    find_creation_failure,
+    missing_pods,
+    refused_fields,
+    retried_soon,
+)
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.security_context_constraints import advice_for, refused_fields
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.network.calls import declared_ports, ready_behind, servers_of
+from quorate.diagnose.network.policies import closed_from_outside
+from quorate.diagnose.network.ports import ports_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex

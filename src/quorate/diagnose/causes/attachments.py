@@ -4,16 +4,22 @@ import re
 from dataclasses import replace
 
 from quorate.checks.mistakes import RECREATE
-from quorate.diagnose.attachments import ATTACHMENTS, failed_detachment
-from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.missing_daemons import missing_driver
-from quorate.diagnose.mounts import MULTI_ATTACH, holder_in, pods_waiting_for_volumes, start_driver, unregistered_driver
-from quorate.diagnose.scheduling import assess, find_unschedulable
+from quorate.diagnose.logs.messages import last_error, meaning_of
+from quorate.diagnose.logs.servers import label_of
+from quorate.diagnose.nodes.daemons import missing_driver
+from quorate.diagnose.nodes.scheduling import assess, find_unschedulable
+from quorate.diagnose.storage import (
+    ATTACHMENTS,
+    MULTI_ATTACH,
+    failed_detachment,
+    holder_in,
+    pods_waiting_for_volumes,
+    start_driver,
+    unregistered_driver,
+)
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names

@@ -4,18 +4,13 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from quorate.diagnose.called_server import called_server, label_of, server_behind, server_of, troubled_clients
+from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.addresses import words_of
-from quorate.diagnose.connections.complaints import logs_were_read
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.settings import pod_spec, settings_of
-from quorate.diagnose.foreign_passwords import foreign_password, take_the_right_one
-from quorate.diagnose.given_passwords import GivenPassword, given_to, misspelt_user, set_at, write_password
+from quorate.diagnose.cluster.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.line_breaks import password_with_line_break, write_without_line_break
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.problems import (
     LoggedProblem,
     advice_of,
     assess,
@@ -26,15 +21,35 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
-from quorate.diagnose.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
-from quorate.diagnose.refusing_servers import HANDSHAKES, LOGINS, refusing_server
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.secret_makers import maker_of
-from quorate.diagnose.shared_credentials import credentials_of
-from quorate.diagnose.steps import list_variables
+from quorate.diagnose.logs.servers import (
+    HANDSHAKES,
+    LOGINS,
+    called_server,
+    label_of,
+    refusing_server,
+    server_behind,
+    server_of,
+    troubled_clients,
+)
+from quorate.diagnose.network.complaints import logs_were_read
+from quorate.diagnose.network.settings import pod_spec, settings_of, words_of
+from quorate.diagnose.pods.configuration import maker_of
+from quorate.diagnose.pods.containers import volatile_place
+from quorate.diagnose.pods.credentials import (
+    GivenPassword,
+    credentials_of,
+    foreign_password,
+    given_to,
+    misspelt_user,
+    password_with_line_break,
+    set_at,
+    take_the_right_one,
+    write_password,
+    write_without_line_break,
+)
+from quorate.diagnose.related import labels_of_pods, services_selecting
+from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.target import workloads
-from quorate.diagnose.volatile_data import volatile_place
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant

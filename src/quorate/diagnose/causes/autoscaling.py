@@ -6,22 +6,28 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from quorate.diagnose.api_services import service_of_group
-from quorate.diagnose.autoscaling import AUTOSCALERS, failing, made_by_keda, target_object, target_of, target_subject
+from quorate.diagnose.advice.settings import set_value
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, cause
-from quorate.diagnose.connections.calls import callers_of
-from quorate.diagnose.connections.complaints import complaining_callers, complaints_naming
-from quorate.diagnose.connections.correction import set_value
-from quorate.diagnose.connections.listening import ready_behind
-from quorate.diagnose.connections.missing import is_unserved
-from quorate.diagnose.connections.settings import Setting, pod_spec, settings_of
+from quorate.diagnose.cluster.api_servers import service_of_group
+from quorate.diagnose.cluster.autoscaling import (
+    AUTOSCALERS,
+    failing,
+    made_by_keda,
+    target_object,
+    target_of,
+    target_subject,
+)
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.logged_problems import logged
-from quorate.diagnose.placement import selector_text
-from quorate.diagnose.pods_with_labels import labels_of_pods
-from quorate.diagnose.stopped_consumers import full_broker
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.servers import full_broker
+from quorate.diagnose.network.calls import callers_of, ready_behind
+from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
+from quorate.diagnose.network.names import is_unserved
+from quorate.diagnose.network.settings import Setting, pod_spec, settings_of
+from quorate.diagnose.nodes.scheduling import selector_text
+from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj

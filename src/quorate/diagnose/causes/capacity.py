@@ -3,18 +3,22 @@
 import re
 from dataclasses import dataclass
 
-from quorate.diagnose.capacity import format_quantity, requested
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.device_plugins import awaited_devices, is_plugin_of, nodes_without
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.placement import volume_affinity_text, volumes_of
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.scheduling import assess, find_unschedulable, node_names, scheduling_failure
-from quorate.diagnose.shortage import shortage
-from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.nodes.scheduling import (
+    assess,
+    find_unschedulable,
+    node_names,
+    scheduling_failure,
+    volume_affinity_text,
+    volumes_of,
+)
+from quorate.diagnose.nodes.shortage import end_old_pod_first, kept_old_pods, shortage
+from quorate.diagnose.nodes.states import awaited_devices, format_quantity, is_plugin_of, nodes_without, requested
+from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR

@@ -2,7 +2,10 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.claims import (
+from quorate.diagnose.cluster.admission import full_count
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.nodes.scheduling import scheduling_failure
+from quorate.diagnose.storage import (
     CLASSES,
     NO_PROVISIONER,
     PendingClaim,
@@ -12,9 +15,6 @@ from quorate.diagnose.claims import (
     pending_claims,
     waits_for_node,
 )
-from quorate.diagnose.full_quotas import full_count
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.scheduling import scheduling_failure
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.claims import (

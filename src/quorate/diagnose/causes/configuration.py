@@ -5,34 +5,41 @@ import re
 from posixpath import dirname
 from typing import Any
 
-from quorate.diagnose.called_server import server_of, troubled_clients
+from quorate.diagnose.advice.settings import correct_setting, patch_config_map
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.changes import configured_at
-from quorate.diagnose.configuration import find_missing_key, find_missing_object
-from quorate.diagnose.connections.correction import correct_setting, patch_config_map
-from quorate.diagnose.connections.settings import Setting, pod_spec, setting_in, settings_of
-from quorate.diagnose.fixing.revisions import newest, template_of, undo_patch
-from quorate.diagnose.hidden_files import given_file, is_hidden, source_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.log_advice import ADVICE, meaning_of
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.messages import ADVICE, meaning_of
+from quorate.diagnose.logs.problems import (
+    TOKEN,
     LoggedProblem,
     advice_of,
     assess,
     log_command,
     logged,
+    read_without_value,
     sentence_of,
     state_of_pods,
     title_of,
+    without_token,
 )
-from quorate.diagnose.logged_tokens import TOKEN, without_token
-from quorate.diagnose.misplaced_files import MisplacedFile, misplaced_file
-from quorate.diagnose.probing import find_flaw, probe_of
-from quorate.diagnose.read_variables import read_without_value
-from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
+from quorate.diagnose.logs.servers import server_of, troubled_clients
+from quorate.diagnose.network.settings import Setting, pod_spec, setting_in, settings_of
+from quorate.diagnose.pods.configuration import find_missing_key, find_missing_object
+from quorate.diagnose.pods.files import MisplacedFile, given_file, is_hidden, misplaced_file, source_of
+from quorate.diagnose.pods.probes import find_flaw, probe_of
+from quorate.diagnose.rollouts import (
+    MAX_CHANGES,
+    TemplateChange,
+    advice_with_rollback,
+    caused_by_update,
+    configured_at,
+    latest_changes,
+    newest,
+    template_of,
+    undo_patch,
+)
 from quorate.diagnose.target import workloads
-from quorate.diagnose.template_changes import MAX_CHANGES, TemplateChange, latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE

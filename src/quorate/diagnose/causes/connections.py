@@ -4,26 +4,13 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
-from quorate.diagnose.autoscaling import AUTOSCALERS, target_of
-from quorate.diagnose.called_server import (
-    called_server,
-    label_of,
-    possible_servers,
-    runs,
-    server_behind,
-    server_of,
-    troubled_callers,
-)
+from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.calls import Call, callers_of, calls_of
-from quorate.diagnose.connections.complaints import complaints_of
-from quorate.diagnose.connections.hints import repeated_error
-from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.fixing.revisions import newest, undo_patch
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scaled_up, target_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.messages import own_frame
+from quorate.diagnose.logs.problems import (
     MANY,
     STILL,
     LoggedProblem,
@@ -37,10 +24,19 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.scalings import scaled_up
-from quorate.diagnose.stack_frames import own_frame
-from quorate.diagnose.steps import run_now
-from quorate.diagnose.template_changes import latest_changes
+from quorate.diagnose.logs.servers import (
+    called_server,
+    label_of,
+    possible_servers,
+    runs,
+    server_behind,
+    server_of,
+    troubled_callers,
+)
+from quorate.diagnose.network.calls import Call, callers_of, calls_of, servers_of
+from quorate.diagnose.network.complaints import complaints_of, repeated_error
+from quorate.diagnose.network.settings import Setting, settings_of
+from quorate.diagnose.rollouts import latest_changes, newest, undo_patch
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant

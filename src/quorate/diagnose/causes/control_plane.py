@@ -2,12 +2,11 @@
 
 import re
 
-from quorate.diagnose.api_services import api_service
-from quorate.diagnose.autoscaling import AUTOSCALERS
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.control_plane import control_plane_pods
-from quorate.diagnose.controllers import (
+from quorate.diagnose.cluster.api_servers import api_service, control_plane_pods
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
+from quorate.diagnose.cluster.controllers import (
     MANAGER,
     OBSERVE_LIMIT,
     SCHEDULER,
@@ -19,7 +18,7 @@ from quorate.diagnose.controllers import (
     unobserved_for,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.scheduling import scheduling_failure
+from quorate.diagnose.nodes.scheduling import scheduling_failure
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND

@@ -2,21 +2,12 @@
 
 import re
 
-from quorate.diagnose.called_server import called_server, label_of, passes_on, possible_servers, runs, server_of
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.churn import find_churn
-from quorate.diagnose.connections.calls import service_named
-from quorate.diagnose.connections.listening import ready_behind, servers_of
-from quorate.diagnose.connections.settings import pod_spec, setting_in, settings_of
-from quorate.diagnose.crashes import ERROR_LINE, Crash, assess, crashes, describe_exit, largest_crash, log_command
-from quorate.diagnose.deciding_line import CONTRAST
-from quorate.diagnose.fixing.revisions import undo_patch
-from quorate.diagnose.hidden_files import given_file, is_hidden, mount_at, source_of
-from quorate.diagnose.huge_pages import denied_huge_pages
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.log_advice import ADVICE, meaning_of
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.messages import ADVICE, CONTRAST, meaning_of
+from quorate.diagnose.logs.problems import (
+    LAST_WORDS,
     OF_CLIENTS,
     STILL,
     LoggedProblem,
@@ -26,15 +17,34 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.logged_problems import assess as logged_problems_assess
-from quorate.diagnose.logged_problems import log_command as logged_problems_log_command
-from quorate.diagnose.node_states import lost_node_in
-from quorate.diagnose.pod_network import several_unreached
-from quorate.diagnose.probing import concerns
-from quorate.diagnose.programs import words
-from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
-from quorate.diagnose.side_issues import LAST_WORDS
-from quorate.diagnose.template_changes import latest_changes, update_that_began_it
+from quorate.diagnose.logs.problems import assess as logged_problems_assess
+from quorate.diagnose.logs.problems import log_command as logged_problems_log_command
+from quorate.diagnose.logs.servers import called_server, label_of, passes_on, possible_servers, runs, server_of
+from quorate.diagnose.network.calls import ready_behind, servers_of, service_named
+from quorate.diagnose.network.dns import several_unreached
+from quorate.diagnose.network.settings import pod_spec, setting_in, settings_of
+from quorate.diagnose.nodes.states import lost_node_in
+from quorate.diagnose.pods.containers import words
+from quorate.diagnose.pods.crashes import (
+    ERROR_LINE,
+    Crash,
+    assess,
+    crashes,
+    denied_huge_pages,
+    describe_exit,
+    find_churn,
+    largest_crash,
+    log_command,
+)
+from quorate.diagnose.pods.files import given_file, is_hidden, mount_at, source_of
+from quorate.diagnose.pods.probes import concerns
+from quorate.diagnose.rollouts import (
+    advice_with_rollback,
+    caused_by_update,
+    latest_changes,
+    undo_patch,
+    update_that_began_it,
+)
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND

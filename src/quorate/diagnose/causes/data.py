@@ -3,16 +3,12 @@
 import re
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.called_server import label_of, runs, server_of, troubled_clients
+from quorate.diagnose.advice.settings import correct_setting, set_value
+from quorate.diagnose.advice.steps import doubled_size, expansion
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.addresses import words_of
-from quorate.diagnose.connections.calls import calls_of
-from quorate.diagnose.connections.correction import correct_setting, set_value
-from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.problems import (
     LoggedProblem,
     advice_of,
     assess,
@@ -23,10 +19,12 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.steps import doubled_size, expansion
-from quorate.diagnose.troubled import alert_about
-from quorate.diagnose.volatile_data import volatile_place
+from quorate.diagnose.logs.servers import label_of, runs, server_of, troubled_clients
+from quorate.diagnose.network.calls import calls_of, servers_of
+from quorate.diagnose.network.settings import Setting, settings_of, words_of
+from quorate.diagnose.pods.containers import volatile_place
+from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE, Instant

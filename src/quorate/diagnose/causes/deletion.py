@@ -7,13 +7,13 @@ from typing import Any
 
 from quorate.checks.finalizers import BUILT_IN, Keeper, advice_for, keeper_of, remaining_resources
 from quorate.checks.mistakes import ALWAYS_ALLOW, ONE_UNAVAILABLE, leave_out
-from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
-from quorate.diagnose.concerned import concerned_objects
+from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.node_states import node_states
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.nodes.states import node_states
+from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget

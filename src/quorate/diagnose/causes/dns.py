@@ -5,31 +5,14 @@ from dataclasses import dataclass, field, replace
 from itertools import chain
 
 from quorate.checks.mistakes import HEADLESS, headless_service, hides_members, why_not_headless
+from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.steps import expose
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.addresses import ADDRESS_WORDS, words_of
-from quorate.diagnose.connections.calls import Call, callers_of, calls_of, service_named, workloads_that_call
-from quorate.diagnose.connections.cluster_dns import DOMAIN, fault_of_dns, silent_upstream
-from quorate.diagnose.connections.complaints import complaint_about, logs_were_read, passed_on
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.dns_settings import (
-    fault_of_searches,
-    fault_of_settings,
-    has_fault,
-    mounted_resolver,
-    names_needed,
-    names_not_reached,
-    passed_on_by_callers,
-)
-from quorate.diagnose.connections.hints import hint_about
-from quorate.diagnose.connections.listening import declared_ports, pods_behind, servers_of
-from quorate.diagnose.connections.missing import fitting_service, full_quota, is_slip, unserved_workload
-from quorate.diagnose.connections.name_clues import NO_ANSWER, Clue, clue_of, full_name_known
-from quorate.diagnose.connections.settings import Setting, pod_spec, secret_settings, settings_of
-from quorate.diagnose.connections.wrong_names import WrongName, only_wrong_name, wrong_name
-from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.problems import (
+    OBSERVERS,
     LoggedProblem,
     advice_of,
     assess,
@@ -40,11 +23,46 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.pod_network import one_node_only
-from quorate.diagnose.pods_with_labels import labels_of_pods
-from quorate.diagnose.service_addresses import dead_address
-from quorate.diagnose.side_issues import OBSERVERS
-from quorate.diagnose.steps import expose
+from quorate.diagnose.network.calls import (
+    Call,
+    callers_of,
+    calls_of,
+    declared_ports,
+    pods_behind,
+    servers_of,
+    service_named,
+    workloads_that_call,
+)
+from quorate.diagnose.network.complaints import complaint_about, hint_about, logs_were_read, passed_on
+from quorate.diagnose.network.dns import (
+    DOMAIN,
+    fault_of_dns,
+    fault_of_searches,
+    fault_of_settings,
+    has_fault,
+    mounted_resolver,
+    names_needed,
+    names_not_reached,
+    one_node_only,
+    passed_on_by_callers,
+    silent_upstream,
+)
+from quorate.diagnose.network.names import (
+    NO_ANSWER,
+    Clue,
+    WrongName,
+    clue_of,
+    fitting_service,
+    full_name_known,
+    full_quota,
+    is_slip,
+    only_wrong_name,
+    unserved_workload,
+    wrong_name,
+)
+from quorate.diagnose.network.ports import dead_address
+from quorate.diagnose.network.settings import ADDRESS_WORDS, Setting, pod_spec, secret_settings, settings_of, words_of
+from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, workload_of
 from quorate.kube import Obj

@@ -4,11 +4,14 @@ from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.cloud_registries import cloud_login
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.images import (
+from quorate.diagnose.kind_names import kinds_of_custom_resources
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.nodes.scheduling import allowed_nodes
+from quorate.diagnose.pods.images import (
     NEVER_PUSHED,
     assess,
+    cloud_login,
     failing_pulls,
     is_unknown_repository,
     login_command,
@@ -18,10 +21,7 @@ from quorate.diagnose.images import (
     similar_registry,
     similar_repository,
 )
-from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.scheduling import allowed_nodes
+from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import registry, registry_host

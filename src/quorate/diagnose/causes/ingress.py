@@ -6,16 +6,16 @@ from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
-from quorate.diagnose.connections.complaints import complaining_callers
-from quorate.diagnose.connections.listening import is_headless, ready_behind
-from quorate.diagnose.connections.missing import fitting_service
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.ingress_nginx import ANNOTATIONS as NGINX
-from quorate.diagnose.ingress_nginx import is_served_by_nginx
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.pods_with_labels import with_labels
-from quorate.diagnose.secret_makers import maker_of, maker_of_another
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.network.calls import is_headless, ready_behind
+from quorate.diagnose.network.complaints import complaining_callers
+from quorate.diagnose.network.names import fitting_service
+from quorate.diagnose.network.ports import ANNOTATIONS as NGINX
+from quorate.diagnose.network.ports import is_served_by_nginx
+from quorate.diagnose.pods.configuration import maker_of, maker_of_another
+from quorate.diagnose.related import with_labels
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex

@@ -3,14 +3,14 @@
 import re
 from typing import Any
 
+from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
-from quorate.diagnose.controllers import MANAGER, leader_of
-from quorate.diagnose.crashes import crashes
-from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns, outcome
-from quorate.diagnose.helper_containers import why_it_never_ends
+from quorate.diagnose.cluster.controllers import MANAGER, leader_of
+from quorate.diagnose.cluster.cron_runs import MAX_MISSED, CronRuns, outcome
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.steps import run_now
+from quorate.diagnose.pods.containers import why_it_never_ends
+from quorate.diagnose.pods.crashes import crashes
 from quorate.kube import Obj, cron
 from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND, Duration
 from quorate.kube.lazy_regex import lazy_regex

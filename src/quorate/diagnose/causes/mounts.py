@@ -7,15 +7,16 @@ from posixpath import dirname
 from quorate.checks.mistakes import EXPANDABLE
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, ROLLOUT_STALLS, cause
-from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
-from quorate.diagnose.hidden_files import mount_at, source_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.logged_problems import LoggedProblem, advice_of, logged, sentence_of, state_of_pods, title_of
-from quorate.diagnose.logged_problems import assess as logged_problems_assess
-from quorate.diagnose.logged_problems import log_command as logged_problems_log_command
-from quorate.diagnose.missing_daemons import missing_driver
-from quorate.diagnose.mounts import (
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.logs.problems import LoggedProblem, advice_of, logged, sentence_of, state_of_pods, title_of
+from quorate.diagnose.logs.problems import assess as logged_problems_assess
+from quorate.diagnose.logs.problems import log_command as logged_problems_log_command
+from quorate.diagnose.nodes.daemons import missing_driver
+from quorate.diagnose.pods.crashes import Crash, assess, largest_crash, log_command
+from quorate.diagnose.pods.files import mount_at, source_of
+from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
+from quorate.diagnose.storage import (
     DENIED,
     MISSING_OBJECT,
     TIMED_OUT,
@@ -23,8 +24,6 @@ from quorate.diagnose.mounts import (
     start_driver,
     unregistered_driver,
 )
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.template_changes import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage, storage_class_name

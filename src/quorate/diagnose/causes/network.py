@@ -2,22 +2,18 @@
 
 import re
 
+from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.connections.blocked import Blocked, assess, blocked_connections
-from quorate.diagnose.connections.calls import service_of_host
-from quorate.diagnose.connections.listening import is_headless, ready_behind, servers_of
-from quorate.diagnose.connections.policies import peer_of
-from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.logged_problems import assess as logged_problems_assess
-from quorate.diagnose.logged_problems import logged, state_of_pods
-from quorate.diagnose.missing_daemons import missing_plugin
-from quorate.diagnose.policy_slips import slip_of
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.steps import list_variables
+from quorate.diagnose.logs.messages import last_error, meaning_of
+from quorate.diagnose.logs.problems import assess as logged_problems_assess
+from quorate.diagnose.logs.problems import logged, state_of_pods
+from quorate.diagnose.network.calls import is_headless, ready_behind, servers_of, service_of_host
+from quorate.diagnose.network.policies import Blocked, assess, blocked_connections, peer_of, slip_of
+from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.nodes.daemons import missing_plugin
+from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR

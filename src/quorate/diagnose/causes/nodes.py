@@ -2,18 +2,26 @@
 
 import re
 
-from quorate.diagnose.capacity import could_hold, format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.consumption import Consumer, largest_consumer
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.images import assess, failing_pulls, pull_error
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.logged_problems import LoggedProblem, logged, state_of_pods
-from quorate.diagnose.logged_problems import assess as logged_problems_assess
-from quorate.diagnose.missing_daemons import missing_plugin
-from quorate.diagnose.node_clocks import ClockError, clock_error
-from quorate.diagnose.node_states import certificate_end, is_same_machine, reported_since, successor
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.logs.problems import LoggedProblem, logged, state_of_pods
+from quorate.diagnose.logs.problems import assess as logged_problems_assess
+from quorate.diagnose.nodes.daemons import missing_plugin
+from quorate.diagnose.nodes.states import (
+    ClockError,
+    Consumer,
+    certificate_end,
+    clock_error,
+    could_hold,
+    format_quantity,
+    is_same_machine,
+    largest_consumer,
+    reported_since,
+    successor,
+)
+from quorate.diagnose.pods.images import assess, failing_pulls, pull_error
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant

@@ -7,21 +7,15 @@ from typing import Any
 from quorate.checks.finalizers import keeper_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.chaos_objects import IN_PODS, ONCE
-from quorate.diagnose.concerned import concerned_objects
-from quorate.diagnose.connections.calls import calls_of, service_of_host
-from quorate.diagnose.connections.listening import pods_behind
-from quorate.diagnose.custom_references import wrong_reference
-from quorate.diagnose.experiment import Experiment
-from quorate.diagnose.experiments import experiments_of
+from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
+from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
+from quorate.diagnose.cluster.rbac import grant_advice, refused_access
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.logged_problems import logged_problems
-from quorate.diagnose.monitor_selection import without_targets
-from quorate.diagnose.operator_logs import OperatorError, operator_error
-from quorate.diagnose.rbac import grant_advice, refused_access
-from quorate.diagnose.references import references
+from quorate.diagnose.logs.messages import OperatorError, meaning_of, operator_error
+from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.network.calls import calls_of, pods_behind, service_of_host
+from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj

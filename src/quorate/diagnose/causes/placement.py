@@ -7,30 +7,28 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.placement import (
+from quorate.diagnose.nodes.scheduling import (
+    AFTER_VOLUMES,
+    SchedulingFailure,
+    UnschedulablePods,
     affinity_terms,
     affinity_text,
+    allowed_nodes,
     anti_terms,
+    assess,
     domains,
+    find_unschedulable,
     lost_node,
+    node_names,
     selector_text,
+    taint_text,
     term_for_own_pods,
+    untolerated_taints,
     volume_affinity_text,
     volume_nodes,
     volumes_of,
 )
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.scheduler_messages import SchedulingFailure
-from quorate.diagnose.scheduling import (
-    AFTER_VOLUMES,
-    UnschedulablePods,
-    allowed_nodes,
-    assess,
-    find_unschedulable,
-    node_names,
-    taint_text,
-    untolerated_taints,
-)
+from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
@@ -88,7 +86,7 @@ def anti_affinity(case: Case) -> Hypothesis | None:
     term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.template.get("spec") or {}}))
     key = str((term or {}).get("topologyKey") or "")
     domain_values = domains(case, key) if key else set()
-    from quorate.diagnose.node_fit import meant_nodes  # With the scheduler, which few diagnoses need.
+    from quorate.diagnose.nodes.scheduling import meant_nodes  # With the scheduler, which few diagnoses need.
 
     meant = {(f.node["metadata"].get("labels") or {}).get(key) for f in meant_nodes(case.evidence, pod.pod)}
     domain_values &= meant or domain_values

@@ -5,25 +5,28 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from quorate.diagnose.called_server import troubled_clients
+from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.calls import Call, callers_of, calls_of
-from quorate.diagnose.connections.complaints import complaint_about, logs_were_read, passed_on
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.hints import hint_about
-from quorate.diagnose.connections.host_network import pod_at
-from quorate.diagnose.connections.listening import (
-    ASIDE,
+from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity
+from quorate.diagnose.logs.servers import troubled_clients
+from quorate.diagnose.network.calls import (
+    SIDE_PORTS,
+    Call,
     ContainerPort,
+    callers_of,
+    calls_of,
     declared_ports,
     is_headless,
+    pod_at,
     ready_behind,
     servers_of,
     signs_of,
     specs_behind,
 )
-from quorate.diagnose.connections.ports import (
+from quorate.diagnose.network.complaints import complaint_about, hint_about, logs_were_read, passed_on
+from quorate.diagnose.network.ports import (
     ServicePort,
     add_complaints,
     ask_port,
@@ -32,23 +35,22 @@ from quorate.diagnose.connections.ports import (
     ports_of,
     set_port,
 )
-from quorate.diagnose.connections.settings import pod_spec, settings_of
-from quorate.diagnose.crashes import restarted_by_probe
-from quorate.diagnose.fixing.revisions import undo_patch
-from quorate.diagnose.helper_containers import is_proxy, only_watches
-from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity
-from quorate.diagnose.probing import LISTENS, NOT_LISTENING, OF_SERVER, own_ports, probe_of, setting_of_port
-from quorate.diagnose.programs import (
+from quorate.diagnose.network.settings import pod_spec, settings_of
+from quorate.diagnose.pods.containers import (
     LOOPBACK,
     ProgramMismatch,
     change_of,
     image_by_name,
     is_idle,
+    is_proxy,
+    only_watches,
     program_mismatches,
     program_of_another,
     repository_of,
 )
-from quorate.diagnose.steps import list_variables
+from quorate.diagnose.pods.crashes import restarted_by_probe
+from quorate.diagnose.pods.probes import LISTENS, NOT_LISTENING, OF_SERVER, own_ports, probe_of, setting_of_port
+from quorate.diagnose.rollouts import undo_patch
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube import Obj
@@ -528,9 +530,9 @@ def _sidecar_port_wrong_assess(case: Case, pod: PodState, sidecar: Obj, port: in
 def _ports(case: Case, pod: PodState, container: Obj) -> list[int]:
     """Return the ports on which a container serves: by its log or, if that does not say so, as it declares."""
     lines = [w.text for w in log_of(case.evidence, pod.pod, container["name"])]
-    own = (w for w in lines if not (ASIDE.search(w) or OF_SERVER.search(w)))
+    own = (w for w in lines if not (SIDE_PORTS.search(w) or OF_SERVER.search(w)))
     logged = list(dict.fromkeys(int(m[1]) for w in own for m in LISTENS.finditer(w)))
-    declared = [p for p in container.get("ports") or () if not ASIDE.search(str(p.get("name") or ""))]
+    declared = [p for p in container.get("ports") or () if not SIDE_PORTS.search(str(p.get("name") or ""))]
     return logged or [int(p["containerPort"]) for p in declared]
 
 
@@ -625,7 +627,9 @@ def target_port_unserved(case: Case) -> Hypothesis | None:
     ports, declared = forwarding(case)
     for port in ports:
         if isinstance(port.target, int) and not any(p.number == port.target for p in declared):
-            finding = _target_port_unserved_assess(case, port, ports, [p for p in declared if not ASIDE.search(p.name)])
+            finding = _target_port_unserved_assess(
+                case, port, ports, [p for p in declared if not SIDE_PORTS.search(p.name)]
+            )
             if finding is not None:
                 return finding
     return next((f for p in ports if (f := _to_metrics(case, p, declared)) is not None), None)
@@ -636,7 +640,7 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
     target = next(
         (p for p in declared if p.number == port.target and TARGET_PORT_UNSERVED_METRICS.search(p.name)), None
     )
-    main = [p for p in declared if p.name and not ASIDE.search(p.name)]
+    main = [p for p in declared if p.name and not SIDE_PORTS.search(p.name)]
     if (
         target is None
         or not main

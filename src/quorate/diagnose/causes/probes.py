@@ -5,15 +5,23 @@ from dataclasses import replace
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
-from quorate.diagnose.group_probes import group_probe
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.probe_output import meaning_of_output, refused_login
-from quorate.diagnose.probing import TOO_SLOW, Probe, concerns, find_flaw, probe_of, repair_command, repair_summary
-from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
-from quorate.diagnose.start_work import unfinished_work
-from quorate.diagnose.unready_servers import waiting
+from quorate.diagnose.logs.messages import meaning_of, unfinished_work
+from quorate.diagnose.logs.servers import waiting
+from quorate.diagnose.pods.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
+from quorate.diagnose.pods.probes import (
+    TOO_SLOW,
+    Probe,
+    concerns,
+    find_flaw,
+    group_probe,
+    meaning_of_output,
+    probe_of,
+    refused_login,
+    repair_command,
+    repair_summary,
+)
+from quorate.diagnose.rollouts import advice_with_rollback, caused_by_update
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition

@@ -4,15 +4,20 @@ import re
 from collections import Counter
 
 from quorate.checks.mistakes import is_made_by_hand, mark_as_default
-from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.claim_class import LIST_CLASSES, change_class
-from quorate.diagnose.claims import (
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.messages import last_error, meaning_of
+from quorate.diagnose.nodes.scheduling import assess as scheduling_assess
+from quorate.diagnose.nodes.scheduling import find_unschedulable
+from quorate.diagnose.nodes.states import format_quantity
+from quorate.diagnose.storage import (
     CLASSES,
+    LIST_CLASSES,
     NO_PROVISIONER,
     PendingClaim,
     assess,
+    change_class,
     concerned_objects,
     has_class_name,
     list_names,
@@ -20,11 +25,6 @@ from quorate.diagnose.claims import (
     repeated_provisioning,
     waits_for_node,
 )
-from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.scheduling import assess as scheduling_assess
-from quorate.diagnose.scheduling import find_unschedulable
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND

@@ -3,17 +3,23 @@
 import re
 from collections.abc import Iterator
 
-from quorate.diagnose.admission_failures import StatusError, assess, find_creation_failure, missing_pods, retried_soon
+from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.calls import calls_of
-from quorate.diagnose.connections.listening import declared_ports
-from quorate.diagnose.connections.missing import LIMITS, full_quota, is_unserved, unserved_workload
-from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.cluster.admission import (
+    StatusError,
+    assess,
+    claim_limit_violations,
+    find_creation_failure,
+    full_count,
+    limit_violations,
+    missing_pods,
+    retried_soon,
+)
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.limit_range import claim_limit_violations, limit_violations
-from quorate.diagnose.steps import as_settings
+from quorate.diagnose.network.calls import calls_of, declared_ports
+from quorate.diagnose.network.names import LIMITS, full_quota, is_unserved, unserved_workload
+from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class

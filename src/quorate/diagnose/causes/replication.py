@@ -4,19 +4,20 @@ import re
 from collections.abc import Iterator
 
 from quorate.checks.mistakes import PARALLEL, PUBLISH
-from quorate.diagnose.called_server import called_server, possible_servers
+from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.addresses import words_of
-from quorate.diagnose.connections.calls import Call, calls_of, service_named
-from quorate.diagnose.connections.complaints import Complaint, complaints_of
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.hints import repeated_error
-from quorate.diagnose.connections.listening import ready_behind, servers_of
-from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.controllers import MANAGER, OBSERVE_LIMIT, last_controller_event, leader_of, peers, unobserved_for
+from quorate.diagnose.cluster.controllers import (
+    MANAGER,
+    OBSERVE_LIMIT,
+    last_controller_event,
+    leader_of,
+    peers,
+    unobserved_for,
+)
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.problems import (
+    OF_MEMBERS,
     LoggedProblem,
     advice_of,
     assess,
@@ -27,9 +28,12 @@ from quorate.diagnose.logged_problems import (
     logged_problems,
     state_of_pods,
 )
-from quorate.diagnose.side_issues import OF_MEMBERS
+from quorate.diagnose.logs.servers import called_server, possible_servers
+from quorate.diagnose.network.calls import Call, calls_of, ready_behind, servers_of, service_named
+from quorate.diagnose.network.complaints import Complaint, complaints_of, repeated_error
+from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.target import workloads
-from quorate.diagnose.troubled import alert_about
+from quorate.diagnose.telemetry import alert_about
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex

@@ -5,22 +5,22 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
-from quorate.diagnose.capacity import format_quantity
+from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.calls import callers_of
-from quorate.diagnose.connections.complaints import complaint_about
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.crashes import assess, largest_crash, log_command
+from quorate.diagnose.cluster.admission import has_default_limit
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.limit_range import has_default_limit
-from quorate.diagnose.logged_problems import LoggedProblem, explained, logged, state_of_pods
-from quorate.diagnose.logged_problems import assess as logged_problems_assess
-from quorate.diagnose.logged_problems import log_command as logged_problems_log_command
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.runtime_memory import SHARE, leaves_too_little, runtime_limit
-from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers
+from quorate.diagnose.logs.problems import LoggedProblem, explained, logged, state_of_pods
+from quorate.diagnose.logs.problems import assess as logged_problems_assess
+from quorate.diagnose.logs.problems import log_command as logged_problems_log_command
+from quorate.diagnose.network.calls import callers_of
+from quorate.diagnose.network.complaints import complaint_about
+from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.nodes.states import format_quantity
+from quorate.diagnose.pods.containers import SHARE, leaves_too_little, runtime_limit
+from quorate.diagnose.pods.crashes import assess, largest_crash, log_command
+from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex

@@ -1,14 +1,13 @@
 """Causes for which a rollout does not finish."""
 
 from quorate.checks.mistakes import NO_PARTITION, next_to_replace
+from quorate.diagnose.advice.source import change_above, field_above
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, cause
-from quorate.diagnose.churn import find_churn
-from quorate.diagnose.fixing.revisions import last_healthy
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.owner_settings import change_above, field_above
-from quorate.diagnose.pace import last_progress, time_per_pod
-from quorate.diagnose.rollback import advice_with_rollback
+from quorate.diagnose.pods.crashes import find_churn
+from quorate.diagnose.rollouts import advice_with_rollback, last_healthy
+from quorate.diagnose.timeline import last_progress, time_per_pod
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import condition

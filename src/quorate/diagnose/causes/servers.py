@@ -6,19 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from quorate.diagnose.called_server import possible_servers, runs, server_of
+from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.calls import Call, all_callers_of, calls_of, is_awaited, is_outside
-from quorate.diagnose.connections.complaints import complaint_about
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.hints import hint_about
-from quorate.diagnose.connections.host_network import pod_serving, servers_called, uses_host_network
-from quorate.diagnose.connections.listening import ready_behind, servers_of
-from quorate.diagnose.connections.settings import Setting, pod_spec, settings_of
-from quorate.diagnose.fixing.revisions import newest, undo_patch
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.problems import (
     MANY,
     STILL,
     LoggedProblem,
@@ -30,11 +23,24 @@ from quorate.diagnose.logged_problems import (
     logged_problems,
     title_of,
 )
-from quorate.diagnose.steps import expansion
-from quorate.diagnose.stopped_consumers import stopped_consumer
+from quorate.diagnose.logs.servers import possible_servers, runs, server_of, stopped_consumer
+from quorate.diagnose.network.calls import (
+    Call,
+    all_callers_of,
+    calls_of,
+    is_awaited,
+    is_outside,
+    pod_serving,
+    ready_behind,
+    servers_called,
+    servers_of,
+    uses_host_network,
+)
+from quorate.diagnose.network.complaints import complaint_about, hint_about
+from quorate.diagnose.network.settings import Setting, pod_spec, settings_of
+from quorate.diagnose.pods.containers import volatile_place
+from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch
 from quorate.diagnose.target import workloads
-from quorate.diagnose.template_changes import TemplateChange, latest_changes
-from quorate.diagnose.volatile_data import volatile_place
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name

@@ -2,21 +2,27 @@
 
 from collections.abc import Mapping
 
-from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
-from quorate.diagnose.concerned import backend_names, selected_workloads
-from quorate.diagnose.connections.calls import callers_of, calls_of, is_awaited
-from quorate.diagnose.connections.complaints import complaining_callers, complaint_about
-from quorate.diagnose.connections.listening import declared_ports, is_headless, pods_behind, servers_of
-from quorate.diagnose.connections.missing import is_unserved
-from quorate.diagnose.connections.ports import add_complaints, ports_of
-from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.pods_with_labels import labels_of_pods
+from quorate.diagnose.logs.servers import label_of
+from quorate.diagnose.network.calls import (
+    callers_of,
+    calls_of,
+    declared_ports,
+    is_awaited,
+    is_headless,
+    pods_behind,
+    servers_of,
+)
+from quorate.diagnose.network.complaints import complaining_callers, complaint_about
+from quorate.diagnose.network.names import is_unserved
+from quorate.diagnose.network.ports import add_complaints, ports_of
+from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.related import backend_names, labels_of_pods, selected_workloads
 from quorate.diagnose.target import workloads
-from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers, troubled_server
+from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers, troubled_server
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex

@@ -1,11 +1,12 @@
 """Causes for which a pod does not finish starting."""
 
-from quorate.diagnose.awaited_jobs import awaited_job
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.addresses import addresses_in
-from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.crashes import (
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.messages import unfinished_work
+from quorate.diagnose.network.settings import addresses_in, settings_of
+from quorate.diagnose.pods.containers import why_it_never_ends
+from quorate.diagnose.pods.crashes import (
     ERROR_LINE,
     assess,
     describe_exit,
@@ -14,13 +15,10 @@ from quorate.diagnose.crashes import (
     log_command,
     run_before_kill,
 )
-from quorate.diagnose.helper_containers import why_it_never_ends
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.probe_output import refused_login
-from quorate.diagnose.probing import Probe, find_flaw, probe_of
-from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.start_work import unfinished_work
-from quorate.diagnose.troubled import signs_about
+from quorate.diagnose.pods.probes import Probe, find_flaw, probe_of, refused_login
+from quorate.diagnose.pods.states import awaited_job
+from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.telemetry import signs_about
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.lazy_regex import lazy_regex

@@ -4,15 +4,12 @@ import re
 from collections.abc import Iterator
 
 from quorate.checks.mistakes import RECREATE
-from quorate.diagnose.called_server import label_of, server_of
+from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.connections.addresses import words_of
-from quorate.diagnose.connections.correction import correct_setting
-from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.crashes import restarted_by_probe
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logged_problems import (
+from quorate.diagnose.logs.messages import own_frame
+from quorate.diagnose.logs.problems import (
     LoggedProblem,
     advice_of,
     assess,
@@ -21,10 +18,12 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.placement import volumes_of
-from quorate.diagnose.stack_frames import own_frame
-from quorate.diagnose.standbys import waits_to_lead
-from quorate.diagnose.template_changes import latest_changes
+from quorate.diagnose.logs.servers import label_of, server_of
+from quorate.diagnose.network.settings import Setting, settings_of, words_of
+from quorate.diagnose.nodes.scheduling import volumes_of
+from quorate.diagnose.pods.crashes import restarted_by_probe
+from quorate.diagnose.pods.states import waits_to_lead
+from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE

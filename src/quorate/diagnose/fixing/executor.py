@@ -1,28 +1,113 @@
-"""Execute a fix. Each step first checks that its object has not changed since the diagnosis and that the step is still safe.
-
-preview   what each step would change, by a server-side dry run
-execute   the steps in order, up to the first that fails
-"""
+"""Preview and execute a plan. Each step first checks that its object has not changed, and that it passes the gate."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Literal
+from difflib import unified_diff
+from typing import Literal, assert_never
 
-from quorate.diagnose.fixing.diff import diff
-from quorate.diagnose.fixing.drift import find_drift
-from quorate.diagnose.fixing.forbidden import forbidden_reason
-from quorate.diagnose.fixing.steps import Plan, PlanStep
-from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
-from quorate.kube import Obj
+from quorate.diagnose.fixing.plan import Plan, PlanStep, forbidden_reason
+from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.pod import is_ready
+from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
+
+# Show changes as a unified diff of YAML, without the fields that the API server manages.
+
+SERVER_FIELDS = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp", "selfLink")
+
+
+def diff(old: Obj | None, new: Obj | None) -> str:
+    """Return the diff; "" without changes. A deleted object takes one line."""
+    if old is None and new is None:
+        return ""
+    obj = new or old or {}
+    label = f"{obj.get('kind')}/{obj['metadata']['name']}"
+    if new is None:
+        uid = (old or {}).get("metadata", {}).get("uid")
+        return f"- {label} (uid {uid})\n"
+    lines = unified_diff(_lines(old), _lines(new), f"{label} now", f"{label} then", n=2, lineterm="")
+    return "\n".join(lines) + ("\n" if old != new else "")
+
+
+def _lines(obj: Obj | None) -> list[str]:
+    if obj is None:
+        return []
+    meta = {k: v for k, v in obj["metadata"].items() if k not in SERVER_FIELDS}
+    annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if "last-applied-configuration" not in k}
+    if annotations:
+        meta["annotations"] = annotations
+    else:
+        meta.pop("annotations", None)
+    shown = {**{k: v for k, v in obj.items() if k not in ("metadata", "status")}, "metadata": meta}
+    return go_yaml.dump(shown, sort_keys=True, width=1000).splitlines()
+
+
+# Detect changes of an object since its diagnosis. A fix must not act on another state than the diagnosed one.
+
+CONTROLLER_FIELDS = {"Node": ("taints", "podCIDR", "podCIDRs", "providerID"), "PersistentVolumeClaim": ("volumeName",)}
+"""Fields of a spec that controllers set."""
+
+
+def find_drift(old: Obj, new: Obj | None) -> str | None:
+    """Describe how the object has changed since the diagnosis; None if it has not. Status, labels and annotations are ignored."""
+    label = f"{old['kind']}/{old['metadata']['name']}"
+    if new is None:
+        return f"{label} is gone since it was diagnosed"
+    meta, old_meta = new["metadata"], old["metadata"]
+    if meta.get("uid") != old_meta.get("uid"):
+        return f"{label} is another object than the one that was diagnosed: it was deleted and re-created"
+    if meta.get("deletionTimestamp") and not old_meta.get("deletionTimestamp"):
+        return f"{label} is being deleted since it was diagnosed"
+    if (meta.get("ownerReferences") or []) != (old_meta.get("ownerReferences") or []):
+        return f"{label} has other owners than when it was diagnosed"
+    ignored = CONTROLLER_FIELDS.get(old["kind"], ())
+    old_spec, new_spec = ({k: v for k, v in (o.get("spec") or {}).items() if k not in ignored} for o in (old, new))
+    if old_spec != new_spec:
+        parts = ", ".join(sorted(k for k in old_spec.keys() | new_spec.keys() if old_spec.get(k) != new_spec.get(k)))
+        return f"{label} has changed since it was diagnosed (spec: {parts}): run the command again"
+    return None
+
+
+# The conditions that a fix can wait for.
+
+
+def is_met(wait: Wait, obj: Obj | None) -> bool:
+    """Whether the condition is met. `now` is the present object, or None."""
+    match wait.until:
+        case "gone":
+            return obj is None or obj["metadata"].get("uid") != wait.uid
+        case "observed":
+            if obj is None:
+                return False
+            observed = (obj.get("status") or {}).get("observedGeneration") or 0
+            return int(observed) >= int(obj["metadata"].get("generation") or 0)
+        case "replaced":
+            if obj is None or obj["metadata"].get("uid") == wait.uid:
+                return False
+            return is_ready(obj) and not is_terminating(obj)
+        case "ready" | "rolled-out":
+            raise NotImplementedError(f"no remedy waits until a workload is {wait.until}")
+        case _:
+            assert_never(wait.until)
+
+
+CONDITION_TEXTS = {
+    "gone": "to be gone",
+    "observed": "to be observed by its controller",
+    "replaced": "to be back and ready",
+}
+
+
+# Execute a fix. Each step first checks that its object has not changed since the diagnosis and that the step is still safe.
+#
+# preview   what each step would change, by a server-side dry run
+# execute   the steps in order, up to the first that fails
 
 State = Literal["would", "done", "failed", "left"]
 """would: the dry run succeeded. failed: the step failed and ended the fix. left: not executed, because an earlier step failed."""

@@ -8,7 +8,9 @@ from typing import Any
 
 from quorate.checks.mistakes import PUBLISH
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.fixing.revisions import (
+from quorate.diagnose.fixing.plan import MissingValueError, Plan, PlanStep, RemedyError
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
     choose_revision,
     come_back_unchanged,
@@ -17,8 +19,6 @@ from quorate.diagnose.fixing.revisions import (
     revert,
     suggest_rollback,
 )
-from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
-from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import requested_storage, storage_class_name

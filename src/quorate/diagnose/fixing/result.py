@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from quorate.diagnose.fixing.executor import StepResult
-from quorate.diagnose.fixing.steps import Plan
+from quorate.diagnose.fixing.plan import Plan
 from quorate.model.fix import Action, Create, Evict, Patch, Wait
 
 Data = dict[str, Any]

@@ -2,18 +2,23 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
+from functools import partial
 
+from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.executor import StepResult, execute, preview
+from quorate.diagnose.fixing.plan import Plan, RemedyError
 from quorate.diagnose.fixing.planning import plan_fix, select
 from quorate.diagnose.fixing.result import FixResult
-from quorate.diagnose.fixing.steps import Plan, RemedyError
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
 from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.sources.cluster.connection import RequestError
-from quorate.sources.cluster.writer import ClusterWriter
+from quorate.simulator.world import World
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.writer import ClusterWriter, live_writer
+from quorate.sources.simulated import WorldTransport
 
 Agree = Callable[[FixResult], bool]
 """Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""
@@ -168,3 +173,25 @@ def _wait_until_healthy(
         elif found and target.writer.now - since >= SETTLING_TIME:
             return last
         target.writer.wait(DIAGNOSE_INTERVAL)
+
+
+# The clusters that a fix can work on: a live one, and a simulated world in this process.
+
+
+def live_target(cluster: ClusterClient) -> FixTarget:
+    """Diagnose and change this cluster, whatever happens to the kubeconfig meanwhile."""
+
+    def diagnose(request: DiagnosisRequest) -> DiagnosisResult:
+        try:
+            return diagnose_cluster(cluster, request)
+        except ClusterError as error:
+            raise RequestError(str(error)) from None
+
+    return FixTarget(diagnose, live_writer(cluster))
+
+
+def world_target(world: World) -> FixTarget:
+    return FixTarget(partial(diagnose_world, world), ClusterWriter(WorldTransport(world)))
+
+
+__all__ = ["FixRequest", "FixTarget", "fix", "fix_each", "live_target", "world_target"]

@@ -1,0 +1,206 @@
+"""Advice that can be followed: each step names what exists, and together they end the trouble."""
+
+import json
+import re
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import lru_cache
+
+from quorate.diagnose.advice.steps import changed_container, corrects_template, logs_first
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.rollouts import blocking_pods
+from quorate.kube.clock import SECOND
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import grace_period
+from quorate.model.command import Command, has_placeholder, placeholder
+from quorate.model.evidence import Evidence
+from quorate.model.fix import ALL_CONTAINERS, Delete, Fix, Manual, ObjectRef, Patch, Step, changes_template, is_restart
+from quorate.model.unseen import UNNAMED, is_unnamed, without_unseen
+
+# Names for the placeholders of commands, from the commands and messages in a text that somebody pasted.
+
+_HELM = lazy_regex(
+    r"\bhelm3?(?P<before>(?: +-\S+(?:[ =][^\s-]\S*)?)*?) +(?:upgrade|install|uninstall|delete|rollback|history|status|get \w+)\b(?P<rest>[^\n|;&`]*)"
+)
+_SWITCHES = (
+    "-i",
+    "--install",
+    "--wait",
+    "--atomic",
+    "--debug",
+    "--dry-run",
+    "--force",
+    "--create-namespace",
+    "--devel",
+)
+"""Options of Helm without a value."""
+_NAME = lazy_regex(r"[a-z0-9][a-z0-9.-]*")
+_RELEASE = lazy_regex(
+    r"meta\.helm\.sh/release-name\W+(?:must (?:be set to|equal) \W*)?([a-z0-9][a-z0-9.-]*)|\brelease:? \"?([a-z0-9][a-z0-9.-]*)\"? (?:failed|in namespace)"
+)
+_NAMESPACE = lazy_regex(
+    r"(?:\s-n(?!ame\b)[ =]?|--namespace[ =]|\bnamespace:? \"|^\s*namespace: +)([a-z0-9][a-z0-9-]*)", re.I | re.M
+)
+
+
+@lru_cache(maxsize=8)
+def told_names(text: str) -> dict[str, str]:
+    """Return the "release" and the "namespace" that a text names; "" unless it names exactly one."""
+    releases = [name for found in _HELM.finditer(text) if (name := _first_argument(found["rest"].split()))]
+    releases = releases or [first or second for first, second in _RELEASE.findall(text)]
+    return {"release": _only(releases), "namespace": _only(_NAMESPACE.findall(text))}
+
+
+def _first_argument(words: list[str]) -> str:
+    """Return the first word that is neither an option nor its value, if it is a name."""
+    is_value = False
+    for word in words:
+        if is_value:
+            is_value = False
+        elif word.startswith("-"):
+            # "-nshop" has its value with it.
+            is_value = "=" not in word and word not in _SWITCHES and (word.startswith("--") or len(word) == len("-n"))
+        else:
+            return word if _NAME.fullmatch(word) else ""
+    return ""
+
+
+def _only(names: Iterable[str]) -> str:
+    found = set(names)
+    return found.pop() if len(found) == 1 else ""
+
+
+def followable(case: Case, advice: Fix) -> Fix:
+    """Return the advice without steps for what is gone, and with those that a correction of the template needs after it."""
+    named = (_named(step, case.evidence.text) for step in advice.steps)
+    advice = replace(advice, steps=tuple(filter(None, (_existing(case.evidence, step) for step in named))))
+    return for_pod(case, for_job(case, _with_deletion(case, advice)))
+
+
+def _named(step: Step, text: str) -> Step:
+    """Return the step with the names that a pasted text tells, and with placeholders for those that were not seen."""
+    match step:
+        case Command():
+            return without_unseen(step).filled(told_names(text))
+        case Manual(Command() as command):
+            return replace(step, command=without_unseen(command).filled(told_names(text)))
+        case Patch() if UNNAMED in repr(step.body):
+            body = json.loads(json.dumps(step.body, ensure_ascii=False).replace(UNNAMED, ALL_CONTAINERS))
+            return _named(replace(step, body=body), text)
+        case Patch(ref) | Delete(ref) if is_unnamed(ref.name):
+            namespace = ref.namespace and (told_names(text)["namespace"] or placeholder("namespace"))
+            return replace(step, ref=replace(ref, name=placeholder(ref.kind.lower()), namespace=namespace))
+        case _:
+            return step
+
+
+_OF_TEMPLATE = lazy_regex(
+    r"^(?:Correct|Set|Give|Let|Add|Raise|Lower|Leave|Remove|Request)\b[^.]*?"
+    r"\b(?:[pP]robe|template|securityContext|command|container|image|nodeSelector|affinity|toleration|mountPath)"
+    r"|^(?!Wait).*\b(?:[rR]equest less|raise timeoutSeconds|[gG]ive (?:the )?container|runAsUser|take a version)"
+)
+"""Advice to change the pod template, in words. A pod for whose work one has to wait must stay."""
+
+
+def _with_deletion(case: Case, advice: Fix) -> Fix:
+    """Add the deletion of the pods that block a corrected template. Without a step for that it is only said: too early it is in vain."""
+    is_corrected = any(corrects_template(case, step) for step in advice.steps)
+    if not is_corrected and not _OF_TEMPLATE.match(advice.title):
+        return advice
+    blocking, title = blocking_pods(case), advice.title
+    if is_corrected:
+        if blocking and "delete the blocking pod" not in title:
+            title += f". Then delete what never became ready: {case.label} does not replace it by itself"
+        deletions = (Delete(ObjectRef.of(pod.pod)) for pod in blocking)
+        return replace(advice, title=title, steps=logs_first((*advice.steps, *deletions)))
+    stuck = [pod for pod in blocking if not pod.was_ready]
+    if stuck and "delete" not in title.lower() and not advice.actions:
+        title += f". After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready"
+    return replace(advice, title=title)
+
+
+_NODE = lazy_regex(r"(?:^node/|spec\.nodeName=|/nodes/)([\w.-]+)")
+
+
+def _existing(evidence: Evidence, step: Step) -> Step | None:
+    """Return the step, without `--previous` if there is no previous log; None if what it is about is gone or has no log."""
+    node = step.ref.name if isinstance(step, Patch | Delete) and step.ref.kind == "Node" else ""
+    if isinstance(step, Command):
+        node = step.option("node") or next((found[1] for w in step.words if (found := _NODE.search(w))), "")
+    if node and not has_placeholder(node) and evidence.was_read("nodes") and evidence.get("nodes", "", node) is None:
+        return None
+    return _existing_log(evidence, step) if isinstance(step, Command) and step.starts_with("kubectl", "logs") else step
+
+
+def _existing_log(evidence: Evidence, command: Command) -> Command | None:
+    name, namespace = command.words[2], command.option("-n")
+    if not namespace or "/" in name or name.startswith("-"):
+        return command
+    pod = evidence.get("pods", namespace, name)
+    if pod is None:
+        return None if evidence.was_read("pods", namespace) else command
+    status = pod.get("status") or {}
+    for found in (*(status.get("containerStatuses") or ()), *(status.get("initContainerStatuses") or ())):
+        is_first_run = not found.get("restartCount") and not found.get("lastState")
+        if "--previous" in command.words and found.get("name") == command.option("-c") and is_first_run:
+            ran = (found.get("state") or {}).keys() & {"running", "terminated"}
+            return Command(tuple(word for word in command.words if word != "--previous")) if ran else None
+    return command
+
+
+def for_job(case: Case, advice: Fix) -> Fix:
+    """Return the advice with steps that a Job accepts. Its template is immutable: its CronJob is changed, or it is created again."""
+    if case.kind != "Job":
+        return advice
+    owner = controller_of(case.obj) or {}
+    cron_job = case.ref_to("CronJob", owner["name"]) if owner.get("kind") == "CronJob" else None
+    steps = [_accepted(s, cron_job) if _is_own_template(case, s) and isinstance(s, Patch) else s for s in advice.steps]
+    if steps == [*advice.steps]:
+        return advice
+    title, risk = advice.title.replace(f"restart {case.label}", f"run {case.label} again"), advice.risk
+    if cron_job is None:
+        title += ". A Job cannot be changed or restarted: it is created again"
+        risk = (
+            "the old Job is ended, also if it is at work, and its logs go with it; the new one does all the work again"
+        )
+    else:
+        title += f". A Job cannot be changed: the next one that {cron_job.label} makes has the correction"
+        if case.status.get("active") and case.pods_read and not case.in_stage("ready", "unready", "unseen"):
+            # It would go on failing, and under the policy Forbid hold the next runs back.
+            steps.append(Delete(case.ref))
+            risk = "this run is given up, and its logs go with it"
+    return replace(advice, title=title, steps=logs_first(filter(None, steps)), risk=risk)
+
+
+def _is_own_template(case: Case, step: Step) -> bool:
+    return isinstance(step, Patch) and step.ref.kind == case.kind and changes_template(step)
+
+
+def _accepted(patch: Patch, cron_job: ObjectRef | None) -> Patch | None:
+    """Return the change of the template of a Job in a form that is accepted; None if it is needless."""
+    if is_restart(patch):
+        return None if cron_job else Patch(patch.ref, {}, recreate="cascade")
+    if cron_job is None:
+        return replace(patch, recreate="cascade")
+    body = patch.body
+    if patch.type == "json":
+        body = [{k: f"/spec/jobTemplate{v}" if k in ("path", "from") else v for k, v in op.items()} for op in body]
+    return Patch(cron_job, {"spec": {"jobTemplate": body}} if isinstance(body, dict) else body, patch.type)
+
+
+def for_pod(case: Case, advice: Fix) -> Fix:
+    """Return the advice with steps that a pod accepts: but for its images, it has to be created again."""
+    if case.kind != "Pod":
+        return advice
+    is_alone, grace = controller_of(case.obj) is None, grace_period(case.obj) // SECOND or 1
+    steps = tuple(
+        replace(step, recreate="cascade", grace_seconds=grace)
+        if isinstance(step, Patch)
+        and _is_own_template(case, step)
+        and (step.type == "text" or (is_alone and "image" not in changed_container(step)))
+        else step
+        for step in advice.steps
+    )
+    risk = "the pod is deleted and created again: its logs go with it, and what it has in an emptyDir"
+    return advice if steps == advice.steps else replace(advice, steps=steps, risk=risk)

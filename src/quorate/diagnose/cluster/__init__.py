@@ -1,0 +1,1 @@
+"""What acts on workloads from outside: controllers, admission, RBAC, autoscalers, operators and chaos tools."""

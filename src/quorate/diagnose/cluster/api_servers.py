@@ -1,0 +1,62 @@
+"""The servers of the API that run in the cluster: the control plane, and APIServices such as metrics-server."""
+
+from dataclasses import dataclass
+
+from quorate.kube import Obj
+from quorate.kube.clock import Instant
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import condition
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence
+
+# The pods of the control plane that a kubelet runs by itself.
+
+
+def is_static(pod: Obj) -> bool:
+    """Whether a kubelet made the pod from a file: changes by the API have no effect."""
+    annotations = pod["metadata"].get("annotations") or {}
+    return (controller_of(pod) or {}).get("kind") == "Node" or "kubernetes.io/config.mirror" in annotations
+
+
+def control_plane_pods(evidence: Evidence, component: str) -> list[Obj]:
+    """Return the pods of "etcd", "kube-apiserver" ... in kube-system; empty if the cluster hides them."""
+    found = evidence.list("pods", "kube-system")
+    return [p for p in found if p["metadata"]["name"].startswith(f"{component}-") and is_static(p)]
+
+
+# APIServices: API groups that are served by servers in the cluster, such as metrics-server.
+
+API_SERVICES = "apiservices.apiregistration.k8s.io"
+
+
+@dataclass(frozen=True, slots=True)
+class ApiService:
+    """`server` is the namespace and name of its Service; None for groups that the API server serves itself."""
+
+    name: str
+    group: str
+    server: tuple[str, str] | None
+    is_available: bool
+    reason: str
+    message: str
+    since: Instant | None
+
+
+def api_service(obj: Obj) -> ApiService:
+    found = condition(obj, "Available") or {}
+    ref = obj["spec"].get("service") or {}
+    return ApiService(
+        str(obj["metadata"]["name"]),
+        str(obj["spec"].get("group") or ""),
+        (str(ref.get("namespace") or ""), str(ref.get("name") or "")) if ref else None,
+        found.get("status") != "False",
+        str(found.get("reason") or ""),
+        str(found.get("message") or ""),
+        instant(found.get("lastTransitionTime")),
+    )
+
+
+def service_of_group(evidence: Evidence, group: str) -> ApiService | None:
+    """Return an APIService of the group, an unavailable one first; None if none was read."""
+    found = [s for s in map(api_service, evidence.list(API_SERVICES)) if s.group == group]
+    return min(found, key=lambda s: s.is_available, default=None)

@@ -1,0 +1,1 @@
+"""What logs say is wrong, and which server that is about."""

@@ -1,0 +1,488 @@
+"""What the logs of a case's pods say is wrong."""
+
+import re
+from dataclasses import dataclass, replace
+from itertools import takewhile
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.messages import deciding_line
+from quorate.diagnose.network.calls import configured_calls, is_outside
+from quorate.diagnose.network.complaints import logs_were_read
+from quorate.diagnose.pods.crashes import describe_exit, restarted_by_probe
+from quorate.diagnose.pods.files import mount_at
+from quorate.diagnose.pods.probes import fails_by_itself
+from quorate.diagnose.pods.states import server_came_back
+from quorate.kube import Obj
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, describe, logs
+from quorate.model.components import network_down_on
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, Step
+from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, log_of, messages_of
+from quorate.model.pod_state import PodState, failing_containers
+from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.model.wording import plural, verb
+from quorate.software.configuration import image_name
+from quorate.software.log_phrases import GENERAL, Phrase
+from quorate.software.servers import is_named_after, runs_one_of
+
+# Errors in a log that are true, and yet not what is wrong with its pod.
+
+DONE = lazy_regex(
+    r"(?<!not )(?<!not been )\b(done|delivered|processed|completed|succeeded|status=sent)\b(?! with error)|\bgot 2\d\d\b",
+    re.I,
+)
+"""What workers say of a task that went well,"""
+PEER = lazy_regex(r"(?:\[|\w://)([a-z0-9-]+(?:\.[a-z0-9-]+)*\.[a-z]{2,})(?=[\]/:])")
+"""The host that a line is about, as those write it who send to many: "[example.org]", "https://example.org/inbox"."""
+MOSTLY = 2
+"""and so many of these for each line about one that failed mean that they work."""
+OBSERVERS = lazy_regex(r"otel|telemetry|collector|agent|jaeger|zipkin|statsd|alloy", re.I)
+"""Images whose work it is to send traces and statistics."""
+OF_MEMBERS = ("no-leader", "refused", "unresolved")
+"""Kinds that a server which is not ready says of the other members of its group."""
+ABORTED, LAST_WORDS = 134, 3
+"""The exit code of a program that aborts by itself, and how many lines it may write while it ends."""
+
+
+def is_own_trouble(case: Case, pod: PodState, message: LogMessage) -> bool:
+    """Whether a server speaks of itself: it misses the other members, or ends with these words. No client makes it exit."""
+    if pod.stage not in ("unready", "crashing", "failed", "init"):
+        return False
+    if message.kind in OF_MEMBERS:
+        return True
+    code = pod.exit.code if pod.exit is not None and pod.stage != "unready" else 0
+    if not (0 < code < 128 or code in (ABORTED, 255)) or message.lines_after > LAST_WORDS:
+        return False
+    if not message.lines_after:
+        return True
+    later = takewhile(lambda w: w.text != message.text, reversed(log_of(case.evidence, pod.pod, pod.container)))
+    return message.count == 1 and not deciding_line([*later][::-1])
+
+
+def is_beside_the_point(case: Case, pod: PodState, message: LogMessage) -> bool:
+    """Whether a server that a pod does not reach has nothing to do with that it is not ready, or ends."""
+    if message.kind not in PEER_KINDS or pod.stage not in ("unready", "crashing"):
+        return False
+    killed_by = restarted_by_probe(case, pod) if pod.stage == "crashing" else ""
+    if (killed_by or pod.stage == "unready") and fails_by_itself(case, pod, killed_by):
+        return True
+    if (
+        message.kind == "gave-up"
+        or not ASIDE.search(message.text)
+        or OBSERVERS.search(image_name(pod.container_spec()))
+    ):
+        return False
+    # Some programs do end because their tracing cannot be set up: then it is the last that they say.
+    return bool(killed_by) or pod.stage == "unready" or message.lines_after > 0
+
+
+def waits_at_its_start(case: Case, pod: PodState, message: LogMessage) -> bool:
+    """Whether a pod that has just begun does not reach a server yet: what is installed together starts together."""
+    is_starting = pod.stage in ("init", "unready") and pod.exit is None and not pod.restarts and not pod.was_ready
+    return message.kind == "refused" and is_starting and not pod.in_stage_for(case.now, case.startup_limit(pod))
+
+
+def is_one_of_many(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
+    """Whether a ready pod fails at single servers outside of the cluster and gets most of its work done, as who delivers mail or webhooks does."""
+    if pod.stage != "ready" or message.kind not in PEER_KINDS:
+        return False
+    peer = message.named("host") or next((m[1] for m in PEER.finditer(message.text)), "")
+    if not peer or not is_outside(case.evidence, peer, case.namespace):
+        return False
+    done = sum(DONE.search(w.text) is not None for w in log_of(case.evidence, pod.pod, container))
+    return done >= MOSTLY * message.count
+
+
+# What the logs of a case's pods say is wrong: of those that are not ready, or of ready ones that keep complaining.
+
+MAX_PODS = 5
+"""Logs of more pods say the same."""
+LASTING = PEER_KINDS | {
+    "forbidden",
+    "no-privilege",
+    "pool-empty",
+    "missing-data",
+    "migration",
+    "full",
+    "disk-full",
+    "not-permitted",
+    "read-only-files",
+    "too-many-files",
+    "clock",
+    "leak",
+    "locked",
+    "out-of-memory",
+    "left-behind",
+    "copy-failed",
+    "not-set-up",
+    "disk-fails",
+    "too-many-requests",
+    "too-large",
+    "too-slow",
+    "unreadable-record",
+    "key-refused",
+    "cloud-quota",
+    "no-addresses",
+    "missing-object",
+    "not-verified",
+    "other-address",
+    "wrong-key",
+    "no-slots",
+    "no-identity",
+    "unknown-host",
+    "other-release",
+    "signature",
+    "not-applied",
+}
+"""Kinds that a ready application can suffer from for long."""
+OF_CLIENTS = PEER_KINDS | {"no-privilege", "missing-data", "migration"}
+"""Kinds that a server's own log says of its clients."""
+FOR_GOOD = ("deadlock", "gave-up")
+"""Kinds from which a process does not recover: it says so once."""
+MAX_READY_PODS = 2
+SERVER_STATES = frozenset({"full", "left-behind", "archive"})
+"""What a server says of itself when it begins, and perhaps only then: it holds until the log says that it is over."""
+STILL = 12
+"""A problem of a ready pod lasts if no more than so many other messages followed,"""
+SHARE = 0.04
+"""and if at least this part of its messages is about it: each busy server has a few errors."""
+NEARLY_ALL = 0.8
+MANY, MOST = 5, 0.4
+"""What healthy software says now and then, too, counts if it says it so often, and little else."""
+START = 5 * MINUTE
+PROBERS = lazy_regex(r"blackbox|uptime|gatus|cloudprober|smokeping|goldpinger")
+"""Images whose work it is to find servers that do not answer."""
+
+
+@dataclass(frozen=True, slots=True)
+class LoggedProblem:
+    """A message that pods have in common. `decides`: it is the last thing that they say is wrong."""
+
+    pods: list[PodState]
+    container: str
+    message: LogMessage
+    decides: bool
+
+    @property
+    def first(self) -> PodState:
+        return self.pods[0]
+
+    @property
+    def labels(self) -> list[str]:
+        return [p.label for p in self.pods]
+
+    @property
+    def is_running(self) -> bool:
+        """Whether the pods run in spite of it."""
+        return self.first.stage in ("ready", "unready")
+
+    @property
+    def where(self) -> str:
+        return f"log of {self.first.label} ({self.container})"
+
+    @property
+    def spec(self) -> Obj:
+        """The spec of the container that says it."""
+        spec = self.first.pod["spec"]
+        containers = (*(spec.get("containers") or ()), *(spec.get("initContainers") or ()))
+        return next((c for c in containers if c.get("name") == self.container), {})
+
+    def volume_at(self, path: str) -> tuple[str, Obj] | None:
+        """Return the mount path and the volume at a path in the container; None if that belongs to the image."""
+        return mount_at(self.first.pod["spec"], self.spec, path)
+
+    def named(self, what: str) -> str:
+        return self.message.named(what)
+
+
+def logged_problems(case: Case) -> list[LoggedProblem]:
+    """Return what the logs say, the most pods first. Of one pod the message that decides comes first."""
+    key = f"logged problems of {case.obj['metadata']['uid']}"
+    if key not in case.evidence.cache:
+        case.evidence.cache[key] = _problems(case)
+    found: list[LoggedProblem] = case.evidence.cache[key]
+    return found
+
+
+def logged(case: Case, *kinds: str) -> LoggedProblem | None:
+    """Return the first problem of these kinds."""
+    return next((p for p in logged_problems(case) if p.message.kind in kinds), None)
+
+
+def failing_without_reason(case: Case) -> list[PodState]:
+    """Return the pods that do not come up, if no log says in known words why: then their settings have to tell."""
+    pods = [p for p in case.in_stage("crashing", "failed", "unready", "init") if not case.was_replaced(p)]
+    late = [p for p in pods if p.exit is not None or p.in_stage_for(case.now, case.startup_limit(p))]
+    return [] if not late or case.server_fixed or logged_problems(case) else late
+
+
+def misses_no_name(case: Case) -> bool:
+    """Whether all its pods serve, and their logs, which were read, ask for no name that cannot be resolved."""
+    serves = not case.unhealthy_pods and not case.missing_count
+    return serves and logs_were_read(case.evidence, case.obj) and logged(case, "unresolved") is None
+
+
+def _problems(case: Case) -> list[LoggedProblem]:
+    if case.server_fixed:
+        return []
+    troubled = [
+        p
+        for p in case.unhealthy_pods
+        if p.stage in ("crashing", "failed", "init", "unready")
+        and not case.was_replaced(p)
+        and case.awaited_job(p) is None
+    ]
+    unseen = [] if troubled else case.in_stage("unseen")[:MAX_PODS]
+    # Each member of a group has data and a log of its own.
+    # Pods on a node whose network agent is down fail alone.
+    ready = sorted(case.in_stage("ready"), key=lambda p: network_down_on(case.evidence, p.node) is None)
+    ready = ready[: MAX_PODS if case.kind == "StatefulSet" else MAX_READY_PODS]
+    # A ready pod names a container only if that has just recovered: the log that was read is that of its last crash.
+    pods = troubled[:MAX_PODS] or unseen or [p for p in ready if not p.container]
+    groups: dict[tuple[str, str, str], list[tuple[PodState, LogMessage, bool]]] = {}
+    for pod in pods:
+        containers = [c["name"] for c in pod.pod["spec"].get("containers") or ()] or [UNNAMED_CONTAINER]
+        for container in failing_containers(pod) if troubled else containers:
+            messages = [
+                m
+                for m in messages_of(case.evidence, pod.pod, container)
+                if _counts(case, pod, container, _as_meant(case, m))
+                and not waits_at_its_start(case, pod, m)
+                and not is_beside_the_point(case, pod, m)
+                and not is_one_of_many(case, pod, container, m)
+                and not server_came_back(case.evidence, pod, m)
+            ]
+            for i, message in enumerate(messages):
+                at = container, message.kind, message.subject
+                groups.setdefault(at, []).append((pod, message, i == 0))
+    found = [
+        LoggedProblem([*{id(p): p for p, _, _ in group}.values()], at[0], group[0][1], any(d for _, _, d in group))
+        for at, group in groups.items()
+        if troubled or unseen or at[1] in ("full", "left-behind", *FOR_GOOD) or _is_repeated([m for _, m, _ in group])
+    ]
+    return sorted(found, key=lambda p: (not p.decides, -len(p.pods)))
+
+
+def _is_repeated(messages: list[LogMessage]) -> bool:
+    """Whether a ready pod says it more than once, or several say it last."""
+    return any(m.count > 1 for m in messages) or sum(not m.lines_after for m in messages) > 1
+
+
+def _as_meant(case: Case, message: LogMessage) -> LogMessage:
+    """Return a message that healthy software says, too, as a complaint if it is repeated and names a server that the workload calls."""
+    if not message.phrase.routine or message.kind not in PEER_KINDS or message.count < 2 or message.share < MOST:
+        return message
+    words = set(re.findall(r"[\w-]+", message.text))
+    is_named = any(c.service is not None and c.name in words for c in configured_calls(case.evidence, case.obj))
+    return replace(message, phrase=replace(message.phrase, routine=False)) if is_named else message
+
+
+def _counts(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
+    """Whether a message says why this pod is not ready or, if it is, what it cannot do."""
+    spec: Obj = next((c for c in pod.pod["spec"].get("containers") or () if c["name"] == container), {})
+    phrase, now = message.phrase, case.now
+    if message.kind in OF_CLIENTS and runs_one_of(spec, phrase.servers) and not is_own_trouble(case, pod, message):
+        return False
+    if pod.stage in ("crashing", "failed", "init"):
+        return True
+    if pod.stage == "ready" and message.kind in PEER_KINDS and PROBERS.search(image_name(spec)):
+        return False
+    if message.kind == "no-such-path":
+        return message.share >= NEARLY_ALL  # Each site is asked for pages that it never had.
+    is_often = (
+        message.kind in ("refused", "locked", "missing-data", "too-slow")
+        and message.count >= MANY
+        and message.share >= MOST
+    )
+    # A log that was sent alone, and ends with it, was sent for it.
+    ends_with_it = pod.stage == "unseen" and bool(phrase.meaning) and not message.lines_after
+    is_stuck = pod.stage == "unready" and message.count > 1 and not message.lines_after and message.share >= NEARLY_ALL
+    if phrase.routine and not (is_often or ends_with_it or is_stuck):
+        return False
+    if pod.stage == "unseen":
+        if message.kind in SERVER_STATES and is_named_after(pod.name, phrase.servers):
+            return True
+        return message.lines_after <= STILL or message.share >= SHARE
+    if message.kind in SERVER_STATES and runs_one_of(spec, phrase.servers):
+        return not has_ended(message, now)
+    if message.kind == "deadlock":
+        return True
+    if message.kind == "gave-up" and pod.stage == "ready":
+        # Who gives up single requests says so again and again, and goes on.
+        return message.count <= 3 and message.lines_after <= STILL // 2 and not ASIDE.search(message.text)
+    if message.kind == "locked" and pod.stage == "ready" and runs_one_of(spec, phrase.servers):
+        return False  # It speaks of its clients.
+    # What a server lacks, its clients miss again and again.
+    is_of_server = message.kind == "plugin" and bool(phrase.servers) and not runs_one_of(spec, phrase.servers)
+    return pod.stage == "unready" or (
+        (message.kind in LASTING or is_of_server)
+        and message.lines_after <= min(STILL, OVER / message.share)
+        and message.share >= SHARE
+        and not _is_of_the_start(pod, message, now)
+        and (not ASIDE.search(message.text) or bool(OBSERVERS.search(image_name(spec))))
+    )
+
+
+def _is_of_the_start(pod: PodState, message: LogMessage, now: Instant) -> bool:
+    """Whether a ready pod said it only before it was ready, or around its start and has been silent about it for long."""
+    if message.at is None or pod.since is None:
+        return False
+    return message.at < pod.since or (message.at <= pod.since + START and now - message.at >= SILENCE)
+
+
+DECIDES, EARLIER, READY, OVERRULED = 0.85, 0.5, 0.7, 0.35
+"""How much a message tells alone: the one that decides, an earlier one, one of a ready pod, and an earlier one that any program may
+say before certain software says what is wrong."""
+
+
+def assess(case: Case, problem: LoggedProblem) -> Assessment:
+    """Return the evidence that every logged problem has."""
+    pod, message = problem.first, problem.message
+    times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
+    weight = READY if pod.stage == "ready" else DECIDES if problem.decides else EARLIER
+    if weight == EARLIER and _is_overruled(case, problem):
+        weight = OVERRULED
+    out = Assessment().supports(weight, f"its log says: {message.text[:300]}{times}", problem.where, message.since)
+    if pod.stage in ("crashing", "failed", "init"):
+        ended = (
+            f"{describe_exit(pod.exit)}, restarted {pod.restarts} times"
+            if pod.exit is not None
+            else "it has not finished"
+        )
+        out.supports(0.5, f"{state_of_pods(problem)}: {ended}", pod.status_path, pod.since)
+    elif pod.stage == "ready" and len(problem.pods) > 1:
+        out.supports(0.3, f"{names(problem.pods)} say the same", problem.where)
+    elif pod.stage == "unready":
+        out.supports(
+            0.3,
+            f"{names(problem.pods)} {verb(problem.pods, 'is')} not ready",
+            f"{pod.label} condition Ready",
+            pod.since,
+        )
+    return out
+
+
+def advice_of(problem: LoggedProblem, summary: str, *commands: Step, risk: str = "") -> Fix:
+    """Return the advice that the phrase has for exactly this message, or else this one."""
+    phrase, names_ = problem.message.phrase, problem.message.names
+    if phrase.advice:
+        summary, risk = phrase.with_names(phrase.advice, names_), phrase.with_names(phrase.risk, names_) or risk
+    if phrase.command:
+        commands = (Command.from_template(phrase.command).filled(names_),)
+    return Fix(summary, commands, risk)
+
+
+def title_of(problem: LoggedProblem, title: str = "") -> str:
+    """Return the meaning that the phrase has for exactly this message as a title, or else this one."""
+    meaning = problem.message.meaning if problem.message.phrase.meaning else title
+    return f"{meaning[:1].upper()}{meaning[1:]}"
+
+
+def sentence_of(problem: LoggedProblem, sentence: str) -> str:
+    """Return what the phrase says exactly this message means, with the message, or else this sentence."""
+    message = problem.message
+    return f"{state_of_pods(problem)}: {message.meaning}: {message.text}" if message.phrase.meaning else sentence
+
+
+def explained(case: Case, problem: LoggedProblem, risk: str = "", server: str = "") -> Hypothesis | None:
+    """Return the finding for a message whose phrase says by itself what to do; None if that is for the cause to find out.
+
+    `server`: the label of the workload that the message is about.
+    """
+    message = problem.message
+    if not message.phrase.advice:
+        return None
+    return assess(case, problem).finding(
+        f"{state_of_pods(problem)}: {message.meaning}{f' ({server})' if server else ''}: {message.text}",
+        title=title_of(problem),
+        objects=[*problem.labels, case.label, *([server] if server else [])],
+        advice=advice_of(problem, "", log_command(case, problem), risk=risk),
+    )
+
+
+def _is_overruled(case: Case, problem: LoggedProblem) -> bool:
+    """Whether a file that is missing or closed is named before certain software says what is wrong: scripts try many."""
+    phrase, last = problem.message.phrase, logged_problems(case)[0]
+    is_vague = phrase.software == GENERAL and not phrase.meaning
+    is_file = problem.message.kind in ("missing-file", "not-permitted")
+    return is_vague and is_file and last.decides and last.message.phrase.software != GENERAL
+
+
+def assess_complaint(problem: LoggedProblem) -> Assessment:
+    """Return the evidence that the log of a client gives about its server."""
+    message = problem.message
+    times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
+    text = f"{problem.first.name} says: {message.text[:300]}{times}"
+    return Assessment().supports(READY, text, problem.where, message.since)
+
+
+def log_command(case: Case, problem: LoggedProblem) -> Command:
+    if problem.first.stage == "unseen":
+        return describe("pod", problem.first.name, n=case.namespace)
+    return logs(problem.first.name, case.namespace, problem.container, previous=problem.first.stage == "crashing")
+
+
+def state_of_pods(problem: LoggedProblem) -> str:
+    """Return "web-1 and web-2 crash", "web-1 is not ready" or "web-1 runs, but fails"."""
+    pods, stage = problem.pods, problem.first.stage
+    if stage == "unseen":
+        return f"the log of {names(pods)} says"
+    if stage == "unready":
+        return f"{names(pods)} {verb(pods, 'is')} not ready"
+    if stage == "ready":
+        return f"{names(pods)} {verb(pods, 'runs')}, but requests fail"
+    if stage == "init":
+        return f"{names(pods)} {verb(pods, 'does')} not get past init container {problem.container}"
+    return f"{names(pods)} {verb(pods, 'crashes')}"
+
+
+# Clients of the Kubernetes API that find no token of a service account, and say only that they have no configuration.
+
+TOKEN = "/var/run/secrets/kubernetes.io"
+NO_CONFIGURATION = "no configuration has been provided"
+
+
+def without_token(case: Case) -> LoggedProblem | None:
+    """Return the problem of pods that get no token and whose client looks for one."""
+    problem = logged(case, "missing-setting")
+    if problem is None or NO_CONFIGURATION not in problem.message.text or is_from_text(problem.first.pod):
+        return None
+    return None if problem.volume_at(f"{TOKEN}/serviceaccount/token") else problem
+
+
+# Variables that a program was reading when it ended: the source lines in its stack trace name them, the error itself often does
+# not.
+
+READ = lazy_regex(
+    r"(?:\benviron(?:\.get\(|\[)|\bgetenv\(|\bprocess\.env(?:\.|\[)|\bENV(?:\.fetch\(|\[))[\"']?(?P<variable>[A-Z][A-Z0-9_]{2,})\b"
+)
+"""As Python, PHP, JavaScript and Ruby read a variable."""
+SOURCE_LINE = Phrase("missing-setting", "", GENERAL)
+
+
+def read_without_value(case: Case) -> LoggedProblem | None:
+    """Return the last variable that a crashing program read by its stack trace, and that its container is not given."""
+    for pod in case.in_stage("crashing"):
+        spec: Obj = next((c for c in pod.pod["spec"].get("containers") or () if c["name"] == pod.container), {})
+        for line in reversed(log_of(case.evidence, pod.pod, pod.container)):
+            read = READ.search(line.text)
+            if read is not None and not _is_given(case.evidence, case.namespace, spec, read["variable"]):
+                message = LogMessage("missing-setting", line.text, SOURCE_LINE, read.groupdict(), at=line.at)
+                return LoggedProblem([pod], pod.container, message, True)
+    return None
+
+
+def _is_given(evidence: Evidence, namespace: str, container: Obj, name: str) -> bool:
+    if any(v["name"] == name for v in container.get("env") or ()):
+        return True
+    sources = [
+        evidence.get(resource, namespace, str((whole.get(field) or {}).get("name")))
+        for whole in container.get("envFrom") or ()
+        for field, resource in (("configMapRef", "configmaps"), ("secretRef", "secrets"))
+        if whole.get(field)
+    ]
+    # What a Secret has is mostly not read.
+    return any(s is None or name in (s.get("data") or {}) for s in sources)

@@ -1,0 +1,1 @@
+"""The nodes: their states and room, and why a pod gets none."""

@@ -1,0 +1,647 @@
+"""The checks that the steps and rules of playbooks name: each reads a case, and tells what it has found."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.cluster.controllers import MANAGER, SCHEDULER, leader_of, peers
+from quorate.diagnose.nodes.scheduling import scheduling_failure, volume_affinity_text
+from quorate.diagnose.nodes.states import format_quantity, most_free_node
+from quorate.diagnose.pods.crashes import crashes, describe_exit
+from quorate.diagnose.pods.images import failing_pulls
+from quorate.diagnose.pods.probes import probe_of
+from quorate.diagnose.storage import pending_claims, pods_waiting_for_volumes, waits_for_node
+from quorate.diagnose.symptoms import STAGE_WORDS, overdue, quorum_lost_at
+from quorate.kube import Obj
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.pod import condition, grace_period, is_ready, phase
+from quorate.kube.quantity import compare
+from quorate.kube.selectors import of_labels
+from quorate.kube.times import human_duration, time_text
+from quorate.model.events import Event, instant
+from quorate.model.external_owners import owner_of_object
+from quorate.model.managed_fields import SYSTEM_MANAGERS
+from quorate.model.replication import quorum_word
+from quorate.model.wording import plural, verb
+
+
+@dataclass(frozen=True, slots=True)
+class Signal:
+    """Something that happened at `at`, or lasted until `until`, and may be related to the problem."""
+
+    at: Instant
+    message: str
+    until: Instant | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Observation:
+    """What a check has read and found: `lines` for people, `signals` with times for the rules.
+
+    If `known` is False, the data was incomplete and missing signals prove nothing; `message` says what is missing.
+    """
+
+    read: tuple[str, ...]
+    lines: tuple[str, ...]
+    signals: tuple[Signal, ...] = ()
+    known: bool = True
+    message: str = ""
+
+
+def of_events(events: Iterable[Event], max_: int = 4) -> tuple[tuple[str, ...], tuple[Signal, ...]]:
+    """Return lines for the newest events, and signals for all."""
+    all_events = list(events)
+    lines = tuple(
+        f"{t.regarding}: {t.reason}: {t.message}" + (f" (x{t.count})" if t.count > 1 else "")
+        for t in all_events[-max_:]
+    )
+    return lines, tuple(Signal(t.first, f"{t.reason} on {t.regarding}", t.last) for t in all_events)
+
+
+Check = Callable[[Case], Observation]
+CHECKS: dict[str, Check] = {}
+"""By name: that of the function, with hyphens."""
+
+
+def _check(observe: Check) -> Check:
+    CHECKS[observe.__name__.lstrip("_").replace("_", "-")] = observe
+    return observe
+
+
+@_check
+def _budgets(case: Case) -> Observation:
+    """The disruption budgets over the pods, and what they allow."""
+    read = (f"poddisruptionbudgets in {case.namespace}",)
+    if not case.evidence.was_read("poddisruptionbudgets.policy", case.namespace):
+        return Observation(read, ("the budgets were not read",), known=False, message="the budgets were not read")
+    lines = [
+        f"{b.name}: {b.summary}, allows {b.allowed} now{'; it never allows one' if b.never_allows else ''}"
+        for b in case.budgets
+    ]
+    return Observation(read, tuple(lines) or ("none selects its pods: a drain may evict them all at once",))
+
+
+@_check
+def _capacity(case: Case) -> Observation:
+    """The free capacity of the nodes, and whether it is too small for a pod."""
+    read = ("nodes: status.allocatable, spec.unschedulable, spec.taints", "pods on them: requests")
+    if not case.evidence.list("nodes"):
+        return Observation(read, ("the nodes were not read",), known=False, message="the nodes were not read")
+    lines, signals = [], []
+    for resource in ("cpu", "memory"):
+        node = most_free_node(case.evidence, resource)
+        if node is not None:
+            free = "not known" if node.free is None else format_quantity(resource, max(node.free, 0 * node.allocatable))
+            lines.append(
+                f"most {resource} left: {free} of {format_quantity(resource, node.allocatable)} on {node.node}"
+            )
+    cordoned = [n["metadata"]["name"] for n in case.evidence.list("nodes") if n["spec"].get("unschedulable")]
+    if cordoned:
+        lines.append(f"cordoned: {', '.join(cordoned[:5])}")
+    if case.unreachable_nodes:
+        lines.append(f"not answering: {', '.join(sorted(case.unreachable_nodes)[:5])}")
+    for pod in case.in_stage("unscheduled"):
+        failure = scheduling_failure(case, pod)
+        if failure is not None and failure.count("Insufficient", "Too many pods") and pod.since is not None:
+            signals.append(Signal(pod.since, f"{pod.name} did not fit on any node", case.now))
+    return Observation(read, tuple(lines), tuple(signals))
+
+
+@_check
+def _claims(case: Case) -> Observation:
+    """The claims of the pods: bound, pending, lost or being deleted."""
+    read = (f"persistentvolumeclaims of {case.resource}, and their events",)
+    claims_read = case.evidence.was_read("persistentvolumeclaims", case.namespace)
+    if not claims_read:
+        return Observation(read, ("the claims were not read",), known=False, message="the claims were not read")
+    lines, signals = [], []
+    pending_by_name = {p.name: p for p in pending_claims(case)}
+    for claim in case.claims:
+        name, phase = claim["metadata"]["name"], (claim.get("status") or {}).get("phase") or "Pending"
+        if name in pending_by_name:
+            pending = pending_by_name[name]
+            normal = (
+                " (waits for its pod to be scheduled: normal for its class)" if waits_for_node(case, pending) else ""
+            )
+            lines.append(f"{name} {phase}, class {pending.class_name or 'none'}{normal}")
+            if pending.since is not None and not normal:
+                signals.append(Signal(pending.since, f"claim {name} has waited to be bound", case.now))
+            lines += [f"{t.reason}: {t.message}" for t in pending.events[-2:] if t.warning]
+            signals += [Signal(t.first, f"{t.reason} on {name}", t.last) for t in pending.events if t.warning]
+        elif phase != "Bound" or claim["metadata"].get("deletionTimestamp"):
+            lines.append(f"{name} {phase}" + (", being deleted" if claim["metadata"].get("deletionTimestamp") else ""))
+    bound = sum(1 for c in case.claims if (c.get("status") or {}).get("phase") == "Bound")
+    lines.append(f"{bound} of {len(case.claims)} bound" if case.claims else "it has no claims")
+    return Observation(read, tuple(lines), tuple(signals))
+
+
+COUNTS = ("replicas", "updatedReplicas", "readyReplicas", "availableReplicas", "unavailableReplicas", "currentReplicas")
+
+
+@_check
+def _conditions(case: Case) -> Observation:
+    """The workload's conditions and replica counts."""
+    read = (f"{case.resource}: status",)
+    counts = ", ".join(f"{name} {case.status[name]}" for name in COUNTS if name in case.status)
+    lines = [f"desired {case.desired}" + (f", {counts}" if counts else "")]
+    signals = []
+    for entry in case.status.get("conditions") or ():
+        message = f": {entry['message']}" if entry.get("message") else ""
+        lines.append(f"{entry.get('type')} is {entry.get('status')} ({entry.get('reason') or 'no reason'}){message}")
+        at = instant(entry.get("lastTransitionTime"))
+        if at is not None and entry.get("status") == "False":
+            signals.append(Signal(at, f"{entry.get('type')} became False ({entry.get('reason')})"))
+    if case.kind == "StatefulSet":
+        lines.append("a StatefulSet has no conditions and no progress deadline")
+    return Observation(read, tuple(lines), tuple(signals))
+
+
+@_check
+def _control_plane(case: Case) -> Observation:
+    """Whether the controller manager and the scheduler renew their Leases, and the state of the manager's pods."""
+    read = (
+        "leases kube-controller-manager and kube-scheduler in kube-system",
+        "pods kube-controller-manager-... in kube-system",
+    )
+    lines, signals, has_lease = [], [], False
+    for component in (MANAGER, SCHEDULER):
+        leader = leader_of(case, component)
+        if leader is None:
+            lines.append(f"{component}: no Lease (some clusters hide their control plane)")
+            continue
+        has_lease = True
+        if leader.is_healthy:
+            lines.append(f"{component}: {leader.holder} leads")
+        else:
+            age = (
+                human_duration(case.now - leader.renewed) if leader.renewed is not None else "a time that is not known"
+            )
+            lines.append(f"{component}: {leader.holder or 'no instance'} leads, not renewed for {age}")
+            if leader.renewed is not None:
+                signals.append(Signal(leader.renewed, f"the last renewal of {component}", case.now))
+    for pod in _managers(case):
+        name, ready = pod["metadata"]["name"], is_ready(pod)
+        restarts = [c for c in (pod.get("status") or {}).get("containerStatuses") or () if c.get("restartCount")]
+        restart_text = f", restarted {restarts[0]['restartCount']} times" if restarts else ""
+        lines.append(f"{name}: {'ready' if ready else phase(pod) + ', not ready'}{restart_text}")
+        if not ready or restarts:
+            lines.append(f"its log: kubectl logs -n kube-system {name} --tail=100")
+        for status in restarts:
+            terminated = (status.get("lastState") or {}).get("terminated") or {}
+            at = instant(terminated.get("finishedAt"))
+            if at is not None:
+                signals.append(Signal(at, f"{name} ended with code {terminated.get('exitCode')}"))
+    waiting = peers(case).waiting
+    if waiting:
+        lines.append(
+            f"{plural(len(waiting), 'other object')} of this kind {verb(len(waiting), 'is')} not observed "
+            f"either: {', '.join(waiting[:3])}"
+        )
+    return Observation(read, tuple(lines), tuple(signals), has_lease, "" if has_lease else "no Leases were read")
+
+
+def _managers(case: Case) -> list[Obj]:
+    """Return the pods of the controller manager. Managed clusters hide them."""
+    pods = case.evidence.list("pods", "kube-system")
+    return [p for p in pods if p["metadata"]["name"].startswith(f"{MANAGER}-")]
+
+
+@_check
+def _crashes(case: Case) -> Observation:
+    """Containers that crash: exit codes, restarts, last log lines."""
+    read = (f"pods of {case.resource}: containerStatuses, logs of the previous run",)
+    lines, signals = [], []
+    for crash in crashes(case):
+        pod = crash.first
+        words = f"; last log line: {crash.log_lines[-1]}" if crash.log_lines else ""
+        lines.append(
+            f"{pod.name} ({pod.container}): {describe_exit(crash.exit)}, restarted {pod.restarts} times{words}"
+        )
+        signals += [Signal(p.since, f"{p.name} crashes", case.now) for p in crash.pods if p.since is not None]
+    return Observation(read, tuple(lines) or ("no container crashes",), tuple(signals))
+
+
+@_check
+def _creation_failures(case: Case) -> Observation:
+    """Pods (claims, ReplicaSets) that the API server refused."""
+    read = (f"FailedCreate events and ReplicaFailure conditions of {case.resource}",)
+    lines = tuple(
+        f"{r.what} {r.name} refused: {r.message.strip()}".replace("  ", " ") for r in case.creation_failures[:4]
+    )
+    signals = tuple(Signal(r.first, f"{r.what} refused", r.last) for r in case.creation_failures if r.first is not None)
+    known = case.evidence.was_read("events", case.namespace)
+    return Observation(
+        read, lines or ("none that still matters",), signals, known, "" if known else "events were not read"
+    )
+
+
+@_check
+def _dns(case: Case) -> Observation:
+    """The governing Service, its selector, and the cluster's DNS."""
+    name = str(case.spec.get("serviceName") or case.name)
+    read = (f"service {name}: clusterIP, selector, publishNotReadyAddresses", "pods k8s-app=kube-dns in kube-system")
+    if not case.evidence.was_read("services", case.namespace):
+        return Observation(read, ("the Services were not read",), known=False, message="the Services were not read")
+    service = case.evidence.get("services", case.namespace, name)
+    lines, signals = [], []
+    if service is None:
+        lines.append(f"there is no Service {name}")
+        signals += _lasting(case, case.obj, lines[-1])
+    else:
+        spec = service["spec"]
+        headless = spec.get("clusterIP") == "None"
+        lines.append(f"clusterIP {spec.get('clusterIP')}{'' if headless else ' (not headless)'}")
+        if case.kind == "StatefulSet" and not headless:
+            signals += _lasting(case, service, f"Service {name} is not headless")
+        matches = of_labels(spec.get("selector")).matches(case.pod_labels)
+        lines.append(f"its selector {'selects' if matches else 'does not select'} the pods of {case.label}")
+        if not matches:
+            signals += _lasting(case, service, f"the selector of Service {name} does not select the pods")
+        if spec.get("publishNotReadyAddresses"):
+            lines.append("pods that are not ready are published too")
+    servers = [
+        p
+        for p in case.evidence.list("pods", "kube-system")
+        if (p["metadata"].get("labels") or {}).get("k8s-app") == "kube-dns"
+    ]
+    lines.append(plural(len(servers), "DNS pod") if servers else "no DNS pods were read")
+    for server in servers:
+        ready = condition(server, "Ready")
+        at = instant((ready or {}).get("lastTransitionTime"))
+        if ready is not None and ready.get("status") != "True" and at is not None:
+            lines.append(f"{server['metadata']['name']} is not ready")
+            signals.append(Signal(at, lines[-1], case.now))
+    return Observation(read, tuple(lines), tuple(signals))
+
+
+def _lasting(case: Case, obj: Obj, message: str) -> list[Signal]:
+    """Return a signal for a state whose start is not known: it is at most as old as its object."""
+    created = instant(obj["metadata"].get("creationTimestamp"))
+    return [Signal(created, message, case.now)] if created is not None else []
+
+
+@_check
+def _error_events(case: Case) -> Observation:
+    """Warning events of the workload."""
+    read = (f"events about {case.resource}, type Warning",)
+    lines, signals = of_events(t for t in case.events if t.warning)
+    if not case.evidence.was_read("events", case.namespace):
+        return Observation(read, ("events were not read",), known=False, message="events were not read")
+    return Observation(read, lines or ("none",), signals)
+
+
+@_check
+def _event_sequence(case: Case) -> Observation:
+    """All events of the workload, in order."""
+    lines, signals = of_events(case.events, 8)
+    read = (f"events about {case.resource}, by time",)
+    return Observation(
+        read,
+        lines or ("none is left: events expire after an hour",),
+        signals,
+        case.evidence.was_read("events", case.namespace),
+    )
+
+
+@_check
+def _finalizers(case: Case) -> Observation:
+    """Pods and claims that are being deleted, with their finalizers."""
+    read = (f"pods and claims of {case.resource}: deletionTimestamp, finalizers",)
+    lines, signals = [], []
+    for pod in case.in_stage("terminating"):
+        finalizers = pod.pod["metadata"].get("finalizers") or []
+        late = "past its grace period" if overdue(case, pod) else f"within its {grace_period(pod.pod) // 1_000_000} s"
+        lines.append(f"{pod.name} is Terminating, {late}; finalizers: {', '.join(finalizers) or 'none'}")
+        if pod.since is not None:
+            signals.append(Signal(pod.since, f"{pod.name} was asked to stop", case.now))
+    for claim in case.claims:
+        at = instant(claim["metadata"].get("deletionTimestamp"))
+        if at is not None:
+            name = claim["metadata"]["name"]
+            lines.append(
+                f"claim {name} is Terminating; finalizers: "
+                f"{', '.join(claim['metadata'].get('finalizers') or ()) or 'none'}"
+            )
+            signals.append(Signal(at, f"claim {name} was deleted", case.now))
+    return Observation(read, tuple(lines) or ("nothing is being deleted",), tuple(signals))
+
+
+@_check
+def _generation(case: Case) -> Observation:
+    """Whether the controller has processed the newest spec."""
+    read = (f"{case.resource}: metadata.generation, status.observedGeneration",)
+    if not case.has_generation:
+        return Observation(
+            read, (f"a {case.kind} has no observed generation",), known=False, message="there is nothing to compare"
+        )
+    lines = [
+        f"generation {case.generation}, observed {case.observed}: {'not processed yet' if case.unobserved else 'equal'}"
+    ]
+    signals: tuple[Signal, ...] = ()
+    if case.unobserved and case.spec_changed_at is not None:
+        lines.append(f"written {human_duration(case.now - case.spec_changed_at)} ago")
+        signals = (Signal(case.spec_changed_at, "the newest spec was written", case.now),)
+    return Observation(read, tuple(lines), signals)
+
+
+@_check
+def _history(case: Case) -> Observation:
+    """Recent updates and rollbacks: revisions, and who wrote the spec."""
+    kind = "ReplicaSets" if case.kind == "Deployment" else "ControllerRevisions"
+    read = (f"{kind} of {case.resource}", f"{case.resource}: metadata.managedFields")
+    lines, signals = [], []
+    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    for revision in case.revisions[-5:]:
+        at = instant(revision.obj["metadata"].get("creationTimestamp"))
+        mark = " (newest)" if revision.hash == case.update_hash else ""
+        lines.append(
+            f"revision {revision.number}: {revision.name}{mark}" + (f", created {time_text(at)}" if at else "")
+        )
+        if at is not None and revision.number > 1:  # the first revision belongs to the creation of the workload
+            signals.append(Signal(at, f"revision {revision.number} was created"))
+    for write in case.spec_writes[:4]:
+        if write.at is not None and write.manager not in SYSTEM_MANAGERS:
+            lines.append(f"{write.manager} wrote {write.what} at {time_text(write.at)}")
+            if created is None or write.at > created + SECOND:
+                signals.append(Signal(write.at, f"{write.manager} wrote the spec"))
+    # A rollback reuses the old revision with its creation time, so only managedFields show when it happened.
+    known = bool(case.spec_writes)
+    message = "" if known else "no managedFields: when the spec was last written, or rolled back, is not known"
+    return Observation(read, tuple(lines) or ("no history",), tuple(signals), known or bool(signals), message)
+
+
+@_check
+def _images(case: Case) -> Observation:
+    """Images that pods wait for, with the errors of the pulls."""
+    read = (f"pods of {case.resource}: containers that wait for an image; Failed events",)
+    pulls = failing_pulls(case)
+    lines = tuple(
+        f"{pull.first.name}: {pull.image}: {pull.first.reason} {pull.first.message[:200]}".rstrip() for pull in pulls
+    )
+    signals = tuple(
+        Signal(pod.since, f"{pod.name} waits for {pull.image}", case.now)
+        for pull in pulls
+        for pod in pull.pods
+        if pod.since is not None
+    )
+    return Observation(read, lines or ("no pod waits for an image",), signals)
+
+
+@_check
+def _nodes(case: Case) -> Observation:
+    """The nodes of the pods: those that do not answer or are cordoned."""
+    read = ("nodes of its pods: conditions, spec.unschedulable",)
+    if not case.evidence.list("nodes"):
+        return Observation(read, ("the nodes were not read",), known=False, message="the nodes were not read")
+    lines, signals = [], []
+    for name in sorted({p.node for p in case.pods if p.node} | set(case.unreachable_nodes)):
+        node = case.evidence.get("nodes", "", name)
+        if node is None:
+            lines.append(f"{name} does not exist any more")
+            continue
+        ready = condition(node, "Ready") or {}
+        at = instant(ready.get("lastTransitionTime"))
+        if ready.get("status") != "True":
+            lines.append(f"{name} is not ready: {ready.get('reason')}")
+            if at is not None:
+                signals.append(Signal(at, f"{name} stopped answering", case.now))
+        if node["spec"].get("unschedulable"):
+            lines.append(f"{name} is cordoned")
+    return Observation(read, tuple(lines) or ("all of them answer",), tuple(signals))
+
+
+@_check
+def _owners(case: Case) -> Observation:
+    """The external owner of the workload: an operator or a GitOps tool."""
+    owner = owner_of_object(case.obj, case.evidence)
+    read = (f"{case.resource}: ownerReferences, managedFields, labels and annotations",)
+    lines = (
+        (f"{owner.name} owns it, and will revert direct changes",)
+        if owner is not None
+        else ("no operator and no GitOps tool",)
+    )
+    return Observation(read, lines)
+
+
+@_check
+def _pods(case: Case) -> Observation:
+    """The workload's pods and their states."""
+    read = (f"pods of {case.resource}",)
+    lines, signals = [], []
+    healthy = [p for p in case.pods if p.is_healthy]
+    for pod in case.pods:
+        if pod.is_healthy:
+            continue
+        reason = f": {pod.reason}{f' ({pod.message[:160]})' if pod.message else ''}" if pod.reason else ""
+        lines.append(f"{pod.name} {STAGE_WORDS.get(pod.stage, pod.stage)}{reason}")
+        if pod.since is not None:
+            signals.append(Signal(pod.since, f"{pod.name} {STAGE_WORDS.get(pod.stage, pod.stage)}"))
+    lines.append(
+        f"{len(healthy)} of {case.desired} ready"
+        + (f"; missing: {', '.join(case.missing[:4])}" if case.missing else "")
+    )
+    known = case.evidence.was_read("pods", case.namespace)
+    return Observation(read, tuple(lines), tuple(signals), known, "" if known else "the pods were not read")
+
+
+@_check
+def _probes(case: Case) -> Observation:
+    """The probes of pods that are not ready, with their targets and results."""
+    read = (f"pods of {case.resource}: probes, Unhealthy events",)
+    lines, signals = [], []
+    for pod in case.in_stage("unready", "crashing"):
+        for which in ("readiness", "liveness", "startup"):
+            probe = probe_of(case, pod, which)
+            if probe is None:
+                continue
+            lines.append(
+                f"{pod.name} {which}: {probe.target}: {probe.message.strip() or probe.config_error or 'no result reported'}"
+            )
+            if probe.event is not None:
+                signals.append(Signal(probe.event.first, f"{which} probe of {pod.name} failed", probe.event.last))
+        if not any(line.startswith(f"{pod.name} ") for line in lines):
+            # The spec that is read now may have no probe, or another one than the kubelet has reported on.
+            for event in case.events_of(pod.pod, "Unhealthy"):
+                lines.append(f"{pod.name}: {event.message.strip()}")
+                signals.append(Signal(event.first, f"a probe of {pod.name} failed", event.last))
+    return Observation(read, tuple(lines[:6]) or ("no pod fails a probe",), tuple(signals))
+
+
+@_check
+def _quorum(case: Case) -> Observation:
+    """Whether as many replicas are ready as the application needs."""
+    read = (f"pods of {case.resource}: condition Ready",)
+    if case.needed is None:
+        return Observation(read, ("it has no quorum to lose",))
+    if not case.is_ready_known:
+        return Observation(read, ("it is not known how many are ready",))
+    word = quorum_word(case.needed, case.desired)
+    lost, since = case.ready < case.needed, quorum_lost_at(case)
+    signals = (Signal(since, f"the {word} was lost", case.now),) if lost and since is not None else ()
+    return Observation(
+        read,
+        (f"{case.ready} of {case.desired} ready, a {word} is {case.needed}: {'lost' if lost else 'it holds'}",),
+        signals,
+    )
+
+
+@_check
+def _quota(case: Case) -> Observation:
+    """The quotas of the namespace, and which are used up."""
+    read = (f"resourcequotas in {case.namespace}",)
+    if not case.evidence.was_read("resourcequotas", case.namespace):
+        return Observation(read, ("the quotas were not read",), known=False, message="the quotas were not read")
+    lines = []
+    for quota in case.evidence.list("resourcequotas", case.namespace):
+        status = quota.get("status") or {}
+        used = status.get("used") or {}
+        for name, hard in (status.get("hard") or {}).items():
+            is_full = compare(used.get(name, "0"), hard) >= 0
+            lines.append(
+                f"{quota['metadata']['name']}: {name} {used.get(name, '0')} of {hard}{': used up' if is_full else ''}"
+            )
+    refused = [r for r in case.creation_failures if "quota" in r.message]
+    signals = [
+        Signal(r.first, f"refused by quota: {r.message.strip()[:120]}", r.last) for r in refused if r.first is not None
+    ]
+    return Observation(read, tuple(lines[:8]) or ("there is none",), tuple(signals))
+
+
+@_check
+def _replicasets(case: Case) -> Observation:
+    """The Deployment's ReplicaSets and their numbers of pods."""
+    read = (f"replicasets of {case.resource}",)
+    lines, signals = [], []
+    for revision in case.revisions:
+        desired = int(revision.obj["spec"].get("replicas") or 0)
+        status = revision.obj.get("status") or {}
+        newest = revision.hash == case.update_hash
+        if desired or newest or status.get("replicas"):
+            mark = " (newest)" if newest else ""
+            lines.append(
+                f"{revision.name}{mark}: wants {desired}, has {status.get('replicas', 0)}, ready "
+                f"{status.get('readyReplicas', 0)}"
+            )
+        for entry in status.get("conditions") or ():
+            if entry.get("type") == "ReplicaFailure" and entry.get("status") == "True":
+                lines.append(f"{revision.name}: ReplicaFailure: {entry.get('message')}")
+                at = instant(entry.get("lastTransitionTime"))
+                if at is not None:
+                    signals.append(Signal(at, f"ReplicaFailure of {revision.name}"))
+    return Observation(
+        read,
+        tuple(lines) or ("there is none",),
+        tuple(signals),
+        case.evidence.was_read("replicasets.apps", case.namespace),
+    )
+
+
+@_check
+def _scheduling_failures(case: Case) -> Observation:
+    """Pods without a node, with the scheduler's messages."""
+    read = (f"pods of {case.resource}: condition PodScheduled; FailedScheduling events",)
+    lines, signals = [], []
+    for pod in case.in_stage("unscheduled", "gated"):
+        failure = scheduling_failure(case, pod)
+        lines.append(
+            f"{pod.name}: {failure.text if failure is not None else pod.message or 'no scheduler has reported on it'}"
+        )
+        if pod.since is not None:
+            signals.append(Signal(pod.since, f"{pod.name} has waited for a node", case.now))
+    return Observation(read, tuple(lines) or ("every pod has a node",), tuple(signals))
+
+
+SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io"
+
+
+@_check
+def _snapshots(case: Case) -> Observation:
+    """VolumeSnapshots of its claims, if the cluster has them."""
+    read = (f"volumesnapshots in {case.namespace}",)
+    snapshots = case.evidence.list(SNAPSHOTS, case.namespace)
+    own_claims = {c["metadata"]["name"] for c in case.claims}
+    lines, signals = [], []
+    for snapshot in snapshots:
+        source = (snapshot["spec"].get("source") or {}).get("persistentVolumeClaimName")
+        error = (snapshot.get("status") or {}).get("error") or {}
+        if source in own_claims and error:
+            lines.append(f"{snapshot['metadata']['name']} of {source}: {error.get('message')}")
+            at = instant(error.get("time"))
+            if at is not None:
+                signals.append(Signal(at, f"snapshot of {source} failed"))
+    if not snapshots:
+        return Observation(read, ("none was read",), known=False, message="no VolumeSnapshots were read")
+    return Observation(read, tuple(lines) or ("none of its claims' snapshots has failed",), tuple(signals))
+
+
+@_check
+def _strategy(case: Case) -> Observation:
+    """The update strategy, and whether a partition, OnDelete or a pause holds the rollout."""
+    read = (f"{case.resource}: spec.{'strategy' if case.kind == 'Deployment' else 'updateStrategy'}, spec.paused",)
+    rolling = (case.spec.get("strategy") or case.spec.get("updateStrategy") or {}).get("rollingUpdate") or {}
+    detail = ", ".join(f"{k} {v}" for k, v in rolling.items())
+    lines = [f"{case.strategy}" + (f": {detail}" if detail else "")]
+    signals = []
+    reason = ""
+    if case.kind == "StatefulSet":
+        lines.append(
+            f"podManagementPolicy {case.spec.get('podManagementPolicy') or 'OrderedReady'}; a StatefulSet cannot "
+            "be paused"
+        )
+        if case.partition and case.outdated:
+            reason = f"partition {case.partition} holds the pods below it"
+    if case.strategy == "OnDelete" and case.outdated:
+        reason = "OnDelete: pods are updated only when they are deleted"
+    if case.spec.get("paused"):
+        reason = "paused: nothing is rolled out, but the generation is observed all the same"
+    if reason:
+        lines.append(reason)
+        if case.spec_changed_at is not None:
+            signals.append(Signal(case.spec_changed_at, reason))
+    return Observation(read, tuple(lines), tuple(signals))
+
+
+@_check
+def _unseen(case: Case) -> Observation:
+    """Latency, throughput and network packets, which the API does not show. They need metrics."""
+    return Observation(
+        ("nothing: the API has no such data",),
+        ("check the metrics of storage, network and application",),
+        known=False,
+        message="metrics are needed",
+    )
+
+
+@_check
+def _volumes(case: Case) -> Observation:
+    """The volumes of the claims: where they can be used, and errors of attaching and mounting."""
+    read = (
+        "persistentvolumes and volumeattachments of its claims",
+        "FailedAttachVolume and FailedMount events of its pods",
+    )
+    lines, signals = [], []
+    for claim in case.claims:
+        volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        if volume is not None:
+            where = volume_affinity_text(volume)
+            policy = volume["spec"].get("persistentVolumeReclaimPolicy")
+            modes = "/".join(volume["spec"].get("accessModes") or ())
+            lines.append(f"{claim['metadata']['name']}: {modes}, {policy}" + (f", pinned to {where}" if where else ""))
+    for waiting_pod in pods_waiting_for_volumes(case):
+        newest = waiting_pod.newest
+        if newest is not None:
+            lines.append(f"{waiting_pod.pod.name}: {newest.reason}: {newest.message}")
+            signals.append(Signal(newest.first, f"{newest.reason} on {waiting_pod.pod.name}", newest.last))
+    known = case.evidence.was_read("persistentvolumes")
+    if not lines:
+        none = (
+            "it has no claims"
+            if not case.claims
+            else "its claims have no volumes"
+            if known
+            else "the volumes were not read"
+        )
+        lines = [f"{none}, and there are no events about attaching or mounting"]
+    return Observation(
+        read, tuple(lines[:8]), tuple(signals), known or bool(signals), "" if known else "the volumes were not read"
+    )
