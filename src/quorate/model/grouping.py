@@ -84,19 +84,19 @@ def _belong_together(one: Workload, other: Workload) -> bool:
         return False  # such as the shards of a database, which know each other's members
     if _names_members(one, other) or _names_members(other, one):
         return True
-    if name != other_name or (_lists_only_own_members(one, other) and _lists_only_own_members(other, one)):
-        return False
     service = one.obj["spec"].get("serviceName")
     shares_service = bool(service and service == other.obj["spec"].get("serviceName"))
-    return shares_service or (name != "" and _same_instance(one, other))
+    if name != other_name or not (shares_service or (name and _same_instance(one, other))):
+        return False
+    return not (_lists_only_own_members(one, other) and _lists_only_own_members(other, one))
 
 
 def _names_members(one: Workload, other: Workload) -> bool:
     """Whether the configuration of one contains the host name of a member, or of a Service, of the other."""
+    if not any(map(one.own_text.__contains__, other.host_words)):
+        return False  # as for most pairs of a large namespace; a pattern for each would take seconds to compile
     own = {one.obj["spec"].get("serviceName"), *one.service_names}
     services = {other.obj["spec"].get("serviceName") or other.name, *other.service_names} - own
-    if not any(name.lower() in one.own_text for name in (*services, f"{other.name}-")):
-        return False  # as for most pairs of a large namespace; a pattern for each would take seconds to compile
     names = "|".join(map(re.escape, sorted(services)))
     pattern = rf"(?<![\w.-]){re.escape(other.name)}-\d+\.|[=@/\s\"',](?:{names})(?=[.:\"',\s]|$)"
     return bool(services) and one.own.configuration.find(pattern, own=True) is not None

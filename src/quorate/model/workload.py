@@ -402,6 +402,12 @@ class Workload:
         return "\n".join(t.text for t in self.own.configuration.texts if t.own).lower()
 
     @cached_property
+    def host_words(self) -> frozenset[str]:
+        """One of these is in every host name of its pods and Services, in lower case."""
+        names = (f"{self.name}-", self.obj["spec"].get("serviceName") or self.name, *self.service_names)
+        return frozenset(name.lower() for name in names)
+
+    @cached_property
     def cluster_name(self) -> tuple[str, bool]:
         """The name of its cluster, and whether the configuration gives it, not only the name of the StatefulSet."""
         pattern, find = self.recognised.software.members.groups_by, self.recognised.configuration.find
