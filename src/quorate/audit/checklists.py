@@ -12,8 +12,7 @@ from quorate.audit.configuration import Configuration
 from quorate.audit.engine import ignore_progress
 from quorate.audit.ignoring import configured
 from quorate.audit.simulator import WorldSimulator
-from quorate.diagnose.diagnosing import diagnose_cluster
-from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.api import DiagnosisRequest, diagnose_cluster
 from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.sources.cluster.client import ClusterClient

@@ -15,9 +15,7 @@ from quorate.change.run import MANAGER, Show
 from quorate.change.trial import copy_of, rehearse
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view
-from quorate.diagnose.diagnosing import diagnose_cluster
-from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import Target, TargetError
+from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, quorate

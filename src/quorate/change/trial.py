@@ -8,9 +8,7 @@ from quorate.change.leadership import Leads
 from quorate.change.machine import Begin, Decision, Do, Done, Machine, Stop, Wait
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
-from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import Target, TargetError
+from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_world
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError

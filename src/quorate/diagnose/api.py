@@ -4,22 +4,30 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
-from quorate.diagnose.diagnosing import diagnose_cluster
-from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.case import Case
+from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
+from quorate.diagnose.diagnosis import Diagnosis, as_findings
+from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.playbook import Playbook
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
+from quorate.diagnose.storage import ATTACHMENTS
 from quorate.diagnose.target import Target, TargetError
 from quorate.diagnose.telemetry import Alert, signs_of_alerts
 
 __all__ = [
+    "ATTACHMENTS",
     "CLUSTER_SCOPED",
     "Alert",
+    "Case",
     "Diagnosis",
     "DiagnosisRequest",
     "DiagnosisResult",
     "Target",
     "TargetError",
+    "as_findings",
+    "diagnose_case",
     "diagnose_cluster",
+    "diagnose_world",
     "object_of",
     "request_for",
 ]

@@ -4,8 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from quorate.diagnose.api import Diagnosis
-from quorate.diagnose.diagnosis import as_findings
+from quorate.diagnose.api import Diagnosis, as_findings
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer

@@ -9,10 +9,7 @@ from quorate.checks.backups.status import drill_command
 from quorate.checks.resources import CLAIMS, PODS
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes
-from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.storage import ATTACHMENTS
+from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, diagnose_case
 from quorate.kube import selectors
 from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.kube.times import human_duration

@@ -14,7 +14,7 @@ CLAIMS = "persistentvolumeclaims"
 
 @pytest.mark.parametrize(("read", "kept", "scales"), [(True, True, True), (True, False, False), (False, False, False)])
 def test_a_group_is_scaled_back_only_to_members_with_data(read: bool, kept: bool, scales: bool) -> None:
-    dump = Dump([Path(__file__).parent / "cases/etcd-scaled-to-one.tar.xz"]).evidence()
+    dump = Dump([Path(__file__).parents[1] / "cases/etcd-scaled-to-one.tar.xz"]).evidence()
     [etcd] = dump.list("statefulsets.apps")
     kinds = ("statefulsets.apps", "pods", "services", "events", "configmaps")
     objects = [o for kind in kinds for o in dump.list(kind)]

@@ -19,7 +19,7 @@ from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Delete, Fix, ObjectRef
 from quorate.model.kubectl import shell_lines
 
-CASES = Path(__file__).parent / "cases"
+CASES = Path(__file__).parents[1] / "cases"
 STS = "statefulsets.apps"
 OTHER_ZONES = {
     "podAntiAffinity": {

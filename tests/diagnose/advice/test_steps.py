@@ -9,7 +9,7 @@ from click.testing import CliRunner
 
 from quorate.cli.main import app
 
-CASES = Path(__file__).parent / "cases"
+CASES = Path(__file__).parents[1] / "cases"
 
 
 @pytest.mark.parametrize(

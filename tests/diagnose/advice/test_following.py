@@ -1,4 +1,4 @@
-"""The template of a Job is immutable, so advice must not change it in place."""
+"""Advice that can be followed: Jobs and pods are created again, and a pasted text gives the names."""
 
 import json
 import shlex
@@ -6,12 +6,14 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.advice.following import for_job, for_pod
+from quorate.diagnose.advice.following import for_job, for_pod, told_names
 from quorate.diagnose.case import Case
-from quorate.model.command import kubectl
+from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, patch_pod_spec, restart, set_env
 from quorate.model.kubectl import shell_lines
+
+# The template of a Job is immutable, so advice must not change it in place.
 
 JOB = ObjectRef("Job", "shop", "load")
 SET = patch_pod_spec(JOB, containers=[{"name": "main", "image": "load:2"}])
@@ -80,3 +82,26 @@ def test_a_pod_of_its_own_is_created_again_after_its_grace_period() -> None:
         "kubectl get pod/tool -n shop -o yaml | kubectl set env --local -f - -c main A=b -o yaml | "
         "kubectl replace --force --grace-period=90 -f -",
     )
+
+
+# Commands with the names that a pasted text tells.
+
+COMMAND = "helm history <release> -n <namespace>"
+
+
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        ("$ helm upgrade -i web ./chart -f values.yaml -n shop", "helm history web -n shop"),
+        (
+            "helm --kube-context prod upgrade --install --timeout 9m web repo/web --namespace=shop",
+            "helm history web -n shop",
+        ),
+        ("helm upgrade -nshop web .", "helm history web -n shop"),
+        ("helm upgrade web . -n shop\nhelm upgrade api . -n shop", "helm history <release> -n shop"),
+        ('key "meta.helm.sh/release-name" must equal "web": current value is "old"', "helm history web -n <namespace>"),
+        ("helm version", COMMAND),
+    ],
+)
+def test_only_one_name_is_taken(text: str, command: str) -> None:
+    assert str(Command.from_template(COMMAND).filled(told_names(text))) == command

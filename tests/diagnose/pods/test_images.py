@@ -1,0 +1,63 @@
+"""Why a pull fails, and what is advised for registries."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+from scenarios.cluster import ScenarioCluster
+
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.pods.images import cloud_login, kind_of_error
+from quorate.kube.clock import MINUTE
+from quorate.kube.names import registry
+from quorate.model.kubectl import shell_lines
+
+# What containerd, CRI-O and Docker say when a pull fails, and what it means.
+
+IMAGE = "registry.example.net/shop/not-found-page:2.1"
+MESSAGES = yaml.safe_load(Path(__file__).with_name("pull_errors.yaml").read_text())
+
+
+@pytest.mark.parametrize(("kind", "message"), [(k, m) for k, messages in MESSAGES.items() for m in messages])
+def test_kind_of_error(kind: str, message: str) -> None:
+    assert (kind_of_error(message, IMAGE) or "none") == kind
+
+
+# Who pulls from the registry of a cloud: its nodes, by a role of their own.
+
+
+@pytest.mark.parametrize(
+    ("image", "words"),
+    [
+        ("123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1", "AmazonEC2ContainerRegistryReadOnly"),
+        ("ledger.azurecr.io/web:1", "--attach-acr=ledger"),
+        ("europe-west1-docker.pkg.dev/ledger-prod/apps/web:1", "add-iam-policy-binding ledger-prod"),
+        ("eu.gcr.io/ledger-prod/web:1", "add-iam-policy-binding ledger-prod"),
+    ],
+)
+def test_the_nodes_are_given_a_role(image: str, words: str) -> None:
+    advice = cloud_login(image)
+    assert advice is not None and words in shell_lines(advice.steps)[0]
+
+
+@pytest.mark.parametrize("image", ["web:1", "registry.example.org/shop/web:1", "ghcr.io/shop/web:1"])
+def test_other_registries_want_a_secret(image: str) -> None:
+    assert cloud_login(image) is None
+
+
+# The command that checks an unreachable registry works while that registry is down.
+
+
+@pytest.mark.parametrize(
+    ("image", "host"), [("redis:8", "registry-1.docker.io"), ("quay.io/a/b:1", "quay.io"), ("local:5000/a", "local")]
+)
+def test_its_own_image_comes_from_another_registry(image: str, host: str) -> None:
+    cluster = ScenarioCluster(3)
+    cluster.inject("registry-down", registry=registry(image))
+    name = cluster.deployment(container={"image": image}, wait=False)
+    cluster.run(5 * MINUTE)
+    diagnosis = diagnose(cluster.evidence(), cluster.get("deployments.apps", name))
+    assert diagnosis.first is not None and diagnosis.first.cause == "registry-unreachable"
+    (command,) = shell_lines(diagnosis.first.advice.steps)
+    assert command.endswith(f" -- nslookup {host}")
+    assert registry(command.partition("--image=")[2].split()[0]) != registry(image)
