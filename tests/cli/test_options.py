@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
+from tests.diagnose import small_cluster
 from tests.watch.live_cluster import budget, stateful_set
 
 from quorate.cli.main import main
@@ -16,6 +17,8 @@ name: Example DB
 leadership: elected
 recognise:
 - images: [exampledb]
+health:
+  waiting: {title: Example DB is locked, why: it starts locked, advice: Unlock it, check: [exampledb, status]}
 """
 OBJECTS = [stateful_set(replicas=4, image="example.org/exampledb:1"), budget("db", maxUnavailable=1)]
 
@@ -57,6 +60,17 @@ def test_a_cluster_is_watched_by_a_user_s_entry(run: Run, cluster: Cluster, monk
     assert "Example DB" in run(f"watch --once -o json --kubeconfig {cluster.kubeconfig}")[1]
 
 
+def test_a_dump_is_diagnosed_by_a_user_s_entry(run: Run) -> None:
+    cluster = small_cluster.Cluster()
+    probe = {"exec": {"command": ["is-ready"]}}
+    (pod,) = cluster.members("db", small_cluster.runs("example.org/exampledb:1", readinessProbe=probe), there=1)
+    cluster.fail(pod)
+    Path("dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": cluster.objects}))
+    command = f"diagnose db --dump dump.json --now {small_cluster.NOW}"
+    assert "-- exampledb status" in run(f"{command} --software-dir own")[1]
+    assert "Example DB" not in run(command)[1]
+
+
 def test_workers_have_the_entries(run: Run) -> None:
     code, output = run("sweep db.json --as example --drill pod-delete --seeds 2 --jobs 2 --software-dir own")
     assert code == 0, output
@@ -83,7 +97,7 @@ def test_an_entry_replaces_the_built_in_one(run: Run) -> None:
     ],
 )
 def test_a_mistake_ends_every_command_before_it_reads_anything(run: Run, command: str) -> None:
-    Path("own/example.yaml").write_text(ENTRY + "- text: '[a'\n")
+    Path("own/example.yaml").write_text(ENTRY.replace("health:", "- text: '[a'\nhealth:"))
     code, output = run(f"{command} --software-dir own")
     assert code == 2
     assert output.startswith("quorate: own/example.yaml:5: recognise[1].text: is not a regular expression")

@@ -39,6 +39,7 @@ from quorate.model.kubectl import command_for
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
 from quorate.model.workload import Workload, budgets_for, is_rehearsed, namespace_field, pod_labels
+from quorate.software.entry import catalogue
 
 REPLICATE = "replicate"
 """Id of the fix that only values of a chart can make: another member takes over, or has a copy of the data."""
@@ -410,27 +411,6 @@ def _recreate(target: Target) -> Finding | None:
 MAX_HOST_NAME = 63
 DATA = lazy_regex(r"data|/var/lib/|/bitnami/|/db\b")
 TEMPORARY = lazy_regex(r"/(?:tmp|run|etc|dev|var/run|var/log|config|scripts)\b")
-ROOT = 0
-DIRECTORIES = (
-    (r"docker.io/(?:library/)?postgres:(?:9|1[0-7])\b", "/var/lib/postgresql/data", ROOT),
-    (r"docker.io/(?:library/)?postgres:", "/var/lib/postgresql", ROOT),
-    (r"docker.io/(?:library/)?(?:mysql|mariadb):", "/var/lib/mysql", ROOT),
-    (r"docker.io/(?:(?:library/)?(?:redis|neo4j|zookeeper)|valkey/valkey|dgraph/dgraph):", "/data", ROOT),
-    (r"docker.io/(?:library/)?mongo:", "/data/db", ROOT),
-    (r"docker.io/(?:library/)?(cassandra|rabbitmq):", r"/var/lib/\1", ROOT),
-    (r"docker.io/(?:library/)?influxdb:2", "/var/lib/influxdb2", ROOT),
-    (r"docker.io/(?:library/)?couchdb:", "/opt/couchdb/data", ROOT),
-    (r"docker.io/clickhouse/clickhouse-server:", "/var/lib/clickhouse", ROOT),
-    (r"docker.io/nacos/nacos-server:", "/home/nacos/data", ROOT),
-    (r"docker.io/qdrant/qdrant:(?!.*unprivileged)", "/qdrant/storage", ROOT),
-    (r"docker.io/apache/iotdb:", "/iotdb/data", ROOT),
-    (r"docker.(?:io|elastic.co)/(?:library/|elasticsearch/)?elasticsearch:", "/usr/share/elasticsearch/data", 1000),
-    (r"docker.io/opensearchproject/opensearch:", "/usr/share/opensearch/data", 1000),
-    (r"docker.io/confluentinc/cp-(?:kafka|server):", "/var/lib/kafka/data", 1000),
-    (r"docker.io/prom/(prometheus|alertmanager):", r"/\1", 65534),
-    (r"docker.io/bitnami(?:legacy)?/([a-z]+)(?:-repmgr|-galera|-cluster|-sentinel)?:", r"/bitnami/\1", 1001),
-)
-"""(pattern of the image, its directory for data, the group that must be able to write there)."""
 LASTING = {"persistentVolumeClaim", "ephemeral", "hostPath", "nfs", "csi", "iscsi", "fc"}
 """Volumes that somebody has chosen for the data."""
 
@@ -511,18 +491,17 @@ def _data_volumes(workload: Obj) -> tuple[list[str], Obj] | None:
     mounts = [*(main.get("volumeMounts") or ()), {"name": "data", "mountPath": directory, "subPath": "data"}]
     containers = [{**c, "volumeMounts": mounts} if c is main else c for c in pod_spec["containers"]]
     patch: Obj = {"containers": containers, "volumes": volumes or None}
-    if group != ROOT and "fsGroup" not in (pod_spec.get("securityContext") or {}):
+    if group and "fsGroup" not in (pod_spec.get("securityContext") or {}):
         patch["securityContext"] = {"fsGroup": group}
     return ["data"], patch
 
 
 def _data_directory(image: str) -> tuple[str, int]:
     """Return where a known image keeps its data, and the group that must be able to write there; "" for other images."""
-    name = full_name(image)
-    found = (
-        (match, directory, group) for pattern, directory, group in DIRECTORIES if (match := re.match(pattern, name))
-    )
-    return next(((match.expand(directory), group) for match, directory, group in found), ("", ROOT))
+    for directory in (one for entry in catalogue().values() for one in entry.storage.directories):
+        if found := re.search(directory.image, full_name(image), re.IGNORECASE):
+            return directory.path.replace("{name}", "".join(found.groups("")[:1])), directory.group
+    return "", 0
 
 
 def _with_data(pod_spec: Obj, volumes: Sequence[str]) -> list[str]:

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import lru_cache, wraps
 from pathlib import Path
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Any, Literal, TypeVar
 
 from msgspec import Meta, field, structs
 
@@ -266,6 +266,17 @@ class Save(Section):
     """Only if the container has this variable."""
 
 
+class Directory(Section):
+    """Where an image keeps its data: the fix `storage` mounts a volume there. The first that matches counts."""
+
+    image: Pattern
+    """In its full name, such as `docker.io/library/postgres:17`."""
+    path: Text
+    """`{name}` stands for the pattern's group."""
+    group: int = 0
+    """The group that must be able to write there, as `fsGroup`; 0 if the image starts as root."""
+
+
 class Storage(Section):
     """What a member keeps, and where."""
 
@@ -283,6 +294,7 @@ class Storage(Section):
     """A second server on the data of a running one `refuses` to start, or `writes` too, and data is lost."""
     host_data_unless: Pattern = ""
     """Without these settings its directory has the name of the host, so a new pod of a Deployment does not find the data."""
+    directories: tuple[Directory, ...] = ()
     save: tuple[Save, ...] = ()
 
 
@@ -341,10 +353,26 @@ class Waiting(Section):
     """A program and its arguments that shows its state, in the pod."""
 
 
+class Readiness(Section):
+    """A readiness probe to propose, which needs no password and no tool that the image may lack. The first that fits counts."""
+
+    image: Pattern
+    """In the image with its tag."""
+    probe: dict[str, Any]
+    """As in a container. One at a named port fits only if the container has that port."""
+    if_declared: bool = False
+    """It does not fit a container that declares only other ports."""
+    needs_group: bool = False
+    """It passes only in a group that accepts writes, so it does not fit OrderedReady, where the first pod starts alone."""
+    unless: Pattern = ""
+    """Settings with which it does not work, e.g. TLS."""
+
+
 class Health(Section):
     """How a member is asked whether it serves."""
 
     probes: tuple[Probe, ...] = ()
+    readiness: tuple[Readiness, ...] = ()
     group_probes: tuple[GroupProbe, ...] = ()
     without_login: Pattern = ""
     """In the command of a probe that succeeds although its login is refused."""

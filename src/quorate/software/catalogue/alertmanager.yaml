@@ -10,4 +10,9 @@ failover:
 members:
   any-name: true
   grows: true
+storage:
+  directories:
+  - image: '^docker\.io/prom/alertmanager:'
+    path: /alertmanager
+    group: 65534
 source: general knowledge; each member sends notifications, gossip only avoids doubles

@@ -24,10 +24,17 @@ members:
     unless: replace_address|k8ssandra|cass-operator|scylla-operator
 storage:
   second-server: writes
+  directories:
+  - image: '^docker\.io/(?:library/)?cassandra:'
+    path: /var/lib/cassandra
 clients:
   programs: [cqlsh]
 health:
   probes:
   - read: nodetool|status
     tells: member
+  readiness:
+  - image: cassandra
+    probe: {tcpSocket: {port: 9042}}
+    if-declared: true
 source: documented (Cassandra, architecture); writes at QUORUM and three copies are assumed, since both stand in the database and its clients

@@ -12,4 +12,7 @@ replication:
   enable-with: replicated tables with ClickHouse Keeper
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.io/clickhouse/clickhouse-server:'
+    path: /var/lib/clickhouse
 source: general knowledge

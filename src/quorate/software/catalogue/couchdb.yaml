@@ -11,4 +11,8 @@ replication:
   factor-setting: copies
 failover:
   votes: one
+storage:
+  directories:
+  - image: '^docker\.io/(?:library/)?couchdb:'
+    path: /opt/couchdb/data
 source: general knowledge; with less than a majority of the copies it answers 202 instead of 201

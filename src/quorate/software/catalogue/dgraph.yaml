@@ -14,4 +14,8 @@ failover:
     stopped: [0, 5]
     killed: [1, 5]
     hung: [1, 5]
+storage:
+  directories:
+  - image: '^docker\.io/dgraph/dgraph:'
+    path: /data
 source: general knowledge; Zero says how many copies there are

@@ -43,6 +43,13 @@ members:
   grows-unless: ^\s*discovery\.type\s*[=:]\s*["']?single-node
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.(?:io|elastic\.co)/(?:library/|elasticsearch/)?elasticsearch:'
+    path: /usr/share/elasticsearch/data
+    group: 1000
+  - image: '^docker\.io/opensearchproject/opensearch:'
+    path: /usr/share/opensearch/data
+    group: 1000
 health:
   probes:
   - read: _cluster/health[^|\n]*\|\s*grep[^\n]*(?:green|yellow)
@@ -52,4 +59,8 @@ health:
   group-probes:
   - read: _cluster/health(?!\S*local=true).*(?:green|yellow)
     instead: /_cluster/health?local=true
+  readiness:
+  - image: elasticsearch
+    probe: {tcpSocket: {port: 9200}}
+    if-declared: true
 source: documented (Elasticsearch 8.17, fault detection); one copy beside the primary is the default

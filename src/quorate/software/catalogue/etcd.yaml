@@ -40,6 +40,24 @@ health:
   group-probes:
   - read: endpoint (?:health|status).*--cluster
     instead: etcdctl endpoint health without --cluster
+  readiness:
+  # /readyz came with version 3.5.11. The port for metrics needs no TLS.
+  - image: &old etcd.*:v?(?:[0-2]\.\d+\.\d|3\.[0-4]\.\d|3\.5\.(?:\d|10)(?!\d))
+    probe: {httpGet: {path: /health, port: metrics}}
+    needs-group: true
+  - image: *old
+    probe: {httpGet: {path: /health, port: 2379}}
+    needs-group: true
+    unless: &tls --cert-file|^ETCD_CERT_FILE=|client-urls[= "]+https:|CLIENT_URLS=https(?=:)
+  - image: etcd
+    probe: {httpGet: {path: /readyz, port: metrics}}
+    needs-group: true
+  - image: etcd
+    probe: {httpGet: {path: /readyz, port: 2379}}
+    needs-group: true
+    unless: *tls
+  - image: etcd
+    probe: {tcpSocket: {port: 2379}}
 source: measured with etcd 3.6.8
 measured:
   stopped: [0.05, 0.27]

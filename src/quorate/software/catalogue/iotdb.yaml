@@ -16,4 +16,8 @@ failover:
     stopped: [0, 20]
     killed: [10, 20]
     hung: [10, 20]
+storage:
+  directories:
+  - image: '^docker\.io/apache/iotdb:'
+    path: /iotdb/data
 source: documented, not measured (data_replication_factor); the times are from general knowledge

@@ -38,6 +38,10 @@ members:
   no-vote-if: ^\s*process\.roles\s*=\s*broker\s*$|^KAFKA_(?:CFG_)?PROCESS_ROLES=broker$
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.io/confluentinc/cp-(?:kafka|server):'
+    path: /var/lib/kafka/data
+    group: 1000
 clients:
   grant: kafka-acls.sh --add, or KafkaUser with Strimzi
   redirected: '\[(?:Producer|Consumer|AdminClient) clientId=|rdkafka#(?:producer|consumer)|"logger":"kafkajs"|\bKafkaJS\w*Error|<BrokerConnection (?:client|node)_id='
@@ -57,4 +61,8 @@ health:
   ready-as-replica: true
   group-probes:
   - read: under-replicated-partitions
+  readiness:
+  - image: kafka
+    probe: {tcpSocket: {port: 9092}}
+    if-declared: true
 source: documented (Kafka 4.3); a planned stop is from general knowledge

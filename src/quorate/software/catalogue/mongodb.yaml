@@ -28,6 +28,9 @@ members:
   grows: true
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.io/(?:library/)?mongo:'
+    path: /data/db
 clients:
   programs: [mongosh, mongo]
   dump-programs: [mongodump]
@@ -44,4 +47,16 @@ health:
   - read: mongo
     tells: process
   ready-as-replica: true
+  readiness:
+  # mongosh came with version 5. Both shells start too slowly for the default timeout of 1 s.
+  - image: mongo[^/:]*:[1-4]\.
+    probe:
+      exec: {command: [mongo, --quiet, --eval, "h = db.isMaster(); quit(h.ismaster || h.secondary ? 0 : 1)"]}
+      periodSeconds: 10
+      timeoutSeconds: 10
+  - image: mongo
+    probe:
+      exec: {command: [mongosh, --quiet, --eval, "h = db.hello(); quit(h.isWritablePrimary || h.secondary ? 0 : 1)"]}
+      periodSeconds: 10
+      timeoutSeconds: 10
 source: documented (MongoDB manual 8.3); a planned stop is from general knowledge

@@ -17,6 +17,9 @@ replication:
   enable-with: Galera, Group Replication, or an operator that promotes copies
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.io/(?:library/)?(?:mysql|mariadb):'
+    path: /var/lib/mysql
 clients:
   programs: [mysql, mysqladmin, mysqlcheck, mysqlimport, mysqlpump, mysqlsh, mysqlshow, mariadb, mariadb-admin, mariadb-check]
   dump-programs: [mysqldump, mariadb-dump]
@@ -33,4 +36,7 @@ clients:
 health:
   ready-as-replica: true
   without-login: \b(?:mysqladmin|mariadb-admin)\b[\s\S]*\bping\b
+  readiness:
+  - image: mysql
+    probe: {exec: {command: [mysqladmin, ping, -h, "127.0.0.1"]}}
 source: general knowledge

@@ -13,4 +13,8 @@ failover:
     stopped: {of: election-timeout, times: [0, 1], plus: [0, 1]}
     killed: {of: election-timeout, plus: [0, 1]}
     hung: {of: election-timeout, plus: [0, 1]}
+storage:
+  directories:
+  - image: '^docker\.io/nacos/nacos-server:'
+    path: /home/nacos/data
 source: documented (application.properties)

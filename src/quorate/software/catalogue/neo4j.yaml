@@ -8,4 +8,7 @@ replication:
   enable-with: a Neo4j cluster (Enterprise Edition)
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.io/(?:library/)?neo4j:'
+    path: /data
 source: general knowledge

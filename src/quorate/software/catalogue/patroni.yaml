@@ -41,6 +41,9 @@ health:
   - read: /(?:readiness|health|replica|liveness)
     tells: member
   ready-as-replica: true
+  readiness:
+  - image: patroni|spilo
+    probe: {httpGet: {path: /readiness, port: 8008}}
 source: measured with Patroni 4.1.5, PostgreSQL 15.18 and etcd
 measured:
   stopped: [2.6, 2.9]

@@ -19,6 +19,11 @@ replication:
   enable-with: Patroni, or an operator such as CloudNativePG
 storage:
   second-server: writes
+  directories:
+  - image: ^docker\.io/(?:library/)?postgres:(?:9|1[0-7])\b
+    path: /var/lib/postgresql/data
+  - image: '^docker\.io/(?:library/)?postgres:'
+    path: /var/lib/postgresql
 clients:
   programs: [psql, pg_isready, pg_restore, createdb]
   dump-programs: [pg_dump, pg_dumpall]
@@ -35,4 +40,7 @@ health:
     tells: member
   ready-as-replica: true
   without-login: \bpg_isready\b
+  readiness:
+  - image: postgres
+    probe: {exec: {command: [pg_isready, -U, postgres]}}
 source: general knowledge

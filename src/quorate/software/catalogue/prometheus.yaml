@@ -12,4 +12,8 @@ members:
   any-name: true
 storage:
   second-server: refuses
+  directories:
+  - image: '^docker\.io/prom/prometheus:'
+    path: /prometheus
+    group: 65534
 source: general knowledge; each member scrapes all targets, and has a gap for the time in which it was away

@@ -10,6 +10,10 @@ replication:
   needed: one
   factor-setting: replication-factor
   enable-with: several members, and a replication_factor of 2 or more for each collection
+storage:
+  directories:
+  - image: ^docker\.io/qdrant/qdrant:(?!.*unprivileged)
+    path: /qdrant/storage
 health:
   probes:
   - read: readyz

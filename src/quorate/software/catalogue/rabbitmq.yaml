@@ -31,6 +31,9 @@ members:
   grows-if: cluster_formation|peer_discovery|join_cluster|^(?:K8S_SERVICE_NAME|AUTOCLUSTER\w*|RABBITMQ_CLUSTER\w*)=
 storage:
   host-data-unless: ^RABBITMQ_NODENAME=[^$]+$
+  directories:
+  - image: '^docker\.io/(?:library/)?rabbitmq:'
+    path: /var/lib/rabbitmq
 clients:
   show-grants: rabbitmqctl list_user_permissions {user}
   grant: rabbitmqctl set_permissions
@@ -46,6 +49,10 @@ health:
   group-probes:
   - read: check_alarms|health/checks/alarms|quorum.critical
     instead: rabbitmq-diagnostics check_running
+  readiness:
+  - image: rabbitmq
+    probe: {tcpSocket: {port: 5672}}
+    if-declared: true
 assumes: quorum queues; classic ones live on one member and are away with it (--set copies=1)
 known-if: (?:default_queue_type|x-queue-type)["']?\s*[=:]\s*["']?(?:quorum|rabbit_quorum_queue)|ha-mode
 source: measured with RabbitMQ 3.10.8; three copies are documented

@@ -7,6 +7,7 @@ recognise:
   text: ^StatefulSet \S*sentinel\S* of \S+(?:\s\S*exporter\S*)*$
 server:
   names: [sentinel]
+  port: 26379
 members:
   groups-by: sentinel monitor (\S+)
   any-name: true

@@ -28,6 +28,9 @@ storage:
     check: [sh, -c, 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli "$@"', "-", INFO, persistence]
   - run: [redis-cli, BGSAVE]
     check: [redis-cli, INFO, persistence]
+  directories:
+  - image: '^docker\.io/(?:(?:library/)?redis|valkey/valkey):'
+    path: /data
 clients:
   programs: [redis-cli, valkey-cli]
   show-grants: REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ACL LIST
@@ -42,4 +45,8 @@ health:
   - read: ping
     tells: process
   ready-as-replica: true
+  readiness:
+  # redis-cli ends with 0 also while Redis still loads its data. With a password it says NOAUTH.
+  - image: redis
+    probe: {exec: {command: [sh, -c, "redis-cli ping | grep -qE 'PONG|NOAUTH'"]}}
 source: start measured with Redis 7.0.15; the snapshot after 300 s is documented

@@ -35,11 +35,20 @@ members:
   start-takes: 2
 storage:
   second-server: writes
+  directories:
+  - image: '^docker\.io/(?:library/)?zookeeper:'
+    path: /data
 health:
   probes:
   - read: \b(?:srvr|stat|mntr)\b|zkServer\.sh status
     tells: group
   ready-as-replica: true
+  readiness:
+  - image: zookeeper
+    probe: {exec: {command: [sh, -c, "echo srvr | nc -w 2 127.0.0.1 2181 | grep -q Mode"]}}
+    needs-group: true
+  - image: zookeeper
+    probe: {tcpSocket: {port: 2181}}
 source: measured with ZooKeeper 3.8.0
 measured:
   stopped: [0.8, 1.3]
