@@ -72,6 +72,16 @@ def test_a_worker_is_lost_and_the_report_is_the_same(dask: DaskProcesses, tmp_pa
     assert output == here.stdout
 
 
+def test_workers_get_the_entries_of_the_user(dask: DaskProcesses, tmp_path: Path) -> None:
+    dask.start_worker()
+    (tmp_path / "own").mkdir()
+    (tmp_path / "own" / "example.yaml").write_text("name: Example DB\nleadership: elected")
+    words = ["sweep", "examples/etcd.yaml", "--as", "example", "--drill", "pod-delete", "--seeds", "2"]
+    words += ["--software-dir", str(tmp_path / "own"), "--scheduler", dask.address]
+    done = subprocess.run([*forked_quorate(), *words], cwd=ROOT, capture_output=True, text=True, timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
 def test_workers_without_quorate_are_named(dask: DaskProcesses, tmp_path: Path) -> None:
     other = tmp_path / "quorate"
     other.mkdir()

@@ -156,7 +156,7 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
     kind = built_in_names().get(target.name.lower())
     if kind is not None:
         names = sorted({o["metadata"]["name"] for o in evidence.list(Target(kind, "").resource, target.namespace)})
-        example = names[0] if names else "kafka"
+        example = names[0] if names else "NAME"
         return TargetError(f"say which {kind}, e.g. {target.name}/{example}")
     known = [o for resource in KINDS.values() for o in evidence.list(resource)]
     elsewhere = [o for o in known if o["metadata"]["name"] == target.name]

@@ -213,7 +213,7 @@ def _dump_and_start(entries: Catalogue) -> tuple[str, str]:
     """Return patterns for a command that dumps a database, and for one that starts a server."""
     dumps = one_of(program for entry in entries.values() for program in entry.clients.dump_programs)
     servers = one_of(program for entry in entries.values() for program in entry.server.programs)
-    return rf"\b{dumps}\b", rf"{BEFORE_COMMAND}(?:{servers}|{START_SCRIPT})(?![\w-])"
+    return rf"\b{dumps}\b", rf"(?:{BEFORE_COMMAND}(?:{servers}|{START_SCRIPT})|\s-c\s+{servers})(?![\w-])"
 
 
 def _only_dumps(container: Obj, files: Sequence[Text]) -> bool:
