@@ -226,12 +226,8 @@ def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...])
     title = f"give {names} a readiness probe that asks the member itself"
     title += f", and set publishNotReadyAddresses in Service {join_words(services)}" if services else ""
     fix = Fix(title, probes and probes + published, risk=restart_caveat(first))
-    software, rehearsed = first.application.software, first.rehearsed
-    if (
-        rehearsed is not None
-        and rehearsed.ordered
-        and any(step.after == "full stop" for step in software.members.manual_steps)
-    ):
+    software = first.application.software
+    if first.ordered and any(step.after == "full stop" for step in software.members.manual_steps):
         caveat = (
             f"after a stop of all members {software.name} may wait for its peers, and under OrderedReady they are created "
             f"only when the first is ready: try that before you rely on it. Also, {fix.risk}"

@@ -350,13 +350,13 @@ def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
 
 def _needs_its_last_member(workload: AuditedWorkload) -> bool:
     """Whether a group has no quorum without the member that an update replaces first. Shards without copies are no such group."""
-    application, rehearsed = workload.application, workload.rehearsed
-    if application is None or rehearsed is None or workload.operator or not application.is_known:
+    application = workload.application
+    if application is None or workload.operator or not application.is_known:
         return False
-    if workload.replicas < 2 or not rehearsed.has_readiness_probe or not rehearsed.updated_ordinals:
+    if workload.replicas < 2 or not workload.has_readiness_probe or not workload.updated_ordinals:
         return False
-    last = [rehearsed.pod_name(rehearsed.ordinals[-1])]
-    lacks_quorum = bool(rehearsed.quorum) or (application.can_take_over and not application.can_decide_without(last))
+    last = [workload.pod_name(workload.ordinals[-1])]
+    lacks_quorum = bool(workload.quorum) or (application.can_take_over and not application.can_decide_without(last))
     return lacks_quorum and not application.are_enough_without(last)
 
 

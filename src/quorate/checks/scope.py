@@ -39,11 +39,6 @@ class AuditedWorkload(Workload):
         """Whether its application has members with volumes whose data matter; a cache has none."""
         return self.application is not None and self.application.holds_data and self.application.has_volumes
 
-    @property
-    def rehearsed(self) -> Workload | None:
-        """Itself, if it belongs to an application."""
-        return None if self.application is None else self
-
     @cached_property
     def operator(self) -> str:
         """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if people write it."""

@@ -22,7 +22,7 @@ from quorate.drills.sampling import (
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
-from quorate.monitoring.promql import Selector, duration, lookback, selectors
+from quorate.monitoring.promql import Selector, duration, lookback, selector_text, selectors
 from quorate.monitoring.rule_engine import Engine, EngineTask
 
 # The alerts that fire in each drill, and the drills that nobody would hear of.
@@ -166,9 +166,9 @@ class _Feasibility:
                     missing = [[*self._missing(r, (*within, name))] for r in self._recorded[name]]
                     yield from () if not all(missing) else missing[0]
             elif name not in known_metrics():
-                yield name or _text(selector)
+                yield name or selector_text(selector)
             elif not self._has_job(selector):
-                yield _text(selector)
+                yield selector_text(selector)
 
     def _has_job(self, selector: Selector) -> bool:
         jobs = {self.job, KUBELET_JOB} if selector.metric == UP else {_job(selector.metric, self.job)}
@@ -196,11 +196,6 @@ def _state_metrics_job(groups: Sequence[Obj]) -> str:
         if re.fullmatch(r"[\w/-]+", job)
     )
     return jobs.most_common(1)[0][0] if jobs else JOB
-
-
-def _text(selector: Selector) -> str:
-    matchers = ", ".join(f'{label}{operator}"{value}"' for label, operator, value in selector.matchers)
-    return f"{selector.metric}{{{matchers}}}"
 
 
 def _rules(groups: Sequence[Obj]) -> Iterator[Obj]:
@@ -238,7 +233,7 @@ def judge_alerts(rules: AlertRules, drills: Mapping[DrillKey, Samples], engine: 
     always: set[str] = set()
     while pending := {key: names for key in drills if (names := frozenset(candidates[key] - unjudged.keys()))}:
         tasks = [
-            _task(rules.with_alerts(names), drills[key], _judge_alerts_history(rules, names), [FIRED])
+            _task(rules.with_alerts(names), drills[key], _scrapes_before(rules, names), [FIRED])
             for key, names in pending.items()
         ]
         for (key, names), result in zip(pending.items(), engine(tasks), strict=True):
@@ -248,7 +243,7 @@ def judge_alerts(rules: AlertRules, drills: Mapping[DrillKey, Samples], engine: 
             candidates[key].clear()
             (answer,) = result.answers
             assert not isinstance(answer, str), answer
-            start = _judge_alerts_history(rules, names) * STEP
+            start = _scrapes_before(rules, names) * STEP
             alerts = [Alert(round(at - start) * SECOND, x["alertname"], x.get("severity", "")) for x, at in answer]
             firing[key] = tuple(sorted(alert for alert in alerts if alert.after > 0))
             always.update(alert.name for alert in alerts if alert.after <= 0)
@@ -263,7 +258,7 @@ def _candidates(
     direct = [alert for alert in rules.alerts() if not rules.reads_recorded(alert)]
     candidates = {key: {alert["alert"] for alert in rules.alerts() if alert not in direct} for key in drills}
     errors = {}
-    history = _judge_alerts_history(rules, frozenset(alert["alert"] for alert in direct))
+    history = _scrapes_before(rules, frozenset(alert["alert"] for alert in direct))
     tasks = [_task((), s, history, [_holds(alert, s.scrapes) for alert in direct]) for s in drills.values()]
     for key, result in zip(drills, engine(tasks), strict=True):
         for alert, answer in zip(direct, result.answers, strict=True):
@@ -274,7 +269,7 @@ def _candidates(
     return candidates, errors
 
 
-def _judge_alerts_history(rules: AlertRules, names: frozenset[str]) -> int:
+def _scrapes_before(rules: AlertRules, names: frozenset[str]) -> int:
     """Return how many scrapes of the healthy state these alerts need before a drill."""
     return max((rules.history[name] for name in names), default=0) // INTERVAL + 1
 

@@ -108,3 +108,8 @@ def duration_text(length: Duration) -> str:
     """Write a duration of whole milliseconds in its largest unit up to days, e.g. "90m"."""
     unit = next(unit for unit in ("d", "h", "m", "s", "ms") if length % _UNITS[unit] == 0)
     return f"{length // _UNITS[unit]}{unit}"
+
+
+def selector_text(selector: Selector) -> str:
+    matchers = ", ".join(f'{label}{operator}"{value}"' for label, operator, value in selector.matchers)
+    return f"{selector.metric}{{{matchers}}}" if matchers else selector.metric

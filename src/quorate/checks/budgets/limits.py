@@ -275,14 +275,14 @@ def budget_keeps_broken_pods(scope: Scope) -> Iterator[Finding]:
 
 
 def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
-    application, rehearsed = workload.application, workload.rehearsed
-    if application is None or rehearsed is None or rehearsed.probe_tells in (None, "leader"):
+    application = workload.application
+    if application is None or workload.probe_tells in (None, "leader"):
         return None  # a standby is never ready, and only the budget protects it
     broken = [pod["metadata"]["name"] for pod in workload.pods if _is_broken(pod, workload.scope.now)]
-    is_shared = rehearsed.probe_tells in ("member", "group") and not application.is_single
+    is_shared = workload.probe_tells in ("member", "group") and not application.is_single
     if len(broken) > budget.allowed or len(broken) == budget.pods:
         reason = f"{', '.join(broken)}: not ready for more than {BROKEN_AFTER // MINUTE} minutes"
-    elif is_shared and not application.are_enough_without([rehearsed.pod_name(rehearsed.ordinals.start)]):
+    elif is_shared and not application.are_enough_without([workload.pod_name(workload.ordinals.start)]):
         reason = "without one member the others are not ready either"
     else:
         return None

@@ -49,11 +49,11 @@ def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
     unless it has publishNotReadyAddresses. A group that runs meets the same deadlock when all its members restart.
     """
     for workload in running_sets(scope):
-        rehearsed, service = workload.rehearsed, workload.governing_service
-        if rehearsed is None or not rehearsed.needs_peers or workload.replicas < 2 or service is None:
+        service = workload.governing_service
+        if workload.application is None or not workload.needs_peers or workload.replicas < 2 or service is None:
             continue
         is_published = bool(service["spec"].get("publishNotReadyAddresses"))
-        if not any(s is service for s in workload.services) or (is_published and not rehearsed.ordered):
+        if not any(s is service for s in workload.services) or (is_published and not workload.ordered):
             continue
         name = service["metadata"]["name"]
         if (together := _formed_together(workload, name)) is not None:
@@ -61,19 +61,19 @@ def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
             yield _deadlock(
                 workload, service, together, partial(_first_start, max(2, workload.application.needed_for_writes))
             )
-        elif not rehearsed.ordered and rehearsed.service and (use := member_name_in_use(workload, name)) is not None:
+        elif not workload.ordered and workload.service and (use := member_name_in_use(workload, name)) is not None:
             yield _deadlock(workload, service, use, _restart_all)
 
 
 def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     """Find the list of peers with which the first member starts, if it cannot become ready without them."""
-    application, rehearsed = workload.application, workload.rehearsed
-    assert application is not None and rehearsed is not None
+    application = workload.application
+    assert application is not None
     if len(workload.peers) > 1 or application.software.members.starts_in_order:
         return None
-    if rehearsed.probe_tells == "member":
+    if workload.probe_tells == "member":
         # The first member of such software often founds the group alone.
-        return None if rehearsed.ordered else discovery_in_use(workload, service)
+        return None if workload.ordered else discovery_in_use(workload, service)
     second = member(workload, 1)
     listed = re.compile(
         rf"(?<![-\w])(?:{re.escape(second)}|{re.escape(workload.ref.name)}-\{{\d+\.+\d+\}})\.{re.escape(service)}(?![-\w])"
@@ -82,8 +82,8 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
 
 
 def _deadlock(workload: AuditedWorkload, service: Obj, use: NameUse, play: Simulation) -> Finding:
-    assert workload.application is not None and workload.rehearsed is not None
-    name, is_ordered = service["metadata"]["name"], workload.rehearsed.ordered
+    assert workload.application is not None
+    name, is_ordered = service["metadata"]["name"], workload.ordered
     evidence = [
         f"its readiness probe passes only when this member of {workload.application.software.name} has peers",
         use.evidence,

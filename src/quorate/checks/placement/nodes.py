@@ -149,8 +149,12 @@ def _in_update_order(workload: AuditedWorkload) -> list[tuple[str, Obj | None]]:
     """Return (name, pod) of each member: those without a node first, then the highest ordinals."""
     pods = {p["metadata"]["name"]: p for p in workload.pods if not is_finished(p)}
     names = list(pods)
-    if workload.ref.kind == "StatefulSet" and workload.rehearsed is not None and not (workload.is_equivalent and pods):
-        names = [workload.rehearsed.pod_name(o) for o in reversed(workload.rehearsed.ordinals)]
+    if (
+        workload.ref.kind == "StatefulSet"
+        and workload.application is not None
+        and not (workload.is_equivalent and pods)
+    ):
+        names = [workload.pod_name(o) for o in reversed(workload.ordinals)]
     running = {p["metadata"]["name"] for p in running_pods(workload)}
     return [(name, pods.get(name)) for name in sorted(names, key=running.__contains__)]
 

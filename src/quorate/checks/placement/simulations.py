@@ -249,7 +249,7 @@ def bare_pods(workload: AuditedWorkload, pod_spec: Obj) -> tuple[Obj, ...]:
     spec = {k: pod_spec[k] for k in (*SCHEDULING, "tolerations") if pod_spec.get(k)}
     spec["containers"] = [{"name": "member", "image": "registry.k8s.io/pause:3.10"}]
     meta = {"namespace": workload.ref.namespace, "labels": labels_of_pods(workload)}
-    ordinals = workload.rehearsed.ordinals if workload.rehearsed is not None else range(workload.replicas)
+    ordinals = workload.ordinals
     return tuple(
         {"apiVersion": "v1", "kind": "Pod", "metadata": {**meta, "name": f"{workload.ref.name}-{i}"}, "spec": spec}
         for i in ordinals

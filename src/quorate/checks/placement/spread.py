@@ -125,14 +125,14 @@ def _is_misspelt(key: str) -> bool:
 
 def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
     """Whether its pods name their node, must be beside other pods, or share a volume that only one node can have."""
-    spec, rehearsed = workload.pod_spec, workload.rehearsed
+    spec = workload.pod_spec
     if workload.replicas < 2:
         return False
     beside = ((spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) or ()
     if spec.get("nodeName") or len(allowed_values(spec, HOSTNAME) or ()) == 1:
         return True
-    if rehearsed is not None and rehearsed.shared_claim:
-        claim = workload.scope.get(CLAIMS, rehearsed.shared_claim)
+    if workload.shared_claim:
+        claim = workload.scope.get(CLAIMS, workload.shared_claim)
         return claim is None or "ReadWriteMany" not in (claim["spec"].get("accessModes") or ())
     return any(term.get("topologyKey") == HOSTNAME for term in beside)
 

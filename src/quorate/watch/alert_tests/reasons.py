@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
 from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics
-from quorate.monitoring.promql import Selector
+from quorate.monitoring.promql import Selector, selector_text
 from quorate.software.entry import catalogue
 from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.rule import AlertRule
@@ -73,11 +73,11 @@ def missing(rule: AlertRule, jobs: Mapping[str, str]) -> dict[str, str]:
         if re.fullmatch(r"kube_\w+_(labels|annotations)", selector.metric) and selector not in rule.required:
             continue  # an exemption by a label, which no object here has
         if not selector.metric:
-            out[text_of(selector)] = "a pattern for metrics"
+            out[selector_text(selector)] = "a pattern for metrics"
         elif selector.metric not in available():
             out[selector.metric] = exporter_of(selector.metric)
         elif selector.metric == UP and not any(_has_job(selector, job) for job in (jobs[JOB], KUBELET_JOB)):
-            out[text_of(selector)] = "another job"
+            out[selector_text(selector)] = "another job"
     return out
 
 
@@ -123,8 +123,3 @@ def unmatched(selector: Selector, series: Sequence[str]) -> str:
 def _choice(wanted: str, known: list[str]) -> str:
     similar = [name for name in known if name.lower() == wanted.lower()] or get_close_matches(wanted, known, 1, 0.8)
     return f"did you mean {similar[0]}?" if similar else f"there is {', '.join(known[:6])}{', ...' * (len(known) > 6)}"
-
-
-def text_of(selector: Selector) -> str:
-    matchers = ", ".join(f'{label}{operator}"{value}"' for label, operator, value in selector.matchers)
-    return f"{selector.metric}{{{matchers}}}" if matchers else selector.metric

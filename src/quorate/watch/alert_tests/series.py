@@ -7,14 +7,13 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
+from quorate.drills.alert_rules import AGE
 from quorate.drills.sampling import INTERVAL, is_time
-from quorate.kube.clock import HOUR, SECOND
+from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.monitoring.promql import Selector
 
 SCRAPE = INTERVAL // SECOND
-AGE = 24 * HOUR // SECOND
-"""Added to the age of what exists at the start of a drill: it was deployed a minute before, and rules may ask for its age."""
 _LABEL = lazy_regex(r'(\w+)="((?:[^"\\]|\\.)*)"')
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from quorate.diagnose import api as diagnose
+from quorate.diagnose.api import Alert as LabelledAlert
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.model.finding import Finding
@@ -167,7 +167,7 @@ class Tracker:
         elif last is not None and not incident.is_page_waiting and not has_lasted(last.at, MIN_INTERVAL, now):
             return
         labels = {alert.name: alert.labels for alert in self._received.get(subject, ())}
-        alerts = tuple(diagnose.Alert(a.name, labels.get(a.name, {}), a.since) for a in audible)
+        alerts = tuple(LabelledAlert(a.name, labels.get(a.name, {}), a.since) for a in audible)
         since = min(alert.since for alert in audible)
         self._wanted[subject] = Inquiry(subject, state, alerts, situation.workload, since, is_open(incident.page))
 
