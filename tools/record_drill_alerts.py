@@ -23,7 +23,7 @@ from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.rule_engine import EngineResult, EngineTask
 from quorate.monitoring.slo.rules import all_groups
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 
 ROOT = Path(__file__).parents[1]
 FILE = ROOT / "tests" / "monitoring" / "drill_alerts.json"

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from quorate.drills.drill_file import default_drills
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.formats import rehearsal_formats
 from quorate.sources.manifests.reader import read_manifests
 

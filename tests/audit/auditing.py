@@ -5,7 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.auditing import run_audit
+from quorate.audit.api import run_audit
 from quorate.audit.result import AuditResult
 from quorate.checks.check import MALFORMED
 from quorate.checks.registry import check_named

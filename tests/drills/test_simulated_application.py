@@ -7,7 +7,7 @@ import pytest
 
 from quorate.drills.drill_file import drill_named
 from quorate.model.workload import Judgement
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 from quorate.sources.manifests.reader import manifests_in
 
 # Applications that depend on another one of the same manifests.

@@ -8,7 +8,7 @@ from quorate.drills.drill_file import default_drills, parse_drill
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
 
 PLANNED = ("node-drain", "rolling-update", "bad-update", "scale-down-up", "pod-delete")

@@ -104,7 +104,7 @@ def test_the_yaml_of_a_fix_can_be_pasted(example: str, monkeypatch: pytest.Monke
         )
     from quorate.drills.drill_file import drills
     from quorate.model.manifests import Manifest
-    from quorate.rehearse.rehearsing import rehearse_manifests
+    from quorate.rehearse.api import rehearse_manifests
 
     manifests = [Manifest(source, obj) for source, obj in given.items()]
     wanted = [d for d in drills() if d.name in ILL[Path(example).stem][0]]

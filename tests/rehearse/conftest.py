@@ -12,8 +12,8 @@ import yaml
 from quorate.drills.drill_file import default_drills, drill_named
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.engine import Report
-from quorate.rehearse.rehearsing import rehearse_manifests
 
 Obj = dict[str, Any]
 ETCD = Path(__file__).parents[2] / "examples" / "etcd.yaml"

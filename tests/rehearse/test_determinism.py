@@ -21,7 +21,7 @@ from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.model.manifests import Manifest
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.data import report_data
 from quorate.sources.manifests.reader import read_manifests
 

@@ -7,9 +7,9 @@ import pytest
 
 from quorate.drills.drill_file import drills
 from quorate.model.manifests import Chart
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix
-from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import read_manifests, with_values
 
 pytestmark = pytest.mark.skipif(shutil.which("helm") is None, reason="no helm here")

@@ -8,9 +8,9 @@ import pytest
 
 from quorate.drills.drill_file import drills
 from quorate.model.manifests import Chart
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fixes import Proposal
-from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
 from quorate.sources.manifests.reader import read_manifests
 

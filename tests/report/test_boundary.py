@@ -17,7 +17,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from quorate.audit.auditing import run_audit
+from quorate.audit.api import run_audit
 from quorate.audit.checklist.report import ChecklistReport, checklist_formats
 from quorate.audit.checklists import fill_in
 from quorate.audit.configuration import Configuration
@@ -32,7 +32,7 @@ from quorate.drills.drill_file import default_drills
 from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, LogKey
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.formats import rehearsal_formats
 from quorate.report.data import json_bytes
 from quorate.report.formats import Formats

@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from quorate.audit.auditing import run_audit
+from quorate.audit.api import run_audit
 from quorate.audit.configuration import Configuration
 from quorate.audit.ignoring import configured
 from quorate.audit.report.places import file_of

@@ -3,14 +3,13 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from quorate.audit.auditing import run_audit
+from quorate.audit.api import run_audit
 from quorate.audit.checklist import pre_production, production
 from quorate.audit.checklist.incident import incident_checklist
 from quorate.audit.checklist.items import Checklist
 from quorate.audit.checklist.ticking import checks_of, tick
 from quorate.audit.configuration import Configuration
 from quorate.audit.engine import ignore_progress
-from quorate.audit.ignoring import configured
 from quorate.audit.simulator import WorldSimulator
 from quorate.diagnose.api import DiagnosisRequest, diagnose_cluster
 from quorate.model.command import quorate
@@ -26,9 +25,9 @@ def fill_in(
     """Return the checklist of this name. Raises WorkerError."""
     if name == "incident":
         return incident_checklist(given)
-    result = run_audit(given, checks_of(RULES[name]), on_progress=on_progress)
+    result = run_audit(given, checks_of(RULES[name]), configuration, on_progress=on_progress)
     on_progress("ticking the items")
-    return tick(name, RULES[name], given, configured(result, given, configuration), WorldSimulator())
+    return tick(name, RULES[name], given, result, WorldSimulator())
 
 
 def input_of_incident(

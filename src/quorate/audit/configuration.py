@@ -3,13 +3,16 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
+from pathlib import Path
 from typing import Annotated
 
 import msgspec
 from msgspec import Meta
 
 from quorate.checks.registry import load, no_such_check
+from quorate.errors import UsageError
 from quorate.kube.config import Field, Section, Texts, document, listed
+from quorate.kube.go_yaml import decode
 from quorate.model.finding import Severity
 from quorate.model.fix import ObjectRef
 
@@ -65,6 +68,19 @@ class _Rule(Section):
     def __post_init__(self) -> None:
         if not (self.check or self.kind or self.namespace or self.name or self.labels):
             raise ValueError("this rule would ignore everything: add one of check, kind, namespace, name, labels")
+
+
+def read_text(file: Path) -> str:
+    """Return a file that the user wrote, in whichever encoding. Raises UsageError."""
+    try:
+        return decode(file.read_bytes())
+    except OSError as error:
+        raise UsageError(f"{file}: {error.strerror}") from None
+
+
+def read_configuration(file: Path) -> Configuration:
+    """Raises UsageError, ConfigError."""
+    return parse_configuration(read_text(file), str(file))
 
 
 def parse_configuration(text: str, source: str) -> Configuration:

@@ -122,12 +122,11 @@ def audit(
     fail_on: str,
 ) -> int:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
-    from quorate.audit.auditing import run_audit
+    from quorate.audit.api import run_audit
     from quorate.audit.baseline import baseline_of, baseline_text, with_baseline
     from quorate.audit.changed import audit_changed
     from quorate.audit.fixing.combination import Selection
     from quorate.audit.fixing.writing import fix_files
-    from quorate.audit.ignoring import configured
     from quorate.audit.report.check_texts import check_formats, list_formats
     from quorate.audit.report.formats import audit_formats
     from quorate.audit.report.owners import writers_of
@@ -176,7 +175,7 @@ def audit(
             )
         else:
             given = source.read(tell)
-            result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
+            result = run_audit(given, checks, configuration, on_progress=tell)
             if result.skipped and not result.checks:  # that would pass whatever the input holds
                 raise UsageError(f"no check is left to run: {' '.join(next(iter(result.skipped.items())))}")
             if fix:
@@ -246,16 +245,17 @@ def _chosen_checks(only: Sequence[str], skip: Sequence[str]) -> list[Check]:
 
 def read_configuration(file: Path | None) -> Configuration:
     """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
-    from quorate.audit.configuration import FILE_NAME, Configuration, parse_configuration
+    from quorate.audit import configuration
     from quorate.system.repository import find_upwards
 
-    file = file or find_upwards(FILE_NAME)
-    return Configuration() if file is None else parse_configuration(_text(file), str(file))
+    file = file or find_upwards(configuration.FILE_NAME)
+    return configuration.Configuration() if file is None else configuration.read_configuration(file)
 
 
 def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
     """Return the baseline to compare with, or the one that is to be replaced; empty if there is none. Raises UsageError."""
     from quorate.audit.baseline import parse_baseline
+    from quorate.audit.configuration import read_text
     from quorate.errors import ConfigError
 
     refuse_if(file is not None and to_write is not None, "give --baseline or --write-baseline, not both")
@@ -263,18 +263,9 @@ def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
         raise UsageError(f"{file}: no such baseline; write it first, with {Command(('--write-baseline', str(file)))}")
     file = file or (to_write if to_write is not None and to_write.is_file() and to_write.stat().st_size else None)
     try:
-        return {} if file is None else parse_baseline(_text(file), str(file))
+        return {} if file is None else parse_baseline(read_text(file), str(file))
     except ConfigError as error:
         raise UsageError(str(error) + ("; it is not overwritten" if to_write is not None else "")) from None
-
-
-def _text(file: Path) -> str:
-    from quorate.kube.go_yaml import decode
-
-    try:
-        return decode(file.read_bytes())
-    except OSError as error:
-        raise UsageError(f"{file}: {error.strerror}") from None
 
 
 def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:

@@ -157,7 +157,7 @@ class Source(ManifestOptions):
 
     def _input_of_manifests(self, version: str) -> Evidence:
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
-        from quorate.sources.manifests.reader import check_complete
+        from quorate.sources.manifests.reader import check_auditable
 
         for path in self.paths:
             refuse_if(
@@ -165,9 +165,7 @@ class Source(ManifestOptions):
                 f"{path}: no such file or folder. A cluster is read by namespace: {_this_command()} -n NAMESPACE",
             )
         given = self.read_manifests()
-        check_complete(given.documents)
-        if all(d.skipped for d in given.documents):
-            raise UsageError(f"no Kubernetes object in {'standard input' if given.source == '-' else given.source}")
+        check_auditable(given)
         return replace(given, version=version)
 
 

@@ -29,9 +29,7 @@ from quorate.report.output import echo, print_data, progress, warn
 from quorate.system.memory import loading_modules
 
 if TYPE_CHECKING:
-    from quorate.drills.drill import Drill
     from quorate.model.manifests import Manifest
-    from quorate.rehearse.drill_sources import KnownDrills
     from quorate.rehearse.engine import Report
 
 DEFAULT_WIDTH = 160
@@ -64,13 +62,12 @@ Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could
 """
 FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
 """The verdicts that make the exit code 1, by the value of --fail-on."""
-ALL = "all"
 
 
 def drill_names(_: Typed) -> list[str]:
     from quorate.drills.drill_file import drills
 
-    return [*(drill.name for drill in drills()), ALL]
+    return [*(drill.name for drill in drills()), "all"]
 
 
 def _software_ids(_: Typed) -> list[str]:
@@ -194,8 +191,7 @@ def rehearse(
 ) -> int:
     """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
     with loading_modules():
-        from quorate.rehearse.drill_sources import known_drills
-        from quorate.rehearse.rehearsing import rehearse_manifests
+        from quorate.rehearse.api import known_drills, rehearse_manifests
     from quorate.drills.cluster import ClusterOptions
     from quorate.drills.trial import Recording
     from quorate.model.workload import Judgement
@@ -220,7 +216,7 @@ def rehearse(
     if list_drills:
         drill_formats(known.drills).print(output if output in ("json", "yaml") else "table")
         return 0
-    selected, judge_alerts = chosen_drills(known, drill), None
+    selected, judge_alerts = known.chosen(drill), None
     if alerts:
         from quorate.rehearse.alerting import AlertJudge
 
@@ -255,20 +251,6 @@ def rehearse(
     return int(any(outcome.verdict in failing for outcome in report.outcomes))
 
 
-def chosen_drills(known: KnownDrills, names: Sequence[str]) -> tuple[Drill, ...]:
-    """Return the drills with these names, by default those that run by default. Raises UsageError."""
-    if not names:
-        return tuple(d for d in known.drills if d.default)
-    by_name = {d.name: d for d in known.drills}
-    unknown = next((n for n in names if n not in by_name and n != ALL), None)
-    if unknown is not None:
-        left_out = next((warning for warning in known.warnings if f": experiment {unknown}: " in warning), "")
-        if left_out:
-            raise UsageError(left_out)
-        raise UsageError(f"no such drill: {unknown} (there are {', '.join(by_name)}; all for all of them)")
-    return known.drills if ALL in names else tuple(by_name[name] for name in dict.fromkeys(names))
-
-
 def _check_outputs(
     given: RehearsalInput, page: Path | None, trace: Path | None, fixes: Path | None, no_fixes: bool
 ) -> None:
@@ -291,7 +273,7 @@ def _check_outputs(
 
 def _write_fixes(folder: Path | None, report: Report, manifests: Sequence[Manifest], given: RehearsalInput) -> None:
     """Write the kustomization, and print what to do with it to stderr. Raises UsageError."""
-    from quorate.rehearse.rehearsing import given_objects
+    from quorate.rehearse.api import given_objects
     from quorate.rehearse.report.kustomization import kustomization, values_files
 
     if folder is None:

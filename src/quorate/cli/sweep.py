@@ -14,7 +14,7 @@ from quorate import __version__
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
 from quorate.cli.options import output_option, software_option
 from quorate.cli.parsing import ARGUMENTS, PATH, POSITIVE, command, gathered, option, refuse_if, repeatable
-from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, chosen_drills, drill_names, judging_options
+from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, drill_names, judging_options
 from quorate.errors import UsageError
 from quorate.model.command import Syntax, quorate
 from quorate.report.output import echo, progress_bar, warn
@@ -181,7 +181,7 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     combinations = grid.combinations([grid.choices(name, text) for name, text in options.parameters()])
     variants = {combination: options.variant(combination) for combination in combinations}
     known = known_drills(options.own_drills, given.read().documents)
-    drills = chosen_drills(known, options.drill)
+    drills = known.chosen(options.drill)
     shared = input_hash([m.obj for m in known.manifests], drills, options.quorum, options.software, *map(repr, added()))
     results: dict[Case, CaseResult] = {}
     stopped = 0

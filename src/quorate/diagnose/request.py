@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from quorate.diagnose.case import ASKED_FOR, Case
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, target_of
-from quorate.diagnose.diagnosis import Diagnosis, worst
+from quorate.diagnose.diagnosis import Diagnosis, as_findings, worst
 from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.network.calls import callers_of, calls_of
 from quorate.diagnose.network.complaints import complaints_of
@@ -26,6 +26,7 @@ from quorate.diagnose.target import (
 from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
 from quorate.software.log_phrases import Phrase
 
@@ -110,6 +111,11 @@ class DiagnosisResult:
         if self.is_blind:
             return 2
         return 1 if self.node is not None and not self.node.is_ready else worst(self.diagnoses)
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """Those of all diagnoses, of each the most likely cause first."""
+        return tuple(finding for diagnosis in self.diagnoses for finding in as_findings(diagnosis))
 
     @property
     def shared(self) -> tuple[SharedCause, ...]:

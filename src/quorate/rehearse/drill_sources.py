@@ -8,7 +8,7 @@ from pathlib import Path
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill, in_order
 from quorate.drills.drill_file import drills, parse_drill
-from quorate.errors import ConfigError, QuorateError
+from quorate.errors import ConfigError, QuorateError, UsageError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.go_yaml import YamlError, decode
 from quorate.model.manifests import Manifest
@@ -28,6 +28,19 @@ class KnownDrills:
     drills: tuple[Drill, ...]
     manifests: tuple[Manifest, ...] = ()
     warnings: tuple[str, ...] = ()
+
+    def chosen(self, names: Sequence[str]) -> tuple[Drill, ...]:
+        """Return the drills with these names, by default those that run by default. Raises UsageError."""
+        if not names:
+            return tuple(d for d in self.drills if d.default)
+        by_name = {d.name: d for d in self.drills}
+        unknown = next((n for n in names if n not in by_name and n != "all"), None)
+        if unknown is not None:
+            left_out = next((warning for warning in self.warnings if f": experiment {unknown}: " in warning), "")
+            if left_out:
+                raise UsageError(left_out)
+            raise UsageError(f"no such drill: {unknown} (there are {', '.join(by_name)}; all for all of them)")
+        return self.drills if "all" in names else tuple(by_name[name] for name in dict.fromkeys(names))
 
 
 def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = ()) -> KnownDrills:

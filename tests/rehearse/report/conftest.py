@@ -6,8 +6,8 @@ import pytest
 
 from quorate.drills.drill_file import drills
 from quorate.drills.trial import Recording
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.engine import Report
-from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import read_manifests
 
 NO_BUDGET = Path(__file__).parents[3] / "examples" / "spoiled" / "etcd-no-budget.yaml"

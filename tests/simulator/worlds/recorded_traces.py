@@ -30,7 +30,7 @@ from world_scenarios import Scenario
 from quorate.drills.drill_file import default_drills
 from quorate.drills.trial import Recording
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.data import report_data
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world

@@ -5,12 +5,11 @@ from dataclasses import replace
 from itertools import groupby
 from pathlib import Path
 
-from quorate.audit.auditing import run_audit
+from quorate.audit.api import run_audit
 from quorate.audit.configuration import Configuration
 from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection
 from quorate.audit.fixing.file_changes import file_and_line
 from quorate.audit.fixing.regressions import worse_drill
-from quorate.audit.ignoring import configured
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.checks.check import Check
@@ -56,7 +55,7 @@ def fix_files(
             monitoring=given.monitoring,
         )
         on_progress("auditing the fixed manifests")
-        return AuditedTexts(texts, edited, configured(run_audit(edited, checks), edited, configuration))
+        return AuditedTexts(texts, edited, run_audit(edited, checks, configuration))
 
     def play(before: Evidence, after: Evidence) -> str:
         on_progress("playing the fixes together")

@@ -9,7 +9,7 @@ from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
-from quorate.errors import QuorateError
+from quorate.errors import QuorateError, UsageError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources, by_kind, resource_of
 from quorate.kube.go_yaml import YamlError
@@ -312,3 +312,10 @@ def _describe(value: Any) -> str:
     if value is None:
         return "nothing"
     return "text" if isinstance(value, str) else f"{type(value).__name__} {value!r}"
+
+
+def check_auditable(given: Evidence) -> None:
+    """Raise for broken documents, and for input without objects, such as the output of a program that has failed."""
+    check_complete(given.documents)
+    if all(d.skipped for d in given.documents):
+        raise UsageError(f"no Kubernetes object in {'standard input' if given.source == '-' else given.source}")

@@ -1,4 +1,4 @@
-"""Rehearse manifests on all cores of the machine, and offer the fixes as values of their charts."""
+"""What other commands may use of `rehearse`: to choose drills, and to rehearse manifests with them."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -13,8 +13,11 @@ from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
 from quorate.rehearse.chart_values.offering import offer_values
 from quorate.rehearse.chart_values.replication import offer_replication
+from quorate.rehearse.drill_sources import known_drills
 from quorate.rehearse.engine import Report, rehearse_prepared
 from quorate.system.parallel import ParallelMap, WorkerError
+
+__all__ = ["Report", "given_objects", "known_drills", "rehearse_manifests"]
 
 
 def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -34,7 +37,10 @@ def rehearse_manifests(
     jobs: int | None = None,
     on_progress: Callable[[str], None] = lambda _: None,
 ) -> Report:
-    """Raises rehearsal.ports.RehearsalError if the manifests cannot be deployed."""
+    """Rehearse on `jobs` cores (default: all), and offer the fixes as values of charts.
+
+    Raises RehearsalError if the manifests cannot be deployed.
+    """
     prepared = prepare(manifests, cluster)
     try:
         with ParallelMap(jobs) as mapper:

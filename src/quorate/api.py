@@ -1,0 +1,58 @@
+"""Quorate as a library: paths in, a result out, whose `findings` are all of one type, `Finding`.
+
+Input that cannot be used raises `QuorateError`. Nothing is printed or changed. `jobs` above 1 starts worker processes.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from quorate.audit.api import AuditResult, Configuration, read_configuration, run_audit
+from quorate.checks.registry import check_named, load, no_such_check
+from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, diagnose_dump, parse_target
+from quorate.errors import QuorateError, UsageError
+from quorate.model.finding import Finding, Observed, Simulated, Unknown
+from quorate.rehearse.api import Report, known_drills, rehearse_manifests
+from quorate.sources.dump import reader as dumps
+from quorate.sources.manifests import reader as manifests
+
+__all__ = ["Finding", "Observed", "QuorateError", "Simulated", "Unknown", "audit", "diagnose", "rehearse"]
+
+
+def audit(
+    *paths: str | Path,
+    dump: bool = False,
+    namespace: str = "",
+    checks: Sequence[str] = (),
+    config: str | Path | None = None,
+    jobs: int = 1,
+) -> AuditResult:
+    """Audit manifests, or with `dump` a dump, by the checks with these ids (default: all) and a configuration file.
+
+    What the checks could not tell is in `undecided`, not in `findings`: a gate should use `exit_code("error")`.
+    """
+    for id in set(checks) - {check.id for check in load()}:
+        raise UsageError(no_such_check(id))
+    chosen = [check_named(id) for id in checks] or load()
+    if dump:
+        given = dumps.read(map(Path, paths), namespace, as_lists=True)
+    else:
+        given = manifests.read([str(path) for path in paths], (), None, namespace)
+        manifests.check_auditable(given)
+    configuration = Configuration() if config is None else read_configuration(Path(config))
+    return run_audit(given, chosen, configuration, jobs=jobs)
+
+
+def rehearse(
+    *paths: str | Path, drills: Sequence[str] = (), seed: int = 0, fixes: bool = True, jobs: int = 1
+) -> Report:
+    """Run the drills with these names (default: the usual ones) against manifests, and with `fixes` look for fixes."""
+    known = known_drills((), manifests.read_manifests([str(path) for path in paths]))
+    report = rehearse_manifests(known.manifests, known.chosen(drills), seed=seed, prove=fixes, jobs=jobs)
+    return replace(report, warnings=(*known.warnings, *report.warnings))
+
+
+def diagnose(*paths: str | Path, target: str = "", namespace: str | None = None) -> DiagnosisResult:
+    """Diagnose a dump: everything in it, or a `target` such as "statefulset/kafka"."""
+    found = parse_target([target], namespace)
+    return diagnose_dump([Path(path) for path in paths], DiagnosisRequest(((found, None),) if found else (), namespace))
