@@ -11,9 +11,10 @@ TIGHT_BUDGET = EXAMPLES / "spoiled" / "etcd-budget-too-tight.yaml"
 def test_an_audit_and_a_rehearsal_find_the_same_mistake_and_have_a_fix_for_it():
     audited = api.audit(TIGHT_BUDGET, checks=["budget-blocks"])
     rehearsed = api.rehearse(TIGHT_BUDGET, drills=["node-drain"])
-    assert audited.exit_code("error") == 1
-    for finding, check in ((audited.findings[0], "budget-blocks"), (rehearsed.findings[0], "node-drain")):
-        assert isinstance(finding, api.Finding) and (finding.check, finding.severity) == (check, "error")
+    assert (audited.exit_code("warning"), audited.exit_code("error")) == (1, 0)
+    for result, expected in ((audited, ("budget-blocks", "warning")), (rehearsed, ("node-drain", "error"))):
+        finding = result.findings[0]
+        assert isinstance(finding, api.Finding) and (finding.check, finding.severity) == expected
         assert isinstance(finding.proof, api.Simulated) and finding.proof.fix_helps
         assert [edit.ref.kind for edit in finding.fix.edits] == ["PodDisruptionBudget"]
 

@@ -2,25 +2,17 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from quorate.diagnose.alerts import playbook_for
-from quorate.diagnose.alerts import target_of
-from quorate.diagnose.alerts import targets_of_alerts
+
+from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
 from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosing import diagnose_cluster
-from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.diagnosis import as_findings
+from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump, diagnose_world
+from quorate.diagnose.diagnosis import Diagnosis, as_findings
 from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.playbook import Playbook
-from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.request import DiagnosisResult
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.storage import ATTACHMENTS
-from quorate.diagnose.target import Target
-from quorate.diagnose.target import TargetError
-from quorate.diagnose.target import parse_target
-from quorate.diagnose.telemetry import Alert
-from quorate.diagnose.telemetry import signs_of_alerts
+from quorate.diagnose.target import Target, TargetError, parse_target
+from quorate.diagnose.telemetry import Alert, signs_of_alerts
 
 __all__ = [
     "ATTACHMENTS",
@@ -35,8 +27,8 @@ __all__ = [
     "as_findings",
     "diagnose_case",
     "diagnose_cluster",
-    "diagnose_world",
     "diagnose_dump",
+    "diagnose_world",
     "object_of",
     "parse_target",
     "request_for",

@@ -1,35 +1,20 @@
 """The checklist in an incident, filled in from a diagnosis: symptoms, events, volumes, leader and quorum, and what to do."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
-from dataclasses import replace
-from quorate.audit.checklist.items import Checklist
-from quorate.audit.checklist.items import ChecklistItem
-from quorate.audit.checklist.items import ItemEntry
-from quorate.audit.checklist.items import in_order
+from dataclasses import dataclass, replace
+
+from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checklist.ticking import unread
 from quorate.checks.backups.status import drill_command
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import PODS
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import scopes_of
+from quorate.checks.resources import CLAIMS, PODS
+from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes
-from quorate.diagnose.api import ATTACHMENTS
-from quorate.diagnose.api import Case
-from quorate.diagnose.api import Diagnosis
-from quorate.diagnose.api import diagnose_case
+from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, diagnose_case
 from quorate.kube import selectors
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import is_ready
-from quorate.kube.pod import is_terminating
+from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
-from quorate.model.command import Command
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.command import quorate
+from quorate.model.command import Command, describe, get, grep, kubectl, quorate
 from quorate.model.evidence import Evidence
 from quorate.model.kubectl import commands_for
 from quorate.model.pod_state import Stage
