@@ -182,7 +182,6 @@ def test_a_rehearsal_loads_neither_http_nor_the_controllers_of_absent_kinds() ->
         "quorate.simulator.apiserver.handler",
         "quorate.simulator.apiserver.custom.object_validation",
         "quorate.diagnose",
-        "quorate.simulator.controllers.cronjob",
         "quorate.simulator.controllers.job.decide",
         "quorate.monitoring.metrics",
     }

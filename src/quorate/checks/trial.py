@@ -4,11 +4,10 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from quorate.checks.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.checks.scope import AuditedWorkload
-from quorate.drills.alert_rules import Alert
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
@@ -28,6 +27,9 @@ from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.world import World
 
+if TYPE_CHECKING:
+    from quorate.drills.alert_rules import Alert  # it loads all metrics, which few trials need
+
 # Playing a finding: the objects of its application, with and without its fix, in simulated clusters.
 
 
@@ -42,7 +44,7 @@ class Simulator(Protocol):
         """Play a drill against the application of the workload with this title. Raises RehearsalError."""
         ...
 
-    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
+    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence["Alert"]:
         """Play a drill, and return the alerts of these rule groups that fire. Raises RehearsalError, also without promtool."""
         ...
 

@@ -33,7 +33,6 @@ from quorate.model.fix import Fix, ObjectRef
 from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
 from quorate.model.operator_status import Complaint, complaints, is_custom
 from quorate.model.unseen import UNNAMED, UNSEEN_GROUP, is_from_text
-from quorate.sources.kubectl_text.told_troubles import told_trouble
 
 ENDS = ("completionTime", "completionTimestamp", "finishedAt", "completedAt")
 """Fields with the end of work that is done once."""
@@ -499,6 +498,10 @@ RESOURCES = ("ingresses.networking.k8s.io", "services", "networkpolicies.network
 )
 def trouble_told(case: Case) -> Hypothesis | None:
     """A pasted text tells of a well-known trouble of networks, and shows the setting that it comes from."""
+    if not case.evidence.text:
+        return None
+    from quorate.sources.kubectl_text.told_troubles import told_trouble  # only pasted text needs it
+
     found = told_trouble(case.evidence.text)
     if found is None or _subject(case.evidence) is not case.obj:
         return None
