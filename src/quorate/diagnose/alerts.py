@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from quorate.diagnose.detection import MALFORMED
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names
@@ -16,8 +16,10 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
 from quorate.model.measurements import Sign
-from quorate.sources.prometheus import Prometheus
 from quorate.system.http_client import NoResponseError
+
+if TYPE_CHECKING:
+    from quorate.sources.prometheus import Prometheus  # few runs need all that it loads
 
 # Find the playbook and the object for an alert, by its name and labels.
 #
@@ -177,7 +179,9 @@ WINDOW, STEP = 3 * HOUR, 5 * MINUTE
 """How far back metrics are read, to know what is usual, and the time between two values."""
 
 
-def read_signs(prometheus: Prometheus, namespace: str | None, now: Instant) -> tuple[tuple[Sign, ...], tuple[str, ...]]:
+def read_signs(
+    prometheus: "Prometheus", namespace: str | None, now: Instant
+) -> tuple[tuple[Sign, ...], tuple[str, ...]]:
     """Return what was wrong at `now`, and a remark for what was not told. Raises InputError for a wrong address or login.
 
     It takes a request for the alerts, and one for each kind in telemetry.yaml.

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.nodes.scheduling import meant_nodes
+from quorate.diagnose.nodes.fit import meant_nodes
 from quorate.diagnose.pods.variables import unexpanded
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, collect

@@ -86,7 +86,7 @@ def anti_affinity(case: Case) -> Hypothesis | None:
     term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.template.get("spec") or {}}))
     key = str((term or {}).get("topologyKey") or "")
     domain_values = domains(case, key) if key else set()
-    from quorate.diagnose.nodes.scheduling import meant_nodes  # With the scheduler, which few diagnoses need.
+    from quorate.diagnose.nodes.fit import meant_nodes  # With the scheduler, which few diagnoses need.
 
     meant = {(f.node["metadata"].get("labels") or {}).get(key) for f in meant_nodes(case.evidence, pod.pod)}
     domain_values &= meant or domain_values

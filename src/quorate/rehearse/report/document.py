@@ -3,8 +3,8 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
+from typing import TYPE_CHECKING
 
-from quorate.drills.alert_rules import AlertReport
 from quorate.drills.timeline import Timeline
 from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import Outcome
@@ -34,6 +34,9 @@ from quorate.report.document import (
     status,
     table,
 )
+
+if TYPE_CHECKING:
+    from quorate.drills.alert_rules import AlertReport  # few runs need all that it loads
 
 HEADINGS = ("Drill", "Verdict", "No writes", "Outage", "Recovery", "At risk", "Why")
 MIN_REASON_WIDTH = 40
@@ -117,7 +120,7 @@ def _drill(outcome: Outcome, timeline: Timeline | None, report: Report) -> Secti
     return Section((f"{outcome.drill} ", status(outcome.verdict)), blocks, fold, f"{outcome.workload}/{outcome.drill}")
 
 
-def _alerts(report: Report, alerts: AlertReport) -> Iterator[Block]:
+def _alerts(report: Report, alerts: "AlertReport") -> Iterator[Block]:
     rows: list[tuple[str, Text]] = []
     for outcome in (o for o in report.outcomes if (o.workload, o.drill) in alerts.firing):
         firing = alerts.firing[outcome.workload, outcome.drill]
