@@ -9,8 +9,7 @@ import pytest
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
 
-from quorate.audit.inventory.days import further_days
-from quorate.audit.inventory.entries import inventory_of
+from quorate.audit.inventory.entries import further_days, inventory_of
 from quorate.audit.inventory.report import InventoryReport, inventory_formats
 from quorate.cli.main import app, main
 from quorate.kube.clock import DAY, HOUR

@@ -15,7 +15,7 @@ from quorate.kube.patch.strategic import apply_strategic_patch, strategic_differ
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED, is_rehearsed
 from quorate.rehearse.fixes import combine, snippet
-from quorate.rehearse.recording import recorded_drills
+from quorate.rehearse.replay import recorded_drills
 
 Obj = dict[str, Any]
 STORIES = Path(__file__).parents[2] / "examples" / "stories"

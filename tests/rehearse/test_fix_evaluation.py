@@ -7,8 +7,8 @@ import pytest
 from quorate.drills.runner import DrillRunner
 from quorate.drills.steps import definitions
 from quorate.drills.trial import Trial
+from quorate.rehearse.fix_evaluation import related_sets
 from quorate.rehearse.fixes import PROPOSERS
-from quorate.rehearse.related_sets import related_sets
 
 
 def renamed(docs, name: str):

@@ -18,8 +18,8 @@ from xml.etree import ElementTree
 import pytest
 
 from quorate.audit.api import run_audit
+from quorate.audit.checklist.filling import fill_in
 from quorate.audit.checklist.report import ChecklistReport, checklist_formats
-from quorate.audit.checklists import fill_in
 from quorate.audit.configuration import Configuration
 from quorate.audit.inventory.entries import inventory_of
 from quorate.audit.inventory.report import InventoryReport, inventory_formats

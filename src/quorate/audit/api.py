@@ -2,9 +2,8 @@
 
 from collections.abc import Callable, Sequence
 
-from quorate.audit.configuration import Configuration, read_configuration
+from quorate.audit.configuration import Configuration, configured, read_configuration
 from quorate.audit.engine import audit, ignore_progress
-from quorate.audit.ignoring import configured
 from quorate.audit.reading import read_cluster
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator

@@ -6,10 +6,8 @@ from functools import partial
 from pathlib import Path
 
 from quorate.audit.api import run_audit
-from quorate.audit.configuration import Configuration
-from quorate.audit.ignoring import configured
-from quorate.audit.report.places import file_of
-from quorate.audit.result import AuditResult, combined
+from quorate.audit.configuration import Configuration, configured
+from quorate.audit.result import AuditResult, combined, file_of
 from quorate.checks.check import Check
 from quorate.checks.scope import Scope
 from quorate.model.finding import Finding

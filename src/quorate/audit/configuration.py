@@ -1,20 +1,26 @@
-"""The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it."""
+"""What the user ignores, by annotation or in .quorate.yaml, and the severities of checks. docs/audit-ci.md describes both."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import msgspec
 from msgspec import Meta
 
+from quorate.audit.result import AuditResult, Ignored
 from quorate.checks.registry import load, no_such_check
+from quorate.checks.resources import SETS
 from quorate.errors import UsageError
+from quorate.kube import Obj
 from quorate.kube.config import Field, Section, Texts, document, listed
 from quorate.kube.go_yaml import decode
-from quorate.model.finding import Severity
+from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding, Severity, by_severity, mildest
 from quorate.model.fix import ObjectRef
+
+# The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it.
 
 FILE_NAME = ".quorate.yaml"
 
@@ -106,3 +112,110 @@ def _ignore_rule(entry: Field) -> IgnoreRule:
 def _check_id(id: str, place: Field) -> None:
     if all(check.id != id for check in load()):
         raise place.error(no_such_check(id))
+
+
+# Take out of a result what the user ignores, by annotation or in the configuration file; always with a reason.
+
+ANNOTATION = "audit.quorate.dev/ignore."
+"""The id of a check follows; the value is the reason."""
+NO_REASONS = ("true", "false", "yes", "no")
+COPIES = ("Pod", "ReplicaSet")
+"""Kinds that get the annotations of their workloads."""
+
+
+def objects_by_ref(given: Evidence) -> dict[ObjectRef, Obj]:
+    objects = given.objects
+    return {ObjectRef.of(o): o for resource in objects.resources() for o in objects.list(resource)}
+
+
+def configured(result: AuditResult, given: Evidence, configuration: Configuration) -> AuditResult:
+    """Return the result with the user's severities, and without what the user ignores."""
+    objects = objects_by_ref(given)
+    findings = by_severity([_with_severity(f, configuration.severities) for f in result.findings])
+    rules = _Rules(objects, configuration.rules)
+    of_findings = [rules.about(f, f.subject, f.workload) for f in findings]
+    of_undecided = [
+        rules.about(u, u.subject) if u.subject.kind else rules.about_namespace(u, _workloads(u, result, given))
+        for u in result.undecided
+    ]
+    return replace(
+        result,
+        findings=tuple(f for f, ignored in zip(findings, of_findings, strict=True) if ignored is None),
+        undecided=tuple(u for u, ignored in zip(result.undecided, of_undecided, strict=True) if ignored is None),
+        ignored=tuple(i for i in (*of_findings, *of_undecided) if i is not None),
+        warnings=(*result.warnings, *_faults_of_annotations(given, objects)),
+        severities=configuration.severities,
+    )
+
+
+def _with_severity(finding: Finding, severities: Mapping[str, Severity]) -> Finding:
+    """What was played and does no harm never becomes worse."""
+    wanted = severities.get(finding.check, finding.severity)
+    return replace(finding, severity=mildest(wanted, finding.severity) if finding.proof.kind == "refuted" else wanted)
+
+
+def _workloads(undecided: Finding, result: AuditResult, given: Evidence) -> list[ObjectRef]:
+    """Return the workloads of its namespace; none if there may be unknown ones."""
+    is_complete = not given.is_live or given.was_read(SETS, undecided.subject.namespace or None)
+    return [w for w in result.workloads if w.namespace == undecided.subject.namespace and is_complete]
+
+
+class _Rules:
+    def __init__(self, objects: Mapping[ObjectRef, Obj], rules: Sequence[IgnoreRule]) -> None:
+        self.objects, self.rules = objects, rules
+
+    def about(self, what: Finding, *refs: ObjectRef | None) -> Ignored | None:
+        """Return the first annotation or rule that ignores the check for one of these objects."""
+        for ref in filter(None, refs):
+            obj = self.objects.get(ref, {})
+            if reason := _reason(_of_metadata(obj, "annotations").get(ANNOTATION + what.check)):
+                return Ignored(what, reason, ref)
+            for rule in self.rules:
+                if rule.covers(what.check, ref, _of_metadata(obj, "labels")):
+                    return Ignored(what, rule.reason, rule.place)
+        return None
+
+    def about_namespace(self, what: Finding, workloads: Sequence[ObjectRef]) -> Ignored | None:
+        """A check is ignored for a namespace by a rule for all of it, or if it is ignored for each of its workloads."""
+        for rule in self.rules:
+            if rule.covers_namespace(what.check, what.subject.namespace):
+                return Ignored(what, rule.reason, rule.place)
+        each = [self.about(what, workload) for workload in workloads]
+        return each[0] if each and all(each) else None
+
+
+def _of_metadata(obj: Obj, field: str) -> dict[str, Any]:
+    """Return the labels or annotations of an object, with those of its pod template: many charts let users set only these."""
+    values: dict[str, Any] = {}
+    for path in (("spec", "template", "metadata", field), ("metadata", field)):
+        found: Any = obj
+        for key in path:
+            found = found.get(key) if isinstance(found, dict) else None
+        values |= found if isinstance(found, dict) else {}
+    return values
+
+
+def _reason(value: Any) -> str:
+    """Return the reason in an annotation. "true", which other linters want there, is none."""
+    reason = " ".join(value.split()) if isinstance(value, str) else ""
+    return "" if reason.lower() in NO_REASONS else reason
+
+
+def _faults_of_annotations(given: Evidence, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:
+    known, domain = {check.id for check in load()}, ANNOTATION.partition("/")[0]
+    audited = (
+        (str(ref), obj)
+        for ref, obj in objects.items()
+        if given.namespaces is None or ref.namespace in ("", *given.namespaces)
+    )
+    for where, obj in audited if given.is_live else ((m.source, m.obj) for m in given.manifests):
+        if obj["kind"] in COPIES and obj["metadata"].get("ownerReferences"):
+            continue
+        for key, value in _of_metadata(obj, "annotations").items():
+            id = key.removeprefix(ANNOTATION)
+            if key.startswith(f"{domain}/ignore") and id == key:
+                yield f"{where}: the annotation {key} ignores nothing: write {ANNOTATION}CHECK: REASON"
+            elif id != key and id not in known:
+                yield f"{where}: the annotation {key} ignores nothing: {no_such_check(id)}"
+            elif id != key and not _reason(value):
+                yield f"{where}: the annotation {key} is refused: its value must say why this may be ignored"

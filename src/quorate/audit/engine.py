@@ -1,25 +1,200 @@
-"""The main path of an audit: detect, play, judge."""
+"""The main path of an audit: detect, simulate, judge."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import replace
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from hashlib import sha256
+from typing import Any
 
-from quorate.audit.playing import Suspicion, play_all
 from quorate.audit.result import AuditResult
-from quorate.audit.unjudged import unjudged
-from quorate.checks.check import Check
+from quorate.checks.check import MALFORMED, MALFORMED_ERRORS, Check
 from quorate.checks.registry import check_named
+from quorate.checks.resources import SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
-from quorate.checks.trial import Simulator
+from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
+from quorate.drills.errors import RehearsalError
 from quorate.drills.trial import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
+from quorate.kube.errors import StatusError
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.names import dns1123_label_errors
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.command import Command
+from quorate.model.discovery import MOST_MEMBERS
 from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, mildest, undecided
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
 from quorate.model.workload import REHEARSED
+
+# Recognises trials that differ in names only, such as those of one chart that is installed for a hundred tenants.
+
+WITHOUT_EFFECT = lazy_regex(r"'(?:checksum/[^']*|kubectl\.kubernetes\.io/restartedAt|uid|resourceVersion)': '[^']*'")
+"""Entries of metadata, as `repr` writes them, that no simulation reads."""
+
+
+def fingerprinter(workloads: Sequence[AuditedWorkload]) -> Callable[[Any], str]:
+    """Return a function that gives values the same text if they are equal but for the names of these workloads and their namespace.
+
+    The rules of the application are part of it, since a name can tell the software or a role.
+    """
+    application = workloads[0].application
+    rules = (
+        (application.software.id, application.rules, [m.arbiter for m in application.members]) if application else ()
+    )
+    names = list(dict.fromkeys((*(w.ref.name for w in workloads), workloads[0].ref.namespace)))
+    pattern = re.compile(
+        rf"(?<![A-Za-z0-9])(?:{'|'.join(map(re.escape, sorted(names, key=len, reverse=True)))})(?![A-Za-z0-9])"
+    )
+
+    def placeholder(found: re.Match[str]) -> str:
+        return f"<{names.index(found[0])}>"
+
+    def fingerprint(value: Any) -> str:
+        text = pattern.sub(placeholder, WITHOUT_EFFECT.sub("", repr(value)))
+        return sha256(f"{rules}{text}".encode(errors="replace")).hexdigest()
+
+    return fingerprint
+
+
+# Plays the findings of an audit, application by application, perhaps in several processes.
+
+
+@dataclass(frozen=True, slots=True)
+class Suspicion:
+    """A finding that has not been judged yet, and where it was found."""
+
+    finding: Finding
+    scope: Scope
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    """The findings of one application. Plain data, as another process may play them.
+
+    changes   those of each finding's fix
+    plays     (position in `changes`, what plays the finding, the title of its workload) for those that are to be played
+    """
+
+    new_simulator: Callable[[], Simulator]
+    objects: tuple[Obj, ...]
+    changes: tuple[tuple[Edit, ...], ...]
+    plays: tuple[tuple[int, Simulation, str], ...]
+
+
+def play_all(
+    suspicions: Sequence[Suspicion],
+    new_simulator: Callable[[], Simulator],
+    mapper: Mapper,
+    on_progress: Callable[[str], None],
+) -> dict[str, Proof]:
+    """Return the proof of each finding, by its key. Of trials that differ in names only, the first stands for all."""
+    proofs = {s.finding.key: s.finding.proof for s in suspicions if s.finding.simulation is None}
+    first: dict[str, Finding] = {}
+    represented: dict[str, Finding] = {}
+    tasks: list[Task] = []
+    played: list[list[Finding]] = []
+    for group in _by_application([s for s in suspicions if s.finding.key not in proofs]):
+        task = _task(group, new_simulator)
+        for suspicion, fingerprint in zip(group, _fingerprints(group, task), strict=True):
+            if first.setdefault(fingerprint, suspicion.finding) is not suspicion.finding:
+                represented[suspicion.finding.key] = first[fingerprint]
+        if plays := tuple(play for play in task.plays if group[play[0]].finding.key not in represented):
+            tasks.append(replace(task, plays=plays))
+            played.append([group[position].finding for position, _, _ in plays])
+    on_progress(f"0 of {len(tasks)} workloads played")
+    for number, (findings, results) in enumerate(zip(played, mapper(play_task, tasks), strict=True), 1):
+        proofs.update((f.key, proof) for f, proof in zip(findings, results, strict=True))
+        on_progress(f"{number} of {len(tasks)} workloads played")
+    for key, finding in represented.items():
+        proof = proofs[finding.key]
+        proofs[key] = replace(proof, text=f"{proof.text} (with {finding.workload}, which differs in names only)")
+    return proofs
+
+
+def _by_application(suspicions: Sequence[Suspicion]) -> list[list[Suspicion]]:
+    groups: dict[ObjectRef | str, list[Suspicion]] = {}
+    for suspicion in suspicions:
+        workload = suspicion.scope.workload(suspicion.finding.workload)
+        groups.setdefault(workload.peers[0].ref if workload else suspicion.finding.check, []).append(suspicion)
+    return sorted(groups.values(), key=len, reverse=True)  # a long one at the end would leave the other processes idle
+
+
+def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) -> Task:
+    workloads = [s.scope.workload(s.finding.workload) for s in group]
+    changes = tuple(s.finding.fix.edits for s in group)
+    plays = tuple(
+        (position, s.finding.simulation, w.title if w is not None else "")
+        for position, (s, w) in enumerate(zip(group, workloads, strict=True))
+        if s.finding.simulation is not None
+    )
+    objects = trial_objects(workloads[0], (c for own in changes for c in own)) if workloads[0] is not None else ()
+    return Task(new_simulator, objects, changes, plays)
+
+
+def _fingerprints(group: Sequence[Suspicion], task: Task) -> list[str]:
+    """Return a text for each finding that is the same for findings with equal trials."""
+    workload = group[0].scope.workload(group[0].finding.workload)
+    if workload is None:
+        return [s.finding.key for s in group]
+    fingerprint = fingerprinter(workload.peers)
+    shared = fingerprint((task.objects, task.changes))
+    return [shared + fingerprint(play) for play in task.plays]
+
+
+def play_task(task: Task) -> list[Proof]:
+    simulator, proofs = task.new_simulator(), list[Proof]()
+    for position, play, workload in task.plays:
+        others = tuple(c for i, own in enumerate(task.changes) if i != position and workload for c in own)
+        try:
+            proofs.append(play(Trial(simulator, task.objects, workload, task.changes[position], others)))
+        except (RehearsalError, StatusError) as error:
+            proofs.append(Unknown(str(error)))
+        except MALFORMED_ERRORS as error:
+            proofs.append(Unknown(f"{MALFORMED} ({type(error).__name__}: {error})"))
+    return proofs
+
+
+# Workloads that the checks cannot judge as they are written. Their silence about such a workload is no pass.
+
+CORRECT_IT = "correct the manifest, or audit it with its placeholders filled in"
+
+
+def unjudged(scopes: Sequence[Scope], checks: Sequence[Check], findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield "could not tell" for each check of workloads, unless an error already says that the API server refuses the object."""
+    refusals = {f.subject: f for f in findings if f.check == "schema" and f.proof.kind == "played"}
+    unplayed = {f.workload for f in findings if f.proof.kind == "not played"}
+    refused = {ref for ref in unplayed if ref is not None and (ref in refusals or _has_invalid_name(ref))}
+    for scope in (s for s in scopes if s.namespace):
+        for ref, reason, advice in _obstacles(scope, refused):
+            if ref not in refusals or refusals[ref].severity != "error":
+                yield from (undecided(ref, reason, Fix(advice), check=c.id) for c in checks if SETS in c.needs)
+
+
+def _has_invalid_name(ref: ObjectRef) -> bool:
+    """Such as the namespace ${NAMESPACE}, or the prefix in generateName. The check "schema" passes both."""
+    return bool(dns1123_label_errors(ref.namespace)) or ref.name.endswith("-")
+
+
+def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[tuple[ObjectRef, str, str]]:
+    """Yield (the workload, why it cannot be judged, what would help)."""
+    for obj in scope.list(SETS):
+        ref = ObjectRef.of(obj)
+        if ((obj.get("spec") or {}).get("replicas") or 0) > MOST_MEMBERS:
+            yield ref, f"it has more than {MOST_MEMBERS} members", ""
+        elif scope.workload(ref) is None:
+            yield ref, "it lacks a selector, containers or a part of a claim template", CORRECT_IT
+    for workload in scope.workloads:
+        if workload.problem:
+            yield workload.ref, workload.problem, "correct the annotation of quorate.dev, or remove it"
+        elif path := scope.evidence.mistyped.get(workload.ref):
+            yield workload.ref, f"{path} has a value of the wrong type", CORRECT_IT
+        elif workload.ref in refused:
+            yield workload.ref, "the simulated API server refuses it, so nothing can be played", CORRECT_IT
+
+
+# The main path of an audit: detect, play, judge.
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"

@@ -1,5 +1,6 @@
-"""The result of an audit."""
+"""The result of an audit, and the places of its findings."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
@@ -8,6 +9,8 @@ from typing import Literal
 from quorate.checks.registry import check_named
 from quorate.model.finding import Finding, Severity, by_severity, is_at_least
 from quorate.model.fix import ObjectRef
+
+# The result of an audit.
 
 Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
 
@@ -94,3 +97,27 @@ def combined(results: Sequence[AuditResult], source: str, unread: Sequence[str] 
         {id: severity for r in results for id, severity in r.severities.items()},
         tuple(chain.from_iterable(r.ignored for r in results)),
     )
+
+
+# Where a manifest stands. The lines of what helm or kustomize has made, or of a pipe, are in no file.
+
+BUILT = " (kustomize)"
+STDIN = "<stdin>"
+
+
+def is_written(place: str) -> bool:
+    """Whether the place is a line of a file that people edit."""
+    file, _, line = place.rpartition(":")
+    return line.isdigit() and file != STDIN and not file.endswith(BUILT)
+
+
+def file_of(place: str) -> str:
+    """Return the file with the manifest, or the one that it is made from; "" if there is none."""
+    file = re.sub(r":\d+$", "", place)
+    if file.endswith(BUILT):
+        return f"{file.removesuffix(BUILT).rstrip('/')}/kustomization.yaml"
+    return "" if file == STDIN else file
+
+
+def shown_place(place: str) -> str:
+    return place if is_written(place) else file_of(place)

@@ -127,10 +127,9 @@ def audit(
     from quorate.audit.changed import audit_changed
     from quorate.audit.fixing.combination import Selection
     from quorate.audit.fixing.writing import fix_files
-    from quorate.audit.report.check_texts import check_formats, list_formats
+    from quorate.audit.report.document import check_formats, list_formats
     from quorate.audit.report.formats import audit_formats
-    from quorate.audit.report.owners import writers_of
-    from quorate.audit.report.report import Report
+    from quorate.audit.report.report import Report, writers_of
     from quorate.system.files import OutputFile
     from quorate.system.repository import folders_up_to_root
     from quorate.system.signals import exit_on_signals
@@ -270,7 +269,7 @@ def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
 
 def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:
     """Print the diff and what it means, below the report; on stderr if stdout is for a program."""
-    from quorate.audit.fixing.summary import diff, summary
+    from quorate.audit.fixing.writing import diff, summary
 
     err = output != "table"
     if changes := diff(combination):

@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.report.output import echo, full_screen
 
 if TYPE_CHECKING:
-    from quorate.rehearse.recording import RecordedDrill
+    from quorate.rehearse.replay import RecordedDrill
 
 EPILOG = """\
 Keys:
@@ -58,7 +58,7 @@ def _read(trace: Path) -> list[RecordedDrill]:
     """Raises UsageError."""
     import orjson
 
-    from quorate.rehearse.recording import TraceError, recorded_drills
+    from quorate.rehearse.replay import TraceError, recorded_drills
 
     try:
         with trace.open("rb") as file:

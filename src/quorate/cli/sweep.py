@@ -21,9 +21,8 @@ from quorate.report.output import echo, progress_bar, warn
 
 if TYPE_CHECKING:
     from quorate.rehearse.sweep.grid import Case, Combination
-    from quorate.rehearse.sweep.results import CaseResult
     from quorate.rehearse.sweep.summary import SweepReport
-    from quorate.rehearse.sweep.sweeping import Variant
+    from quorate.rehearse.sweep.sweeping import CaseResult, Variant
 
 EPILOG = """\
 Columns:
@@ -136,9 +135,8 @@ def _number(name: str, text: str) -> int:
 @software_option
 def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], output: str, plot: Path | None) -> int:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
-    from quorate.rehearse.sweep.plot import plot_file
-    from quorate.rehearse.sweep.replay_command import STDIN_FILE, ReplayCommand
-    from quorate.rehearse.sweep.report import sweep_formats
+    from quorate.rehearse.sweep.grid import STDIN_FILE, ReplayCommand
+    from quorate.rehearse.sweep.report import plot_file, sweep_formats
     from quorate.system.files import OutputFile
 
     refuse_if(
@@ -170,8 +168,8 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     from quorate.rehearse.sweep import grid
     from quorate.rehearse.sweep.dask_cluster import DaskCluster
     from quorate.rehearse.sweep.journal import Journal, JournalError
-    from quorate.rehearse.sweep.results import from_data, input_hash, to_data
     from quorate.rehearse.sweep.summary import summarise
+    from quorate.rehearse.sweep.sweeping import from_data, input_hash, to_data
     from quorate.rehearse.sweep.sweeping import sweep as rehearse_all
     from quorate.software.entry import added
     from quorate.system.parallel import ParallelMap, WorkerError

@@ -11,8 +11,7 @@ from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
-from quorate.rehearse.chart_values.offering import offer_values
-from quorate.rehearse.chart_values.replication import offer_replication
+from quorate.rehearse.chart_values.offering import offer_replication, offer_values
 from quorate.rehearse.drill_sources import known_drills
 from quorate.rehearse.engine import Report, rehearse_prepared
 from quorate.system.parallel import ParallelMap, WorkerError

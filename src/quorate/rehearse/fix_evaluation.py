@@ -1,22 +1,83 @@
 """Evaluates fixes: applies them to the manifests, repeats the drills, and keeps those that improve a verdict."""
 
 import math
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import zip_longest
+from typing import Any
 
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
 from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
 from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
+from quorate.kube import Obj
+from quorate.kube.selectors import matches
 from quorate.model.fix import Create, Edit, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
-from quorate.model.workload import is_rehearsed, title_of
+from quorate.model.workload import is_rehearsed, named_claims, namespace_of, title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Manifests, Proposal, can_change, combine, with_edits, with_fixes
-from quorate.rehearse.related_sets import related_sets
+
+# Which StatefulSets a fix for one of them can affect: those that a selector, a governing Service or a claim connects with it.
+
+
+def related_sets(objects: Sequence[Obj], applications: Iterable[Iterable[str]] = ()) -> list[frozenset[str]]:
+    """Group the titles of the StatefulSets. No Service, budget or scheduling rule concerns the pods of two groups.
+
+    `applications`: titles of StatefulSets that belong together for another reason.
+    """
+    stateful_sets = [o for o in objects if is_rehearsed(o)]
+    groups = [frozenset((title_of(s),)) for s in stateful_sets]
+    for titles in applications:
+        groups = _join(groups, frozenset(titles))
+    for obj in objects:
+        for connected in _connected(obj, [s for s in stateful_sets if namespace_of(s) == namespace_of(obj)]):
+            groups = _join(groups, connected)
+    return groups
+
+
+def _join(groups: list[frozenset[str]], connected: frozenset[str]) -> list[frozenset[str]]:
+    """Make one group of all that contain one of the connected titles."""
+    joined = [g for g in groups if g & connected]
+    if len(joined) < 2:
+        return groups
+    return [frozenset().union(*joined) if g is joined[0] else g for g in groups if g not in joined[1:]]
+
+
+def _connected(obj: Obj, stateful_sets: Sequence[Obj]) -> Iterator[frozenset[str]]:
+    """Yield the sets that each of its selectors concerns, those of which it is the governing Service, and those with its claims."""
+    own = {title_of(obj)} if is_rehearsed(obj) else set()
+    if own:
+        claims = set(named_claims(obj))
+        yield frozenset(own | {title_of(s) for s in stateful_sets if not claims.isdisjoint(named_claims(s))})
+    spec = obj.get("spec") or {}
+    if obj["kind"] == "Service":
+        name = obj["metadata"].get("name")
+        yield frozenset(title_of(s) for s in stateful_sets if s["spec"].get("serviceName") == name)
+        # A Service has a plain mapping of labels; an empty one selects no pod.
+        spec = {"selector": {"matchLabels": spec["selector"]}} if spec.get("selector") else {}
+    for selector in _selectors(spec):
+        yield frozenset(own | {title_of(s) for s in stateful_sets if matches(selector, _pod_labels(s))})
+
+
+def _pod_labels(stateful_set: Obj) -> dict[str, str]:
+    return (stateful_set["spec"]["template"].get("metadata") or {}).get("labels") or {}
+
+
+def _selectors(value: Any) -> Iterator[Obj]:
+    """Yield every label selector in a nested value."""
+    if isinstance(value, list):
+        for item in value:
+            yield from _selectors(item)
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            if key in ("selector", "labelSelector") and isinstance(item, dict):
+                yield item
+            else:
+                yield from _selectors(item)
+
 
 START = "restart-all"
 """The drill that is like a first start."""

@@ -6,9 +6,8 @@ import pytest
 import yaml
 
 from quorate.model.manifests import Manifest
-from quorate.rehearse.chart_values.candidates import candidates, shapes
+from quorate.rehearse.chart_values.candidates import candidates, release_of, shapes
 from quorate.rehearse.chart_values.known import known_charts, known_values_for
-from quorate.rehearse.chart_values.release import release_of
 from quorate.rehearse.fixes import combine
 
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"

@@ -8,8 +8,7 @@ import pytest
 from quorate.drills.timeline import timeline_from
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.rehearse.engine import Report
-from quorate.rehearse.recording import RecordedDrill, TraceError, recorded_drills
-from quorate.rehearse.replay import KEYS, Replay
+from quorate.rehearse.replay import KEYS, RecordedDrill, Replay, TraceError, recorded_drills
 from quorate.rehearse.report.replay_screen import screen, story_lines
 from quorate.report.terminal import text_of
 

@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
-from quorate.audit.checklist.ticking import unread
+from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order, unread
 from quorate.checks.backups.status import drill_command
 from quorate.checks.resources import CLAIMS, PODS
 from quorate.checks.scope import AuditedWorkload, scopes_of

@@ -2,8 +2,7 @@
 
 from collections.abc import Iterator
 
-from quorate.audit.checklist.items import ItemEntry
-from quorate.audit.checklist.ticking import ItemRule, unread
+from quorate.audit.checklist.items import ItemEntry, ItemRule, unread
 from quorate.checks.alerts.rules import covering_alerts
 from quorate.checks.backups.status import (
     can_be_drilled,

@@ -2,8 +2,7 @@
 
 from collections.abc import Iterator
 
-from quorate.audit.checklist.items import ItemEntry
-from quorate.audit.checklist.ticking import ItemRule, unread
+from quorate.audit.checklist.items import ItemEntry, ItemRule, unread
 from quorate.audit.inventory.entries import budget_text
 from quorate.checks.alerts.coverage import SITUATION, fires, firing_alerts, replay_command
 from quorate.checks.alerts.rules import covering_alerts, loaded_rules

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any
 
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, ItemState
-from quorate.audit.report.data import ref_data
+from quorate.audit.report.formats import ref_data
 from quorate.model.command import KubeconfigOptions
 from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span, code
 from quorate.report.formats import Formats

@@ -2,22 +2,254 @@
 
 import json
 import re
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from difflib import SequenceMatcher
-from typing import Any
+from typing import Any, Literal
 
-from quorate.audit.fixing.yaml_nodes import (
-    EditError,
-    Node,
-    begins_line,
-    column,
-    dash_of,
-    indentation,
-    line_end,
-    line_start,
-)
-from quorate.audit.fixing.yaml_style import Style
+import yaml
+
+from quorate.kube import go_yaml
 from quorate.model.fix import item_name
+
+# The nodes of a YAML or JSON text with their positions. Unlike PyYAML's nodes, they keep anchors and aliases apart.
+
+_Parser: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+
+
+class EditError(Exception):
+    """A text cannot be edited safely. The message says why."""
+
+
+@dataclass(frozen=True, slots=True)
+class Node:
+    """A value as it is written.
+
+    start, end   its offsets in the text, with its anchor and tag, without the comments and empty lines after it
+    children     the items of a list; the keys and values of a map, in turn
+    text         of a scalar, without quotes
+    style        of a scalar: "", a quote, "|" or ">"; of a map or list: "" or "flow"
+    anchor       the name that it defines; for an alias, the one that it uses
+    """
+
+    kind: Literal["scalar", "map", "list", "alias"]
+    start: int
+    end: int
+    children: tuple["Node", ...] = ()
+    text: str = ""
+    style: str = ""
+    anchor: str = ""
+
+    @property
+    def entries(self) -> list[tuple["Node", "Node"]]:
+        """The (key, value) pairs of a map."""
+        return list(zip(self.children[::2], self.children[1::2], strict=True)) if self.kind == "map" else []
+
+    @property
+    def is_block(self) -> bool:
+        """Whether it is a map or list that is written by indentation."""
+        return self.kind in ("map", "list") and self.style != "flow"
+
+    def walk(self) -> Iterator["Node"]:
+        yield self
+        for child in self.children:
+            yield from child.walk()
+
+
+def parse(text: str) -> Node:
+    """Return the root of a document that is not empty. Raises EditError."""
+    # JSON may escape surrogates, and YAML may not. The replacement has the same length.
+    events = yaml.parse(re.sub(r"\\u[dD][89a-fA-F]", r"\\u00", text), Loader=_Parser)
+    try:
+        return _node(next(e for e in events if isinstance(e, yaml.NodeEvent)), events, text)
+    except yaml.YAMLError as error:
+        raise EditError(f"its layout is not understood: {getattr(error, 'problem', error)}") from None
+
+
+def _node(event: Any, events: Iterator[Any], text: str) -> Node:
+    start, end, anchor = event.start_mark.index, event.end_mark.index, event.anchor or ""
+    if isinstance(event, yaml.AliasEvent):
+        return Node("alias", start, end, anchor=anchor)
+    if isinstance(event, yaml.ScalarEvent):
+        if event.style in ("|", ">"):
+            end = start + len(text[start:end].rstrip()) if event.value[-2:] != "\n\n" else _before_break(text, end)
+        return Node("scalar", start, end, text=event.value, style=event.style or "", anchor=anchor)
+    children = []
+    while not isinstance(inner := next(events), yaml.CollectionEndEvent):
+        children.append(_node(inner, events, text))
+    closing: Any = inner
+    return Node(
+        "map" if isinstance(event, yaml.MappingStartEvent) else "list",
+        start,
+        closing.end_mark.index if event.flow_style else children[-1].end,
+        tuple(children),
+        style="flow" if event.flow_style else "",
+        anchor=anchor,
+    )
+
+
+def _before_break(text: str, offset: int) -> int:
+    return len(text[:offset].removesuffix("\n").removesuffix("\r"))
+
+
+def document_spans(text: str) -> Iterator[tuple[int, int, bool]]:
+    """Yield (start, end, whether it is JSON) for the parts that `yaml_documents.documents` reads, also for empty ones."""
+    start, decoder = 0, json.JSONDecoder()
+    while (rest := text[start:].lstrip()).startswith("{"):
+        try:
+            _, end = decoder.raw_decode(text, len(text) - len(rest))
+        except json.JSONDecodeError:
+            break
+        yield len(text) - len(rest), end, True
+        start = end
+    for separator in re.compile(r"^---.*\n?", re.MULTILINE).finditer(text, start):
+        yield start, separator.start(), False
+        start = separator.end()
+    yield start, len(text), False
+
+
+def line_start(text: str, offset: int) -> int:
+    return text.rfind("\n", 0, offset) + 1
+
+
+def line_end(text: str, offset: int) -> int:
+    """Return the offset of the line break, "\\n" or "\\r\\n", or the end of the text."""
+    end = text.find("\n", offset)
+    return len(text) if end < 0 else end - 1 if end > offset and text[end - 1] == "\r" else end
+
+
+def column(text: str, offset: int) -> int:
+    return offset - line_start(text, offset)
+
+
+def begins_line(text: str, offset: int) -> bool:
+    return not text[line_start(text, offset) : offset].strip()
+
+
+def indentation(text: str, offset: int) -> str:
+    """Return the blanks with which the line begins."""
+    line = text[line_start(text, offset) : line_end(text, offset)]
+    return line[: len(line) - len(line.lstrip())]
+
+
+def dash_of(text: str, item: Node) -> int:
+    """Return the offset of the "-" before an item of a block list. Comments may stand between them."""
+    end = item.start
+    while end > 0:
+        start = line_start(text, end)
+        before = text[start:end].partition("#")[0].rstrip()
+        if before.endswith("-"):
+            return start + len(before) - 1
+        end = start - 1
+    raise EditError("its layout is not understood: an item without a dash")
+
+
+# The layout of a file, and new values in that layout.
+
+
+@dataclass(frozen=True, slots=True)
+class Style:
+    """How a document is written.
+
+    indent        columns by which a map is indented under its key
+    list_indent   columns by which the dashes of a list are
+    item_indent   columns from a dash to its item
+    quote         for text that needs quotes
+    json_indent   the blanks of one level of JSON; "" if it stands on one line; None for YAML
+    """
+
+    newline: str = "\n"
+    indent: int = 2
+    list_indent: int = 0
+    item_indent: int = 2
+    quote: str = '"'
+    json_indent: str | None = None
+
+    def scalar(self, value: Any, quote: str = "", *, in_flow: bool = False) -> str:
+        """Return a value on one line. Text gets this quote, or else quotes only if it needs them."""
+        if not isinstance(value, str) or self.json_indent is not None or not value.isprintable():
+            return json.dumps(value, ensure_ascii=False)
+        is_plain = go_yaml.dump([value], width=1 << 30) == f"- {value}\n"
+        if is_plain and not quote and not (in_flow and re.search(r"[][{},?:]", value)):
+            return value
+        if (quote or self.quote) == "'":
+            return "'" + value.replace("'", "''") + "'"
+        return json.dumps(value, ensure_ascii=False)
+
+    def flow(self, value: Any, margin: str | None = None) -> str:
+        """Return a value in braces and brackets. JSON takes several lines if a `margin` is given, with which they begin."""
+        if self.json_indent and margin is not None:
+            return json.dumps(value, ensure_ascii=False, indent=self.json_indent).replace("\n", self.newline + margin)
+        if isinstance(value, dict):
+            return "{" + ", ".join(f"{self.flow(k)}: {self.flow(v)}" for k, v in value.items()) + "}"
+        if isinstance(value, list):
+            return "[" + ", ".join(map(self.flow, value)) + "]"
+        return self.scalar(value, in_flow=True)
+
+    def block(self, value: dict[str, Any] | list[Any]) -> list[str]:
+        """Return the lines of a map or list that is not empty."""
+        lines = []
+        if isinstance(value, dict):
+            for key, inner in value.items():
+                head, below = self.under_key(inner)
+                lines += [f"{self.scalar(key)}: {head}".rstrip(), *below]
+            return lines
+        for item in value:
+            head, *below = self.item(item)
+            lines += ["-".ljust(self.item_indent) + head, *indented(below, self.item_indent)]
+        return lines
+
+    def item(self, value: Any) -> list[str]:
+        """Return the lines of an item of a list, without its dash."""
+        if isinstance(value, dict | list) and value:
+            return self.block(value)
+        return _literal(value) or [self.scalar(value)]
+
+    def under_key(self, value: Any) -> tuple[str, list[str]]:
+        """Return (what follows the colon, the lines below it, indented from the key)."""
+        if isinstance(value, dict | list) and value:
+            return "", indented(self.block(value), self.indent if isinstance(value, dict) else self.list_indent)
+        head, *below = self.item(value)
+        return head, indented(below, self.indent)
+
+    def below(self, lines: Sequence[str], columns: int) -> str:
+        """Return the text that adds these lines at the end of a line."""
+        return "".join(self.newline + line for line in indented(lines, columns))
+
+
+def indented(lines: Sequence[str], columns: int) -> list[str]:
+    return [" " * columns + line if line else "" for line in lines]
+
+
+def _literal(value: Any) -> list[str]:
+    """Return text of several lines as "|" and its lines; nothing if that would need further indicators."""
+    if not isinstance(value, str) or "\n" not in value or value[0].isspace() or value.endswith("\n\n"):
+        return []
+    lines = value.removesuffix("\n").split("\n")
+    if not all(line.replace("\t", "").isprintable() for line in lines) or not lines[-1].strip():
+        return []
+    return ["|" if value.endswith("\n") else "|-", *lines]
+
+
+def style_of(text: str, root: Node, newline: str, is_json: bool) -> Style:
+    """Return the style that is the most frequent in a document."""
+    if is_json:
+        return Style(newline, json_indent=indentation(text, root.children[0].start) if root.children else "")
+    nodes = list(root.walk())
+    under = [(column(text, k.start), v) for n in nodes if n.is_block for k, v in n.entries if v.is_block]
+    items = [n.children[0] for n in nodes if n.is_block and n.kind == "list"]
+    return Style(
+        newline,
+        _usual((column(text, v.children[0].start) - at for at, v in under if v.kind == "map"), 2),
+        _usual((column(text, dash_of(text, v.children[0])) - at for at, v in under if v.kind == "list"), 0),
+        _usual((n for i in items if (n := column(text, i.start) - column(text, dash_of(text, i))) > 1), 2),
+        _usual((n.style for n in nodes if n.style in ("'", '"')), '"'),
+    )
+
+
+def _usual(values: Iterable[Any], default: Any) -> Any:
+    return next((value for value, _ in Counter(values).most_common(1)), default)
 
 
 def canonical(value: Any) -> str:

@@ -5,8 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from quorate.audit.inventory.days import PlanDay
-from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
+from quorate.audit.inventory.entries import InventoryEntry, Known, PlanDay, WorkloadInventory
 from quorate.checks.backups.status import BackupStatus
 from quorate.kube.clock import SECOND
 from quorate.kube.times import human_duration, time_text

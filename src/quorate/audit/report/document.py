@@ -1,12 +1,11 @@
-"""An audit as a document: a row for each finding, the worst first; how to fix them; what could not be told; the counts."""
+"""An audit as a document: a row for each finding, how to fix them, what could not be told. Also the list of checks."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from typing import Any
 
-from quorate.audit.report.check_texts import description
 from quorate.audit.report.fix_steps import fix_steps, fix_title
-from quorate.audit.report.places import file_of, shown_place
 from quorate.audit.report.report import (
     Report,
     accepted,
@@ -17,8 +16,10 @@ from quorate.audit.report.report import (
     statement,
     summary_line,
 )
-from quorate.audit.report.rows import MAX_FIXES, FindingRow, fixes_to_show, more_fixes, rows_of
+from quorate.audit.result import file_of, shown_place
+from quorate.checks.check import Check
 from quorate.checks.registry import check_named
+from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.finding import Finding
 from quorate.model.wording import plural
 from quorate.report.document import (
@@ -37,6 +38,116 @@ from quorate.report.document import (
     table,
     with_code,
 )
+from quorate.report.formats import Formats
+
+# The rows of a table of findings. In a long one, warnings and notes that say the same of many objects share a row.
+
+MAX_FIXES = 12
+"""With more findings than these, text shows one fix for each check, and findings may share a row."""
+MIN_ALIKE = 3
+MAX_NAMES = 20
+VARYING = lazy_regex(r" \(with [^)]*\)|\d[\d.hms]*(?: volumes?\b)?")
+"""Numbers, durations, and the names of other workloads."""
+
+
+@dataclass(frozen=True, slots=True)
+class FindingRow:
+    """`alike`: the further findings for which it stands."""
+
+    number: int
+    finding: Finding
+    alike: tuple[Finding, ...] = ()
+
+    @property
+    def others(self) -> str:
+        """Such as "likewise 3 more: db, logs in prod; db in test"; "" if there are none."""
+        names: dict[str, list[str]] = {}
+        for finding in self.alike[:MAX_NAMES]:
+            names.setdefault(finding.subject.namespace, []).append(finding.subject.name)
+        listed = "; ".join(
+            ", ".join(own) + (f" in {namespace}" if namespace else "") for namespace, own in names.items()
+        )
+        rest = "; -v shows all" if len(self.alike) > MAX_NAMES else ""
+        return f"likewise {len(self.alike)} more: {listed}{rest}" if self.alike else ""
+
+
+def rows_of(report: Report) -> list[FindingRow]:
+    findings = report.result.findings
+    groups: dict[object, list[Finding]] = {}
+    likenesses = [_likeness(f, report) for f in findings]
+    counts = Counter(likenesses)
+    for position, (finding, likeness) in enumerate(zip(findings, likenesses, strict=True)):
+        groups.setdefault(likeness if likeness and counts[likeness] >= MIN_ALIKE else position, []).append(finding)
+    return [FindingRow(number, first, tuple(alike)) for number, (first, *alike) in enumerate(groups.values(), 1)]
+
+
+def _likeness(finding: Finding, report: Report) -> tuple[str, ...]:
+    """Return what findings of one row have in common; () for one that needs its own, as each error and each line of a file does."""
+    if _shows_all(report) or finding.severity == "error" or finding.place or finding.key in report.result.worsened:
+        return ()
+    return finding.check, finding.severity, VARYING.sub("", f"{finding.message}; {finding.proof_line}")
+
+
+def _shows_all(report: Report) -> bool:
+    return report.verbose or len(report.result.findings) <= MAX_FIXES
+
+
+def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[int, Finding, int]]:
+    """Return (the number of its row, finding, how many further findings of its check it stands for)."""
+    if _shows_all(report):
+        return [(row.number, row.finding, 0) for row in rows]
+    counts = Counter(f.check for f in report.result.findings)
+    return [(r.number, r.finding, counts.pop(r.finding.check) - 1) for r in rows if r.finding.check in counts]
+
+
+def more_fixes(finding: Finding, more: int) -> str:
+    return f"{plural(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"
+
+
+# What the audit says about its checks: their list, and the explanation of one.
+
+
+def check_data(check: Check) -> dict[str, Any]:
+    return {
+        "id": check.id,
+        "title": check.title,
+        "description": description(check),
+        "severity": check.severity,
+        "evidence": check.reads,
+        "proof": check.proof,
+        "fix": check.fix,
+        "silent": check.silent,
+        "needs": list(check.needs),
+        "needsCluster": check.live,
+    }
+
+
+def list_formats(checks: Sequence[Check]) -> Formats:
+    rows = ((check.id + " *" * check.live, status(check.severity), check.title) for check in checks)
+    note = Paragraph("* needs a cluster or a dump. More about a check: quorate audit --explain CHECK")
+    document = Document("", [table(("Check", "At worst", "Finds"), rows, prose=20), Gap(), note])
+    return Formats(lambda: list(map(check_data, checks)), lambda _: document)
+
+
+def description(check: Check) -> str:
+    """Return what is wrong and why it matters, in one paragraph."""
+    return " ".join(check.description.split())
+
+
+def facts(check: Check) -> list[tuple[str, str]]:
+    """Return what else there is to know about a check, each with its heading."""
+    pairs = (("Reads", check.reads), ("Proof", check.proof), ("Fix", check.fix), ("Silent", check.silent))
+    return [(heading, text) for heading, text in pairs if text.strip(" -")]
+
+
+def check_formats(check: Check) -> Formats:
+    worst = check.severity + ("; needs a cluster or a dump" if check.live else "")
+    items = (Item(text, mark=f"{heading}:".ljust(10)) for heading, text in (("At worst", worst), *facts(check)))
+    document = Document(f"{check.id}: {check.title}", [Gap(), Paragraph(description(check)), Gap(), *items])
+    return Formats(lambda: check_data(check), lambda _: document)
+
+
+# An audit as a document: a row for each finding, the worst first; how to fix them; what could not be told; the counts.
 
 HEADINGS = ("#", "Severity", "Check", "Object", "What is wrong, and the proof")
 MIN_TEXT_WIDTH = 70

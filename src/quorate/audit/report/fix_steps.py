@@ -3,9 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from quorate.audit.report.owners import Writer
-from quorate.audit.report.places import file_of, is_written
-from quorate.audit.report.report import Report
+from quorate.audit.report.report import Report, Writer
+from quorate.audit.result import file_of, is_written
 from quorate.kube import Obj
 from quorate.model.command import Command, quorate
 from quorate.model.disruption import restarts_pods

@@ -1,13 +1,16 @@
-"""Values that may set a field, found by the keys that the chart has."""
+"""The chart of a StatefulSet, the fields that a fix changes, and the values that may set them."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import lru_cache, reduce
 from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
-from quorate.model.fix import nested
+from quorate.model.fix import Edit, Fix, nested
+
+# Values that may set a field, found by the keys that the chart has.
 
 MAX_DEPTH = 4
 """How deep a chart's values for one component are nested at most, e.g. server.ha."""
@@ -102,3 +105,97 @@ def _filled(shape: Any, value: Any) -> Any:
 
 
 _MISSING = object()
+
+
+# The fields that a fix changes, by the names that keys.yaml uses.
+
+Field = tuple[str, str]
+"""(name, the container to which it belongs or "")."""
+WHOLE = {"PodDisruptionBudget": "budget"}
+"""Kinds that charts describe with one group of values."""
+
+
+def changed_fields(fix: Fix) -> dict[Field, Any]:
+    """Return each field with its new value, in which None stands for a key that must go: values are merged into others."""
+    return {field: _overriding(old, new) for change in fix.edits for field, old, new in _fields(change)}
+
+
+def _fields(change: Edit) -> Iterator[tuple[Field, Any, Any]]:
+    """Yield (field, old value, new value)."""
+    kind, (old, new) = change.ref.kind, ((obj or {}).get("spec") or {} for obj in (change.old, change.new))
+    if kind in WHOLE or not new:
+        yield (WHOLE.get(kind, kind), ""), old, new
+        return
+    old_pod, new_pod = ((spec.get("template") or {}).get("spec") or {} for spec in (old, new))
+    for before, after in zip(old_pod.get("containers") or (), new_pod.get("containers") or (), strict=True):
+        yield from _differences(before, after, after["name"])
+    yield from _differences(old, new, without=("template",))
+    # Volumes are replaced by claims: one value says both.
+    yield from _differences(old_pod, new_pod, without=("containers", "volumes"))
+
+
+def _differences(
+    old: Obj, new: Obj, container: str = "", without: Collection[str] = ()
+) -> Iterator[tuple[Field, Any, Any]]:
+    changed = (key for key in old | new if key not in without and old.get(key) != new.get(key))
+    return (((key, container), old.get(key), new.get(key)) for key in changed)
+
+
+def _overriding(old: Any, new: Any) -> Any:
+    if not isinstance(old, dict) or not isinstance(new, dict | None):
+        return new
+    new = new or {}
+    removed = {key: None for key, value in old.items() if value is not None and key not in new}
+    return {**removed, **{key: _overriding(old.get(key), value) for key, value in new.items()}}
+
+
+# The chart from which a StatefulSet comes, by its labels and the place of its template.
+
+LABELS = ("helm.sh/chart", "chart")
+MANAGED_BY = ("app.kubernetes.io/managed-by", "heritage")
+COMPONENT = ("app.kubernetes.io/component", "component")
+RELEASE = ("app.kubernetes.io/instance", "release")
+
+
+@dataclass(frozen=True, slots=True)
+class Release:
+    """A chart that made a StatefulSet.
+
+    name       how it is installed
+    chart      its name, with the version if it is known
+    whole      the chart that is installed: the same, or the one of which it is a subchart
+    path       keys under which the values of this subchart stand; () for the chart itself
+    words      what the component is called
+    template   where the chart describes the StatefulSet, perhaps several of them; "" if that is not known
+    """
+
+    name: str
+    chart: str
+    whole: str
+    path: tuple[str, ...]
+    words: frozenset[str]
+    template: str = ""
+
+
+def release_of(stateful_set: Obj, template: str = "") -> Release | None:
+    """Return None if no chart made it. `template`: as helm names it, e.g. "shop/charts/redis/templates/master/set.yaml"."""
+    labels = set_labels(stateful_set)
+    chart = _first(labels, LABELS)
+    if not template and not (chart and _first(labels, MANAGED_BY) in ("Helm", "Tiller")):
+        return None
+    folders, _, file = template.partition("/templates/")
+    names = folders.split("/charts/")
+    chart = chart or names[-1]
+    containers = [c["name"] for c in stateful_set["spec"]["template"]["spec"]["containers"]]
+    texts = (_first(labels, COMPONENT), file, stateful_set["metadata"]["name"], "statefulset", *containers)
+    whole = names[0] if len(names) > 1 else chart
+    return Release(_first(labels, RELEASE) or chart, chart, whole, tuple(names[1:]), words_of(*texts), template)
+
+
+def _first(labels: Mapping[str, str], names: Sequence[str]) -> str:
+    return next((labels[name] for name in names if labels.get(name)), "")
+
+
+def set_labels(stateful_set: Obj) -> dict[str, str]:
+    template = stateful_set["spec"]["template"].get("metadata") or {}
+    return {**(template.get("labels") or {}), **(stateful_set["metadata"].get("labels") or {})}

@@ -9,10 +9,8 @@ from typing import Any
 
 from quorate.kube import Obj, go_yaml
 from quorate.model.fix import nested
-from quorate.rehearse.chart_values.candidates import candidates, merged
-from quorate.rehearse.chart_values.fields import changed_fields
+from quorate.rehearse.chart_values.candidates import Release, candidates, changed_fields, merged, set_labels
 from quorate.rehearse.chart_values.offer import ChartValues
-from quorate.rehearse.chart_values.release import Release, set_labels
 from quorate.rehearse.fixes import Proposal
 
 

@@ -4,11 +4,9 @@ from collections.abc import Sequence
 from itertools import zip_longest
 
 from quorate.drills.timeline import MemberSituation
-from quorate.rehearse.recording import RecordedDrill
-from quorate.rehearse.replay import HELP, Replay
-from quorate.rehearse.report.picture import short_time
+from quorate.rehearse.replay import HELP, RecordedDrill, Replay
+from quorate.rehearse.report.picture import TimeAxis, short_time, time_axis
 from quorate.rehearse.story import is_waiting, member_text
-from quorate.rehearse.time_axis import TimeAxis, time_axis
 from quorate.report.document import Span, Style, spans, status
 from quorate.report.terminal import Line, fitted
 

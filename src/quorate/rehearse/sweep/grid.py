@@ -1,10 +1,13 @@
-"""Which rehearsals a sweep plays: seeds x combinations of parameters."""
+"""Which rehearsals a sweep runs, seeds x combinations of parameters, and the command that repeats one."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import product
 
 from quorate.errors import QuorateError
+from quorate.model.command import Command, Syntax
+
+# Which rehearsals a sweep plays: seeds x combinations of parameters.
 
 SETTING = "--set"
 
@@ -68,3 +71,34 @@ def seeds(text: str) -> range:
     raise GridError(
         f"--seeds {text}: expected how many, or the first and the last, e.g. --seeds 1000 or --seeds 100-199"
     )
+
+
+# The command that replays one rehearsal of a sweep.
+
+STDIN_FILE = "manifests.yaml"
+
+
+@dataclass(frozen=True, slots=True)
+class ReplayCommand:
+    """What the commands have in common.
+
+    options       those of `quorate rehearse` that all rehearsals share
+    drills        names of the drills
+    reads_stdin   whether manifests came from standard input
+    """
+
+    options: Sequence[str]
+    drills: Sequence[str]
+    reads_stdin: bool = False
+
+    def __call__(self, combination: Combination, seed: int, drill: str = "") -> str:
+        """Return a command that can be pasted. Its report has the same row for this drill, by default for all."""
+        chosen = [word for choice in combination for word in (choice.option, choice.argument)]
+        drills = [word for name in ([drill] if drill else self.drills) for word in ("--drill", name)]
+        words = ["quorate", "rehearse", *self.options, *chosen, *drills, "--seed", str(seed), "--no-fixes"]
+        return str(Command((*words, *((Syntax("<"), STDIN_FILE) if self.reads_stdin else ()))))
+
+    @property
+    def note(self) -> str:
+        """What has to be done before the command works; "" if nothing."""
+        return f"{STDIN_FILE} stands for the standard input of this sweep: save it there." if self.reads_stdin else ""

@@ -9,7 +9,7 @@ from quorate.drills.verdict import Outcome
 from quorate.kube.clock import Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.rehearse.sweep.grid import Case, Combination
-from quorate.rehearse.sweep.results import CaseResult
+from quorate.rehearse.sweep.sweeping import CaseResult
 
 WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 WORST_SEEDS = 3

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 from tests.audit.auditing import audited, commands
-from tests.checks.storage import Example, detected, live_database
+from tests.checks.storage_examples import Example, detected, live_database
 
 from quorate.kube import Obj
 from quorate.model.finding import Finding

@@ -2,7 +2,7 @@
 
 from quorate.drills.timeline import MemberSituation, Span, Timeline
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.rehearse.time_axis import time_axis
+from quorate.rehearse.report.picture import time_axis
 
 SERVING = MemberSituation("serving")
 

@@ -9,7 +9,7 @@ import pytest
 from tests.audit.auditing import example, example_file, input_of_file
 
 from quorate.audit.configuration import Configuration
-from quorate.audit.fixing import regressions
+from quorate.audit.fixing import combination
 from quorate.audit.fixing.combination import Selection
 from quorate.audit.fixing.writing import fix_files
 from quorate.audit.result import AuditResult
@@ -35,7 +35,7 @@ spec:
 @pytest.fixture
 def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(regressions, "default_drills", lambda: [drill_named("node-drain")])
+    monkeypatch.setattr(combination, "default_drills", lambda: [drill_named("node-drain")])
     Path("etcd.yaml").write_text(ETCD)
     return Path("etcd.yaml")
 
@@ -116,7 +116,7 @@ def test_bytes_that_are_no_text_would_be_lost(file: Path) -> None:
 def test_recreate_is_written_although_a_bad_update_then_takes_effect(
     file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(regressions, "default_drills", lambda: [drill_named("bad-update")])
+    monkeypatch.setattr(combination, "default_drills", lambda: [drill_named("bad-update")])
     claim, deployment = example("shared-claim")
     deployment["kind"], deployment["spec"]["replicas"] = "Deployment", 1
     del deployment["spec"]["serviceName"]

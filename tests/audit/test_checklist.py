@@ -22,10 +22,9 @@ from tests.audit.backup_objects import (
 )
 from tests.programs import program
 
-from quorate.audit.checklist.items import Checklist, ChecklistItem
+from quorate.audit.checklist.filling import RULES, fill_in
+from quorate.audit.checklist.items import Checklist, ChecklistItem, tick
 from quorate.audit.checklist.report import ChecklistReport, checklist_formats
-from quorate.audit.checklist.ticking import tick
-from quorate.audit.checklists import RULES, fill_in
 from quorate.audit.configuration import Configuration
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator

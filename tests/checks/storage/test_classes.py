@@ -2,7 +2,7 @@
 
 import pytest
 from tests.audit.auditing import audited, commands
-from tests.checks.storage import Example, live_database
+from tests.checks.storage_examples import Example, live_database
 
 from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, STORAGE_PROVISIONER
 from quorate.kube.names import ZONE

@@ -7,8 +7,7 @@ import pytest
 from tests.audit.auditing import cluster, manifests
 from tests.audit.results import CHECK, OTHER, PLAYED, budget, finding, result, stateful_set
 
-from quorate.audit.configuration import Configuration, parse_configuration
-from quorate.audit.ignoring import ANNOTATION, configured
+from quorate.audit.configuration import ANNOTATION, Configuration, configured, parse_configuration
 from quorate.errors import ConfigError
 from quorate.model.finding import undecided
 from quorate.model.fix import ObjectRef

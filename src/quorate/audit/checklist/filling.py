@@ -6,8 +6,7 @@ from dataclasses import replace
 from quorate.audit.api import run_audit
 from quorate.audit.checklist import pre_production, production
 from quorate.audit.checklist.incident import incident_checklist
-from quorate.audit.checklist.items import Checklist
-from quorate.audit.checklist.ticking import checks_of, tick
+from quorate.audit.checklist.items import Checklist, checks_of, tick
 from quorate.audit.configuration import Configuration
 from quorate.audit.engine import ignore_progress
 from quorate.audit.simulator import WorldSimulator

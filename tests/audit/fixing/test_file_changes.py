@@ -9,8 +9,8 @@ import yaml
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
-from quorate.audit.fixing.yaml_nodes import EditError
+from quorate.audit.fixing.file_changes import ObjectEdit, edited_text
+from quorate.audit.fixing.yaml_edits import EditError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.sources.manifests.reader import manifests_in
