@@ -56,7 +56,7 @@ def test_the_commands_of_the_days_exist() -> None:
         words = shlex.split(text.partition(" > ")[0])[1:]
         command: Any = app
         while hasattr(command, "commands"):
-            command = command.commands[words.pop(0)]
+            command = command.get_command(command.context_class(command), words.pop(0))
         assert {w for w in words if w.startswith("-")} <= {option for p in command.params for option in p.opts}, text
 
 

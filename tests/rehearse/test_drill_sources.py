@@ -53,5 +53,5 @@ def test_errors_name_the_file(tmp_path: Path) -> None:
     with pytest.raises(DrillsError, match=r"no \.yaml, \.yml or \.json file"):
         known_drills([tmp_path])
     (tmp_path / "a.yaml").write_text("steps:\n- slepe: 1m\n")
-    with pytest.raises(DrillsError, match=r"a\.yaml:2: there is no step slepe: did you mean sleep\?"):
+    with pytest.raises(DrillsError, match=r"a\.yaml:2: steps\[0\]: there is no step slepe \(did you mean sleep\?\)"):
         known_drills([tmp_path])

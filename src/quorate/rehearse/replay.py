@@ -106,7 +106,7 @@ def _pod_state(pod: Obj) -> str:
     return f"{status} {ready}"
 
 
-# Steps through recorded drills: where the replay is, and what a key does. The terminal is edge/keyboard.py and cli/replay.py.
+# Steps through recorded drills: where the replay is, and what a key does. The terminal is cli/replay.py.
 
 SPEEDS = (1, 2, 5, 10, 30, 60, 300)
 MAX_WAIT = 2.0

@@ -18,6 +18,8 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, Simulated
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, edit, edit_container, merge_three
+from quorate.report.document import Document
+from quorate.report.terminal import render
 from quorate.sources.manifests.reader import evidence_of, manifests_in
 
 TEXT = "apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {a: 0, b: 0, c: 0}\n"
@@ -92,8 +94,8 @@ def test_a_note_is_fixed_only_on_request() -> None:
 def test_of_two_fixes_that_make_a_drill_worse_together_one_is_left_out() -> None:
     combination = combined(zeros, lambda spec: spec["a"] and spec["c"])
     assert outcome(combination) == ("{a: 1, b: 1, c: 0}", {"c": "with the fix a drill is worse"})
-    assert "not fixed: c in service/db\n  with the fix a drill is worse" in summary(
-        combination, is_written=True, width=80
+    assert "not fixed: c in service/db\n  with the fix a drill is worse" in render(
+        Document("", summary(combination, is_written=True)), 80
     )
 
 
@@ -133,7 +135,7 @@ def test_a_fix_of_an_immutable_field_says_so() -> None:
             immutable="spec.serviceName",
         ),
     )
-    text = summary(replace(combination, fixed=(fixed,)), is_written=False, width=200)
+    text = render(Document("", summary(replace(combination, fixed=(fixed,)), is_written=False)), 200)
     assert all(part in text for part in ("would fix", "it costs", "spec.serviceName is immutable", "docs/resize.md"))
 
 

@@ -47,7 +47,7 @@ def test_colour_is_for_terminals(ill, capsys: pytest.CaptureFixture[str], monkey
     monkeypatch.delenv("NO_COLOR", raising=False)
     for name, value in {"FORCE_COLOR": "1", "TERM": "xterm", "COLUMNS": "120"}.items():
         monkeypatch.setenv(name, value)
-    rehearsal_formats(ill).print("table")
+    rehearsal_formats(ill).print("table", 120)
     text = capsys.readouterr().out
     assert "\x1b[1;31mfail" in text and "\x1b[32mpass" in text
     assert re.sub(r"\x1b\[[0-9;]*m", "", text) == shown(ill, 120)

@@ -65,7 +65,7 @@ def test_the_worst_seeds_come_first_one_for_each_reason() -> None:
 
 def test_the_page_separates_what_was_set_from_what_happened() -> None:
     found = plot_file(report([outcome("fail", 3)]), ReplayCommand(["kafka.yaml"], ["chaos"]), ".html")
-    assert "<p>kafka replicas 3, zones 1; judged as" in found and "fail</span>: no writes for 3s" in found
+    assert "<p>kafka replicas 3, zones 1; judged as" in found and "fail</span>: fail: no writes for 3s" in found
 
 
 def test_errors_are_counted_by_message() -> None:

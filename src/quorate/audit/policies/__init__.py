@@ -7,7 +7,7 @@
     message    what is wrong
     fix        what to do
 
-`terms.py` has the $names that the expressions may use. `load()` finds the files; there is no other list.
+`admission.py` has the $names that the expressions may use. `load()` finds the files; there is no other list.
 """
 
 from dataclasses import dataclass

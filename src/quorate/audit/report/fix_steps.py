@@ -18,11 +18,12 @@ SETTABLE = ("podManagementPolicy", "serviceName")
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A sentence, code, or both. `language` is "yaml" or "sh"."""
+    """A sentence, code, or both. `language` is "yaml" or "sh". `commands`: those in `code`, each by itself."""
 
     text: str
     code: str = ""
     language: str = "sh"
+    commands: tuple[str, ...] = ()
 
 
 def fix_title(finding: Finding) -> str:
@@ -43,14 +44,15 @@ def fix_steps(finding: Finding, report: Report) -> list[Step]:
     for ref in dict.fromkeys(patch.ref for patch in futile):
         writer = report.writers[ref]
         text = f"Change {ref.argument} through {writer.source}" + (":" if writer.command else ".")
-        steps.append(Step(text, _code(report, writer.command)))
-    if code := _code(report, *commands_for(step for step in others if step not in futile)):
-        steps.append(Step("", code))
+        steps.append(_shell(text, report, writer.command))
+    if commands := list(commands_for(step for step in others if step not in futile)):
+        steps.append(_shell("", report, *commands))
     return steps
 
 
-def _code(report: Report, *commands: Command | None) -> str:
-    return "\n".join(str(command.for_cluster(report.kubeconfig)) for command in commands if command is not None)
+def _shell(text: str, report: Report, *commands: Command | None) -> Step:
+    lines = tuple(str(command.for_cluster(report.kubeconfig)) for command in commands if command is not None)
+    return Step(text, "\n".join(lines), commands=lines)
 
 
 def as_text(finding: Finding, report: Report) -> str:
@@ -87,7 +89,7 @@ def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step
         )
         yield Step(text, compact_yaml(fields), "yaml")
         if writer.command:
-            yield Step("", _code(report, writer.command))
+            yield _shell("", report, writer.command)
     elif finding.fix.withheld or (_is_immutable(change, finding) and not _recreates(change)):
         why = " (no command is given, as it is not safe now)" if finding.fix.withheld else ""
         yield Step(f"In {label}{why}:", compact_yaml(fields), "yaml")
@@ -96,7 +98,7 @@ def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step
         # Without the wait each of the sets would stop a member at the same time.
         wait = [Wait(change.ref, "rolled-out")] if change.ref in restarted and len(restarted) > 1 else []
         commands = commands_for((change, *wait), as_yaml=True)
-        yield Step("This restarts its pods:" if change.ref in restarted else "", _code(report, *commands))
+        yield _shell("This restarts its pods:" if change.ref in restarted else "", report, *commands)
 
 
 def _recreates(change: Edit) -> bool:
@@ -127,7 +129,7 @@ def _immutable(finding: Finding, report: Report) -> Step:
         return Step(f"{text}, and quorate resize cannot change it: this is for a new StatefulSet.")
     options += ["--committed"] if writer is not None and writer.is_gitops else []
     command = quorate("resize", ref.argument, n=ref.namespace).followed_by(*options)
-    return Step(f"{text}; this changes it there without a restart:", _code(report, command))
+    return _shell(f"{text}; this changes it there without a restart:", report, command)
 
 
 def _resize_options(old: Obj, new: Obj) -> Iterator[str]:

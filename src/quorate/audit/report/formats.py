@@ -95,7 +95,7 @@ def _finding(finding: Finding, report: Report) -> Data:
             "caveat": fix.risk,
             "immutable": fix.immutable,
             "changes": [_change(c) for c in fix.edits],
-            "commands": [step.code for step in steps if step.code and step.language == "sh"],
+            "commands": [command for step in steps for command in step.commands],
             "steps": [{"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in steps],
         },
     }
