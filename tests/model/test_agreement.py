@@ -213,3 +213,39 @@ def test_all_commands_say_the_same(cluster: Cluster, tmp_path: Path) -> None:
     cluster.world.client().delete("poddisruptionbudgets.policy", "memcached-2-of-2", "db")
     assert "its majority is 2" in deletion("etcd-2-of-2")
     assert "would be ready" not in (allowed := deletion("memcached-2-of-2")) and "db-0" in allowed
+
+
+def racks(namespace: str) -> list[Obj]:
+    """One etcd of six members, in three StatefulSets that share their Service."""
+    space, template, _ = Generated("etcd", 2, 2, {}, 4, 0).manifests()
+    objects = [{**space, "metadata": {"name": namespace}}]
+    for name in ("a", "b", "c"):
+        labels = {"app": "db", "rack": name}
+        container = {"name": "db", "image": "etcd:3", "readinessProbe": {"tcpSocket": {"port": 1}}}
+        pods = {"metadata": {"labels": labels}, "spec": {"containers": [container]}}
+        spec = {**template["spec"], "serviceName": "db", "selector": {"matchLabels": labels}, "template": pods}
+        objects.append({**template, "metadata": {"name": name, "namespace": namespace}, "spec": spec})
+    return objects
+
+
+def test_an_application_of_several_stateful_sets() -> None:
+    unready = {"spare": ("a-0",), "edge": ("a-0", "a-1"), "lost": ("a-0", "a-1", "b-0")}
+    # Four of six are needed: each needs as many as the others lack. Alone, each would need both of its members.
+    needed = {"spare": (0, 1, 1), "edge": (0, 2, 2), "lost": (1, 2, 2)}
+    right = {(space, name): n for space, numbers in needed.items() for name, n in zip("abc", numbers, strict=True)}
+    with Cluster(nodes=3, tls=False) as cluster:
+        cluster.apply([obj for namespace in unready for obj in racks(namespace)])
+        cluster.advance("1m")
+        for namespace, pods in unready.items():
+            for pod in pods:
+                patch = {"metadata": {"annotations": {"sim.quorate.dev/ready": "false"}}}
+                cluster.world.client().patch("pods", namespace, pod, patch)
+        cluster.advance("16m")
+        live = ("--kubeconfig", str(cluster.kubeconfig))
+        diagnoses, workloads = ask("diagnose", "-A", *live)["diagnoses"], ask("watch", "--once", *live)["workloads"]
+        deleted = {space: ask("watch", "what-if", "pod-deleted", f"{space}/c-0", *live)["effects"] for space in needed}
+    quorums = {(d["object"]["namespace"], d["object"]["name"]): d["blast"]["quorum"] or 0 for d in diagnoses}
+    assert quorums == right
+    assert {(w["namespace"], w["name"]): w["needed"] for w in workloads} == right
+    assert {w["id"] for w in workloads if w["state"] == "down"} == {"lost/a", "lost/b"}
+    assert [deleted[space][0]["verdict"] for space in ("spare", "edge")] == ["degraded", "down"]

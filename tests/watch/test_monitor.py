@@ -306,3 +306,26 @@ def test_deployments_with_claims_and_pods_of_operators_are_workloads() -> None:
 def test_own_alerts_are_those_of_the_rules() -> None:
     written = {rule.alert: (rule.severity, duration(rule.for_)) for rule in rules()}
     assert {name: written[name] for name in RULES} == RULES
+
+
+def test_stateful_sets_of_one_application_share_its_quorum() -> None:
+    cluster = ScenarioCluster(1, WorldConfig(nodes=3, heartbeats=False))
+    for name in "abc":
+        container = {"name": "etcd", "image": "etcd:3", "readinessProbe": {"tcpSocket": {"port": 1}}}
+        template = {"metadata": {"labels": {"rack": name}}, "spec": {"containers": [container]}}
+        spec = {"replicas": 1, "serviceName": "etcd", "selector": {"matchLabels": {"rack": name}}, "template": template}
+        meta = {"name": name, "namespace": NAMESPACE}
+        cluster.client.create(SETS, {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec})
+    cluster.run(20 * MINUTE)
+    m = Monitored(cluster)
+    set_ready(m, False, "a-0")
+    m.run(5 * MINUTE)
+    assert (m["a"].state, m["b"].needed, m.pages(), m.outages) == ("degraded", 1, [], {})
+    set_ready(m, False, "b-0")
+    m.run(5 * MINUTE)
+    assert [m[name].state for name in "abc"] == ["down", "down", "healthy"]
+    assert "QuorateQuorumLost" in m.pages()
+    set_ready(m, True, "b-0")
+    m.run(2 * MINUTE)
+    assert m["a"].state != "down"
+    assert m.outages[f"{NAMESPACE}/a"] == m.outages[f"{NAMESPACE}/b"]

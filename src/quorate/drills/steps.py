@@ -27,8 +27,10 @@ from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import micro_time_text, parse_duration
 from quorate.model.wording import join_words, short_duration
 from quorate.model.workload import Workload
+from quorate.simulator.apiserver.client import LocalClient
 from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, KILLED_AT, NETWORK, REGISTRY_DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions, internal_ip
+from quorate.simulator.world import World
 
 # The kinds of arguments that steps take: how to check them, and their JSON schema for editors.
 
@@ -386,26 +388,59 @@ def drain_node(run: DrillRunner, name: str, within: str) -> None:
         raise StepError(f"the drain of {name} still waits for {reason}")
 
 
+def evict_until_gone(
+    world: World,
+    client: LocalClient,
+    left: Callable[[], list[Obj]],
+    deadline: Instant,
+    on_answer: Callable[[Obj, str], None],
+) -> list[Obj]:
+    """Do what kubectl drain does: evict all pods at once, and try the refused ones again. Return those left at the deadline.
+
+    on_answer   gets each pod with the reason why its eviction is refused; "" if it is not
+    """
+    while pods := left():
+        for pod in (pod for pod in pods if not is_terminating(pod)):
+            try:
+                client.evict(pod["metadata"]["namespace"], pod["metadata"]["name"])
+                on_answer(pod, "")
+            except StatusError as error:
+                if error.reason not in ("NotFound", "Conflict"):
+                    causes = (error.details or {}).get("causes") or ()
+                    on_answer(
+                        pod, shorten("; ".join(c["message"] for c in causes if c.get("message")) or error.message)
+                    )
+        if world.now >= deadline:
+            break
+        world.run_for(EVICTION_RETRY)
+    return pods
+
+
 def evict_all(run: DrillRunner, nodes: list[str], deadline: Instant) -> str | None:
     """Evict the pods of the nodes until none is left. Return the remaining ones with the reason if some are at the deadline."""
     started = run.world.now
     refusals: dict[str, str] = {}
-    # Pods that come back to a node after it was empty stay there.
-    while nodes := [name for name in nodes if _evictable(run, name)]:
-        remaining = [p for name in nodes for p in _evictable(run, name)]
-        for pod in remaining:
-            if not is_terminating(pod):
-                _evict(run, pod, refusals)
-        if run.world.now >= deadline:
-            pods = join_words(sorted(p["metadata"]["name"] for p in remaining))
-            reason = next((refusals[k] for p in remaining if (k := p["metadata"]["name"]) in refusals), "")
-            waited = short_duration(run.world.now - started)
-            if budget := _prohibitive_budget(run, remaining):
-                number = f"all {budget.pods} pods" if budget.pods > 1 else "its only pod"
-                return f"{pods} after {waited}, and would forever: PodDisruptionBudget {budget.name} requires {number}"
-            return f"{pods} after {waited}{': ' + reason if reason else ''}"
-        run.world.run_for(EVICTION_RETRY)
-    return None
+
+    def left() -> list[Obj]:
+        nonlocal nodes
+        nodes = [name for name in nodes if _evictable(run, name)]  # Pods that come back to an empty node stay there.
+        return [pod for name in nodes for pod in _evictable(run, name)]
+
+    def on_answer(pod: Obj, refusal: str) -> None:
+        name = pod["metadata"]["name"]
+        refusals[name] = refusal and f"{name} cannot be evicted: {refusal}"
+        if refusal and refusals[name] not in run.log.refused_evictions:
+            run.log.refused_evictions.append(refusals[name])
+
+    if not (remaining := evict_until_gone(run.world, run.client, left, deadline, on_answer)):
+        return None
+    names = [pod["metadata"]["name"] for pod in remaining]
+    waiting = f"{join_words(sorted(names))} after {short_duration(run.world.now - started)}"
+    if budget := _prohibitive_budget(run, remaining):
+        number = f"all {budget.pods} pods" if budget.pods > 1 else "its only pod"
+        return f"{waiting}, and would forever: PodDisruptionBudget {budget.name} requires {number}"
+    reason = next(filter(None, map(refusals.get, names)), "")
+    return f"{waiting}: {reason}" if reason else waiting
 
 
 def _prohibitive_budget(run: DrillRunner, pods: list[Obj]) -> Budget | None:
@@ -422,27 +457,6 @@ def _evictable(run: DrillRunner, node: str) -> list[Obj]:
     """The pods that a drain evicts: all except those of DaemonSets."""
     pods = run.world.reader.indexed("pods", "node", node)
     return [p for p in pods if (controller_of(p) or {}).get("kind") != "DaemonSet"]
-
-
-def _evict(run: DrillRunner, pod: Obj, refusals: dict[str, str]) -> None:
-    """Evict a pod. `refusals`: pod name -> message of its last refused eviction."""
-    meta = pod["metadata"]
-    try:
-        run.client.evict(meta["namespace"], meta["name"])
-        refusals.pop(meta["name"], None)
-    except StatusError as error:
-        if error.reason in ("NotFound", "Conflict"):
-            return
-        message = f"{meta['name']} cannot be evicted: {refusal_text(error)}"
-        refusals[meta["name"]] = message
-        if message not in run.log.refused_evictions:
-            run.log.refused_evictions.append(message)
-
-
-def refusal_text(error: StatusError) -> str:
-    """Return why an eviction was refused."""
-    causes = (error.details or {}).get("causes") or ()
-    return shorten("; ".join(c["message"] for c in causes if c.get("message")) or error.message)
 
 
 def delete_node(run: DrillRunner, name: str) -> Obj:

@@ -130,13 +130,14 @@ class Application:
         """
         return self.rules.votes if self._counts_votes else self.rules.quorum
 
-    def needed_in(self, workload: Workload) -> int:
-        """Return how many members of one of its workloads it needs, beside those of the others that are up now."""
+    def needed_in(self, workload: Workload, up: Collection[str] | None = None) -> int:
+        """Return how many members of one of its workloads it needs, beside those of the others that are up: by default now."""
         if len(self.workloads) == 1:
             return self.needed
-        others = [m for m in self.members if m.workload is not workload and m.name in self.up]
+        up = self.up if up is None else up
         own = (q for q in self._quorums if any(m.workload is workload for m in q.members))
-        return max([0, *(min(workload.size, q.needed - sum(m in q.members for m in others)) for q in own)])
+        lacking = (q.needed - sum(m.workload is not workload and m.name in up for m in q.members) for q in own)
+        return max([0, *(min(workload.size, number) for number in lacking)])
 
     @property
     def _counts_votes(self) -> bool:

@@ -1,7 +1,8 @@
 """Which workloads form one application."""
 
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from contextlib import suppress
 
 from quorate.model.workload import CHOSEN, Workload
@@ -9,20 +10,40 @@ from quorate.software.entry import Software, catalogue
 from quorate.software.recognition import SettingError, as_software
 
 
+class _Mentions:
+    """Which workloads may name the members of which others. To compare all pairs of a large namespace would take seconds."""
+
+    def __init__(self, workloads: Sequence[Workload]) -> None:
+        self._position = {workload: position for position, workload in enumerate(workloads)}
+        self._related: dict[Workload, set[Workload]] = defaultdict(set)
+        by_host: dict[tuple[str, str], list[Workload]] = defaultdict(list)
+        for workload in workloads:
+            for word in workload.host_words:
+                by_host[workload.namespace, word].append(workload)
+        for one in workloads:
+            for other in (other for word in one.own_words for other in by_host.get((one.namespace, word), ())):
+                self._related[one].add(other)
+                self._related[other].add(one)
+
+    def related(self, one: Workload) -> list[Workload]:
+        """Return those that it may name, or that may name it, in their order."""
+        return sorted(self._related[one], key=self._position.__getitem__)
+
+
 def grouped(workloads: Sequence[Workload]) -> list[list[Workload]]:
     """Return the workloads with members by application, each with the main one first. It sets their roles and software."""
-    replicas = [w for w in workloads if w.own.software.leadership == "fixed"]
+    mentions = _Mentions(workloads)
     for workload in workloads:
-        _recognise_as_primary(workload, replicas)
+        _recognise_as_primary(workload, (w for w in mentions.related(workload) if w.own.software.leadership == "fixed"))
         if needed := workload.recognised.software.depends_on:
             # Its settings may stand where that software runs: in the Sentinels, for example.
             stores = (w for w in workloads if w.own.software.id in needed and w.namespace == workload.namespace)
             workload.recognised = workload.recognised.with_missing_settings([w.own.configuration for w in stores])
-    groups = ([w for w in group if w.replicas] for group in _with_watchers(_groups(workloads)))
+    groups = ([w for w in group if w.replicas] for group in _with_watchers(_groups(workloads, mentions), mentions))
     return [sorted(group, key=_order) for group in groups if group]
 
 
-def _recognise_as_primary(one: Workload, replicas: Sequence[Workload]) -> None:
+def _recognise_as_primary(one: Workload, replicas: Iterable[Workload]) -> None:
     """Take a server for the primary of another StatefulSet whose members replicate from it: only their configuration says so."""
     for other in replicas if one.own.software.leadership == "separate" else ():
         if (
@@ -34,28 +55,46 @@ def _recognise_as_primary(one: Workload, replicas: Sequence[Workload]) -> None:
             return
 
 
-def _groups(workloads: Sequence[Workload]) -> list[list[Workload]]:
+def _groups(workloads: Sequence[Workload], mentions: _Mentions) -> list[list[Workload]]:
     """Group the workloads whose members belong together."""
-    groups: list[list[Workload]] = []
-    for one in workloads:
-        software = one.recognised.software
-        is_alone = not software.known or software.leadership == "separate"
-        related = [] if is_alone else [g for g in groups if any(_belong_together(one, other) for other in g)]
-        for group in related[1:]:
-            related[0] += group
-            groups.remove(group)
-        if related:
-            related[0].append(one)
-        else:
-            groups.append([one])
-    return groups
+    groups: dict[int, list[Workload]] = {}
+    group_of: dict[Workload, int] = {}
+    by_trait: dict[Hashable, set[Workload]] = defaultdict(set)
+    for position, one in enumerate(workloads):
+        software, related = one.recognised.software, set[int]()
+        if software.known and software.leadership != "separate":
+            alike = [by_trait[one.namespace, software.id, one.cluster_name[0], trait] for trait in _traits(one)]
+            for other in set(mentions.related(one)).union(*alike):
+                if other in group_of and group_of[other] not in related and _belong_together(one, other):
+                    related.add(group_of[other])
+            for others in alike:
+                others.add(one)
+        first, *later = sorted(related) or [position]
+        joining = [*(workload for number in later for workload in groups.pop(number)), one]
+        groups.setdefault(first, []).extend(joining)
+        group_of |= dict.fromkeys(joining, first)
+    return list(groups.values())
 
 
-def _with_watchers(groups: list[list[Workload]]) -> list[list[Workload]]:
+def _traits(one: Workload) -> Iterator[tuple[str, str]]:
+    """Yield what the workloads of one cluster have in common, at least one of it.
+
+    That is the governing Service; and if the cluster has a name, their names but for numbers, or a label that names an application.
+    """
+    if service := one.obj["spec"].get("serviceName"):
+        yield "serviceName", service
+    if one.cluster_name[0]:
+        yield "name", re.sub(r"\d+", "", one.name)
+        keys = ("app.kubernetes.io/instance", "release", "app", "cluster", "component")
+        yield from ((key, str(one.pod_labels[key])) for key in keys if key in one.pod_labels)
+
+
+def _with_watchers(groups: list[list[Workload]], mentions: _Mentions) -> list[list[Workload]]:
     """Join groups with those that watch them and decide on their failovers, unless these watch several."""
     for software in (s for s in catalogue().values() if s.failover.watchers):
         for watchers in [g for g in groups if g[0].recognised.software.id == software.failover.watchers]:
-            watched = [g for g in groups if any(_is_watched(one, w, software) for one in g for w in watchers)]
+            named = {one for w in watchers for one in mentions.related(w) if _is_watched(one, w, software)}
+            watched = [group for group in groups if not named.isdisjoint(group)]
             for one in (one for group in watched for one in group):
                 found = as_software(software, one.own.configuration, watchers[0].name)
                 one.recognised = found.with_missing_settings([w.own.configuration for w in watchers])
@@ -84,16 +123,14 @@ def _belong_together(one: Workload, other: Workload) -> bool:
         return False  # such as the shards of a database, which know each other's members
     if _names_members(one, other) or _names_members(other, one):
         return True
-    service = one.obj["spec"].get("serviceName")
-    shares_service = bool(service and service == other.obj["spec"].get("serviceName"))
-    if name != other_name or not (shares_service or (name and _same_instance(one, other))):
+    if name != other_name or set(_traits(one)).isdisjoint(_traits(other)):
         return False
     return not (_lists_only_own_members(one, other) and _lists_only_own_members(other, one))
 
 
 def _names_members(one: Workload, other: Workload) -> bool:
     """Whether the configuration of one contains the host name of a member, or of a Service, of the other."""
-    if not any(map(one.own_text.__contains__, other.host_words)):
+    if one.own_words.isdisjoint(other.host_words):
         return False  # as for most pairs of a large namespace; a pattern for each would take seconds to compile
     own = {one.obj["spec"].get("serviceName"), *one.service_names}
     services = {other.obj["spec"].get("serviceName") or other.name, *other.service_names} - own
@@ -107,14 +144,6 @@ def _lists_only_own_members(one: Workload, other: Workload) -> bool:
     if any(f"{other.pod_name(o)}.".lower() in one.own_text for o in other.ordinals[:1]):
         return False
     return sum(f"{one.pod_name(o)}.".lower() in one.own_text for o in one.ordinals[:2]) == 2
-
-
-def _same_instance(one: Workload, other: Workload) -> bool:
-    """Whether only a number tells their names apart, or their pods have the same value of a label that names an application."""
-    if len({re.sub(r"\d+", "", w.name) for w in (one, other)}) == 1:
-        return True
-    keys = ("app.kubernetes.io/instance", "release", "app", "cluster", "component")
-    return any(key in one.pod_labels and one.pod_labels[key] == other.pod_labels.get(key) for key in keys)
 
 
 def _order(one: Workload) -> tuple[bool, bool, int]:

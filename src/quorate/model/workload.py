@@ -402,10 +402,16 @@ class Workload:
         return "\n".join(t.text for t in self.own.configuration.texts if t.own).lower()
 
     @cached_property
+    def own_words(self) -> frozenset[str]:
+        """The words of `own_text` that could be labels of host names, also without an ordinal at their end."""
+        words = set(re.findall(r"[\w-]+", self.own_text))
+        return frozenset(words | {word.rpartition("-")[0] for word in words if word[-1].isdecimal()})
+
+    @cached_property
     def host_words(self) -> frozenset[str]:
-        """One of these is in every host name of its pods and Services, in lower case."""
-        names = (f"{self.name}-", self.obj["spec"].get("serviceName") or self.name, *self.service_names)
-        return frozenset(name.lower() for name in names)
+        """A text with the host name of one of its pods or Services has one of these among its words, as `own_words` has them."""
+        names = (self.name, self.obj["spec"].get("serviceName") or self.name, *self.service_names)
+        return frozenset(word for name in names for word in re.findall(r"[\w-]+", name.lower())[:1])
 
     @cached_property
     def cluster_name(self) -> tuple[str, bool]:

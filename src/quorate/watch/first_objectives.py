@@ -9,7 +9,7 @@ from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability
 from quorate.software.recognition import UNKNOWN
-from quorate.watch.groups import application_alone, needs_of
+from quorate.watch.groups import needs_of, part_alone
 
 
 def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:
@@ -28,7 +28,7 @@ def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Ca
 
 
 def _candidate(stateful_set: Obj, config_maps: Iterable[Obj]) -> Candidate:
-    application = application_alone(stateful_set, config_maps)
+    application = part_alone(stateful_set, config_maps).application
     availability = Availability(application.namespace, application.name, needs_of(application))
     name = "" if application.software.id == UNKNOWN else application.software.name
     return Candidate(availability, application.replicas, availability.needed(application.replicas), name)

@@ -1,6 +1,6 @@
 """Which pods form a stateful workload: those of a StatefulSet, and those with claims of a Deployment or an operator."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from itertools import takewhile
 
@@ -11,7 +11,9 @@ from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
+from quorate.model.discovery import Namespace
 from quorate.model.events import instant
+from quorate.model.evidence import Evidence
 from quorate.model.pod_owner import ordinal_of, owner_of
 from quorate.model.replication import members_needed
 from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
@@ -22,6 +24,9 @@ SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistent
 INDEX = "workload"
 REMEMBERED = 15 * MINUTE
 """How long a pod of an operator counts as missing. Only the operator knows whether it is to come back."""
+
+MOST_JOINED = 32
+"""In an application of more StatefulSets each counts for itself: every change of a pod would concern them all."""
 
 Gone = Mapping[str, tuple[Obj, Instant]]
 """Deleted pods of an operator by name: the pod, and when it went."""
@@ -143,13 +148,44 @@ def _has_claims(objects: Indexer, pod: Obj) -> bool:
     return any(claim is not None and not claim["metadata"].get("deletionTimestamp") for claim in claims)
 
 
-# The application that a watched workload is. Each counts for itself, and Secrets are not looked at.
+# The application to which a watched workload belongs. Secrets are not looked at.
 
 
-def application_alone(obj: Obj, config_maps: Iterable[Obj] = (), pods: Iterable[Obj] = ()) -> Application:
-    """Return the application of a StatefulSet or Deployment. One of the pods stands for a template that was not read."""
+@dataclass(frozen=True, slots=True)
+class Part:
+    """A workload in its application, by their specs alone: whoever follows the pods over time tells which members are up."""
+
+    application: Application
+    workload: Workload
+
+    @property
+    def others(self) -> list[Workload]:
+        """The StatefulSets whose members can stand in for its own. None can for a primary from which nobody takes over."""
+        application, is_first = self.application, self.workload is self.application.workloads[0]
+        return [] if is_first and application.leader else [w for w in application.workloads if w is not self.workload]
+
+    def needed(self, members: int, up: Collection[str] | None = None) -> int:
+        """Return how many of so many members must be ready, beside these pods of the others. None: it counts for itself."""
+        if up is None or not self.others:
+            return members_needed(self.workload, members)
+        return min(members, self.application.needed_in(self.workload, up))
+
+
+def parts_in(namespace: str, lists: Mapping[str, Iterable[Obj]]) -> dict[str, Part]:
+    """Return the StatefulSets that have members, by name. `lists` has them, their Services and their ConfigMaps by resource."""
+    applications = Namespace(Evidence.of_lists(lists, 0, kind="manifests"), namespace).applications
+    return {
+        w.name: Part(one if len(one.workloads) <= MOST_JOINED else Application([w]), w)
+        for one in applications
+        for w in one.workloads
+    }
+
+
+def part_alone(obj: Obj, config_maps: Iterable[Obj] = (), pods: Iterable[Obj] = ()) -> Part:
+    """Return a StatefulSet or Deployment as an application of its own. One of the pods stands for a template that was not read."""
     obj = with_template(obj, pods)
-    return Application([Workload(obj, config_maps_of(obj, config_maps))])
+    workload = Workload(obj, config_maps_of(obj, config_maps))
+    return Part(Application([workload]), workload)
 
 
 def stand_in(kind: str, namespace: str, name: str, replicas: int) -> Obj:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Literal
 
-from quorate.audit.reading import read_cluster
+from quorate.audit.api import read_cluster
 from quorate.checks.backups.status import newest_backup
 from quorate.checks.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, scopes_of

@@ -4,6 +4,7 @@ Work is done only for workloads that a change concerns or whose time has come, s
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from quorate.diagnose.api import Diagnosis
@@ -20,7 +21,7 @@ from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
 from quorate.watch.alerts import ATTACHMENTS, volume_of_attachment
-from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, node_of, parts_of, workloads_of_pod
+from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, Part, node_of, parts_in, parts_of, workloads_of_pod
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload, workload_id
 from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between
@@ -48,6 +49,11 @@ class Step:
     nodes: tuple[Node, ...] | None = None
 
 
+def _declared(obj: Obj | None) -> object:
+    """Return what tells about the application of a StatefulSet or a Service."""
+    return obj and (obj.get("spec"), obj["metadata"].get("annotations"))
+
+
 class Monitor:
     """`outages`: by workload, those that an earlier run has seen. The first `step` takes all objects of the cluster."""
 
@@ -73,6 +79,8 @@ class Monitor:
         self.config_maps: dict[str, tuple[Obj, ...]] = {}
         self._due: dict[str, Instant] = {}
         self._budgets: dict[str, SelectorIndex] = {}
+        self._parts: dict[str, dict[str, Part]] = {}
+        """By namespace and name. They are kept until a spec, a Service or a ConfigMap changes."""
         self._step, self._is_first = Step(), True
         self.failures: dict[str, str] = {}
         """The workloads and objects that it has stumbled over, each with the error. The others are watched all the same."""
@@ -112,9 +120,7 @@ class Monitor:
     def take_config_maps(self, id: str, config_maps: tuple[Obj, ...]) -> None:
         """Take the ConfigMaps of a set with their contents, also before its first step."""
         self.config_maps[id] = config_maps
-        if id in self._trackers:
-            self._trackers[id].take_config_maps(config_maps)
-            self._due[id] = 0
+        self._discover_again(parts_of(id)[1])
 
     def take_alerts(self, received: Mapping[str, tuple[Alert, ...]]) -> None:
         """Take all alerts that Alertmanager has sent, by workload."""
@@ -135,6 +141,8 @@ class Monitor:
         if resource == "pods" and not is_same:
             self._on_pod(old, new, since, now)
         elif not is_same:
+            if resource in (SETS, "services") and _declared(old) != _declared(new):
+                self._discover_again(key_of(new or old or {})[0])
             self._step.touched.update(self._concerned(resource, old, new, now))
 
     def _on_pod(self, old: Obj | None, new: Obj | None, since: Instant, now: Instant) -> None:
@@ -157,8 +165,10 @@ class Monitor:
                 if pod["metadata"]["name"] not in tracker.restarted:  # To crash and recover is no progress.
                     tracker.service.plan(f"quorate {kind} runs", now)
                 tracker.restarted.add(pod["metadata"]["name"])
-            if ready != was_ready and (group := self._group(tracker, now)) is not None:
-                self._observe(tracker, group, at, since)
+            for concerned in (tracker, *self._others(tracker)) if ready != was_ready else ():
+                self._due[concerned.id] = 0
+                if (group := self._group(concerned, now)) is not None:
+                    self._observe(concerned, group, at, since)
 
     def _is_drained(self, pod: Obj) -> bool:
         node = self.objects.get("nodes", "", pod["spec"].get("nodeName") or "")
@@ -217,6 +227,37 @@ class Monitor:
             if any(s.matches(pod["metadata"].get("labels") or {}) for s in selectors):
                 yield from workloads_of_pod(pod)
 
+    # -- applications
+
+    def _discover_again(self, namespace: str) -> None:
+        if self._parts.pop(namespace, None) is not None:
+            self._due |= {id: 0 for id in self._trackers if parts_of(id)[:2] == ("StatefulSet", namespace)}
+
+    def _part(self, id: str) -> Part | None:
+        kind, namespace, name = parts_of(id)
+        if kind != "StatefulSet":
+            return None
+        if namespace not in self._parts:
+            lists = {resource: self.objects.list(resource, namespace) for resource in (SETS, "services")}
+            known = {key_of(c): c for s in lists[SETS] for c in self.config_maps.get("/".join(key_of(s)), ())}
+            self._parts[namespace] = {}
+            with suppress(Exception):  # Then each counts for itself, and only the one that is at fault fails.
+                self._parts[namespace] = parts_in(namespace, {**lists, "configmaps": known.values()})
+        return self._parts[namespace].get(name)
+
+    def _others(self, tracker: Tracker) -> list[Tracker]:
+        """Return those of the other StatefulSets of its application."""
+        part = self._part(tracker.id)
+        ids = (workload_id(w.kind, w.namespace, w.name) for w in part.application.workloads) if part else ()
+        return [self._trackers[id] for id in ids if id != tracker.id and id in self._trackers]
+
+    def _up_beside(self, tracker: Tracker) -> set[str] | None:
+        """Return the ready pods of its application. None while another StatefulSet starts or grows: it has time for that."""
+        if tracker.part is None or any(o.service.counted < o.service.wanted for o in self._others(tracker)):
+            return None
+        ids = (workload_id(other.kind, other.namespace, other.name) for other in tracker.part.others)
+        return {key_of(p)[1] for id in ids for p in self.objects.indexed("pods", groups.INDEX, id) if is_ready(p)}
+
     # -- one workload
 
     def _group(self, tracker: Tracker, now: Instant) -> Group | None:
@@ -224,12 +265,14 @@ class Monitor:
         owner = self.objects.get(OWNERS[kind], namespace, name) if kind in OWNERS else None
         if owner is not None or self._change_of(tracker.id) != "resize":  # A resize deletes the set for a moment.
             tracker.owner = owner
+        if owner is not None:
+            tracker.part = self._part(tracker.id)
         tracker.gone = {name: gone for name, gone in tracker.gone.items() if now - gone[1] < groups.REMEMBERED}
         return groups.group_of(self.objects, tracker.id, tracker.owner, tracker.gone, now)
 
     def _observe(self, tracker: Tracker, group: Group, at: Instant, since: Instant) -> None:
         service, was_down = tracker.service, tracker.service.down_since
-        tracker.observe(group, at, since)
+        tracker.observe(group, self._up_beside(tracker), at, since)
         if was_down is None and service.down_since is not None:
             text = f"down: {group.ready} of {group.wanted} members are ready, it needs {service.needed}"
             self._step.entries.append(Entry(service.down_since, tracker.id, "down", text))
@@ -247,7 +290,6 @@ class Monitor:
             return
         if is_new:
             tracker.service = Service(Outages(self._earlier.pop(id, ())))
-            tracker.take_config_maps(self.config_maps.get(id, ()))
             self._trackers[id] = tracker
             if (kind := self._change_of(id)) and (
                 record := self.objects.get("configmaps", group.namespace, RECORD_PREFIX + group.name)

@@ -134,6 +134,7 @@ class Service:
     short_since  since when a member has been missing
     standbys     members that are not ready by design, beside `leaders` that are
     leaving      members that are not counted, as an operator may be removing them
+    others       members of its application in other StatefulSets
     """
 
     outages: Outages = field(default_factory=Outages)
@@ -146,6 +147,7 @@ class Service:
     standbys: int = 0
     leaders: int = 0
     leaving: int = 0
+    others: int = 0
     planned: str = ""
     planned_until: Instant = 0
     changed_at: Instant | None = None
@@ -165,7 +167,7 @@ class Service:
     @property
     def has_quorum_to_lose(self) -> bool:
         """With fewer than three members every restart may be an outage; only their error budget pages."""
-        return self.counted >= 3
+        return self.counted + self.others >= 3
 
     def plan(self, what: str, at: Instant) -> None:
         """An outage that was there before the change does not become planned by it."""

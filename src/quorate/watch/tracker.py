@@ -1,6 +1,6 @@
 """One workload over time: from its objects, its diagnosis and its past to what the page shows."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -8,15 +8,13 @@ from quorate.diagnose.api import Diagnosis, as_findings
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
-from quorate.model.application import Application
 from quorate.model.command import KubeconfigOptions, quorate
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
-from quorate.model.replication import members_needed
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.watch import alerts as own_alerts
-from quorate.watch.groups import Group, application_alone, members_of, needs_of, parts_of, revisions_of, stand_in
+from quorate.watch.groups import Group, Part, members_of, needs_of, part_alone, parts_of, revisions_of, stand_in
 from quorate.watch.service import Service
 from quorate.watch.state import Alert, DisruptionBudget, Entry, EntryKind, Member, State, Workload
 
@@ -55,6 +53,7 @@ class Tracker:
     """`objectives` are those that name it, or the default one; the strictest is shown, and all alert. `gone`: see `groups.Gone`.
 
     restarted   the pods that have become ready since the record of a change was last written
+    part        a StatefulSet as it was discovered in its namespace; None for other workloads, and without members
     """
 
     id: str
@@ -63,7 +62,7 @@ class Tracker:
     owner: Obj | None = None
     gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
     restarted: set[str] = field(default_factory=set)
-    config_maps: tuple[Obj, ...] = ()
+    part: Part | None = None
     received: tuple[Alert, ...] = ()
     problem: Finding | None = None
     is_progressing: bool = False
@@ -72,22 +71,21 @@ class Tracker:
     _suspected: str | None = None
     _crashing: tuple[str, Instant] | None = None
     """The last member that waited in a crash loop, and when."""
-    _application: tuple[object, Application] | None = None
+    _alone: tuple[object, Part] | None = None
     _pending: dict[str, Instant] = field(default_factory=dict)
     _burning: dict[str, tuple[Alert, ...]] = field(default_factory=dict)
 
-    def observe(self, group: Group, at: Instant, unsure_since: Instant) -> None:
-        workload = self._application_of(group).workloads[0]
-        self.service.needed_of = self._chosen.needed if self._chosen else partial(members_needed, workload)
+    def observe(self, group: Group, up: Collection[str] | None, at: Instant, unsure_since: Instant) -> None:
+        """`up`: the ready pods of the other StatefulSets of its application; None if it counts for itself."""
+        part = self._part_of(group)
+        self.service.needed_of = self._chosen.needed if self._chosen else partial(part.needed, up=up)
+        self.service.others = 0 if self._chosen or up is None else sum(other.size for other in part.others)
         self.service.observe(group, at, unsure_since)
 
     @property
     def _chosen(self) -> Availability | None:
         """What an objective says about the members that it needs. That has precedence over its software."""
         return next((o.availability for o in self.objectives if o.availability is not None), None)
-
-    def take_config_maps(self, config_maps: tuple[Obj, ...]) -> None:
-        self.config_maps, self._application = config_maps, None
 
     def take(self, diagnosis: Diagnosis, context: str) -> None:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
@@ -125,7 +123,7 @@ class Tracker:
             alerts += burning
         names = {(alert.name, alert.severity) for alert in alerts}
         alerts += [alert for alert in self.received if (alert.name, alert.severity) not in names]
-        application = self._application_of(group)
+        application = self._part_of(group).application
         software, needs = application.software, self._chosen.needs if self._chosen else needs_of(application)
         shown = Workload(
             self.id,
@@ -203,14 +201,16 @@ class Tracker:
         is_updated = shown.revisions.current != shown.revisions.update
         return "changing" if is_updated and self.problem is None else "degraded"
 
-    def _application_of(self, group: Group) -> Application:
-        """It is kept while its images, annotations and replicas stay: to recognise software takes a millisecond."""
+    def _part_of(self, group: Group) -> Part:
+        """One that was not discovered is kept while its images, annotations and replicas stay: recognition takes a millisecond."""
+        if self.part is not None:
+            return self.part
         obj = group.owner or stand_in(group.kind, group.namespace, group.name, group.wanted)
         images = [container.get("image") for container in (group.template.get("spec") or {}).get("containers") or ()]
         key = images, obj["metadata"].get("annotations"), obj["spec"].get("replicas")
-        if self._application is None or (images and self._application[0] != key):
-            self._application = key, application_alone(obj, self.config_maps, group.pods)
-        return self._application[1]
+        if self._alone is None or (images and self._alone[0] != key):
+            self._alone = key, part_alone(obj, pods=group.pods)
+        return self._alone[1]
 
 
 # The lines of the timeline: what differs between two states of a workload.

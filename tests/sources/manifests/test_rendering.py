@@ -180,3 +180,12 @@ def test_values_of_a_chart_and_of_a_subchart_by_its_alias(tmp_path: Path, packed
     assert values_of(chart, ("store",)) == {"replicas": {}, "pod": {"name": "x", "affinity": {}}}
     assert values_of(chart, ("mq",)) == {"replicas": {}, "pod": {"affinity": {}}}
     assert values_of(chart, ("other",)) == {}
+
+
+def test_an_archive_is_read_within_a_limit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("quorate.sources.manifests.rendering.MAX_CHART", 1 << 20)
+    (tmp_path / "values.yaml").write_text("#" * (2 << 20))
+    with tarfile.open(tmp_path / "db.tgz", "w:gz") as archive:
+        archive.add(tmp_path / "values.yaml", "db/values.yaml")
+    with pytest.raises(RenderError, match="expands to more than 1 MB"):
+        values_of(Chart(str(tmp_path / "db.tgz")))

@@ -1,5 +1,6 @@
 """Build manifests with the user's own tools: kustomizations with kubectl or kustomize, charts with helm."""
 
+import gzip
 import json
 import re
 import tarfile
@@ -7,6 +8,7 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+from quorate.errors import QuorateError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.lazy_regex import lazy_regex
@@ -17,7 +19,7 @@ KUBERNETES_VERSION = "1.36.0"
 """What charts see as .Capabilities.KubeVersion: the version that the rehearsal simulates."""
 
 
-class RenderError(Exception):
+class RenderError(QuorateError):
     """A tool is missing, or it failed. The message says what to do."""
 
 
@@ -109,12 +111,14 @@ VALUE = lazy_regex(r"\.Values\.([\w.]*\w)")
 """A value to which a template refers."""
 Files = dict[str, bytes]
 """The files of a chart by their paths in its folder."""
+MAX_CHART = 100 << 20
+"""Bytes to which the archive of a chart may expand: the limit of helm itself."""
 
 
 def values_of(chart: Chart, subcharts: tuple[str, ...] = ()) -> Obj:
     """Return the chart's own values.yaml, or that of a subchart by the names under which each has the next.
 
-    Keys that only the templates name are {}. Of a chart that helm fetches only values.yaml is known.
+    Keys that only the templates name are {}. Of a chart that helm fetches only values.yaml is known. Raises RenderError.
     """
     path = Path(chart.path)
     if not path.exists():
@@ -141,8 +145,15 @@ def _folder(folder: Path) -> Files:
 
 
 def _unpacked(archive: bytes) -> Files:
-    with tarfile.open(fileobj=BytesIO(archive)) as tar:
-        return {m.name.partition("/")[2]: file.read() for m in tar if (file := tar.extractfile(m)) is not None}
+    """Raises RenderError: a small archive can expand to any size, also by links to one file and by sparse files."""
+    with gzip.open(BytesIO(archive)) as stream:
+        content = stream.read(MAX_CHART + 1)
+    if len(content) <= MAX_CHART:
+        with tarfile.open(fileobj=BytesIO(content), mode="r:") as tar:
+            members = [member for member in tar if member.isfile()]
+            if sum(member.size for member in members) <= MAX_CHART:
+                return {m.name.partition("/")[2]: file.read() for m in members if (file := tar.extractfile(m))}
+    raise RenderError(f"the archive of a chart expands to more than {MAX_CHART >> 20} MB")
 
 
 def _subchart(files: Files, name: str) -> Files:

@@ -1,7 +1,7 @@
 """The answer to a question: copy, play, and say what it means."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Literal
 
@@ -18,7 +18,7 @@ from quorate.model.replication import copies_needed
 from quorate.model.wording import join_words, short_duration
 from quorate.simulator.cluster_copy import copy_cluster
 from quorate.software.entry import Loss
-from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of, node_of, target_of
+from quorate.watch.questions.cluster import LiveCluster, Target, key_of, node_of, target_of
 from quorate.watch.questions.copies import (
     ASSUMED_START,
     COPY,
@@ -29,17 +29,18 @@ from quorate.watch.questions.copies import (
     reduced,
     select,
 )
-from quorate.watch.questions.play import PLAYED, Play, Record
+from quorate.watch.questions.play import PLAYED, History, Play, Record
 from quorate.watch.questions.question import Answer, Effect, Question
 
 # What the catalogue knows about the loss of members, beyond their number.
 
 
-def cautions(owner: Owner, lost: Sequence[str], loss: Loss) -> list[str]:
+def cautions(record: Record, loss: Loss) -> list[str]:
     """Return sentences about a workload that has enough members without the lost ones."""
-    found, software, names = owner.application.recognised, owner.application.software, join_words(lost)
+    owner, application, lost = record.owner, record.part.application, record.lost
+    found, software, names = application.recognised, application.software, join_words(lost)
     if not software.known:
-        enough = "a majority" if owner.application.needed > 1 else "one member"
+        enough = "a majority" if application.needed > 1 else "one member"
         return [f"Its software is not known: {enough} is assumed to be enough."]
     if software.leadership == "separate" and found.holds_data and owner.kind != "Deployment":
         return [f"Each member of {software.name} has its own data: that of {names} is unavailable meanwhile."]
@@ -47,7 +48,7 @@ def cautions(owner: Owner, lost: Sequence[str], loss: Loss) -> list[str]:
     if software.replication.factor_setting:
         copies = found.settings[software.replication.factor_setting]
         number = round(copies.number)
-        if len(lost) > min(number, owner.wanted) - copies_needed(found, owner.wanted):
+        if len(lost) > min(number, application.replicas) - copies_needed(found, application.replicas):
             kept = f"{number} {'copy' if number == 1 else 'copies'} ({copies.where or 'the default'})"
             out.append(f"Data that {software.name} keeps in {kept} may take no writes without {names}.")
     if loss in software.failover.takes:
@@ -75,17 +76,23 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
     blocking = _blocking(record, play, target)
     if not blocking and not (record.lost and owner.is_stateful):
         return None
-    application = owner.application
-    needed = application.needed if owner.is_stateful else min(1, owner.wanted)
-    primary = application.leader if owner.is_set else None
+    part, history = record.part, play.history_with_others(record)
+    leader = part.application.leader or ""
+    primary = leader if leader in owner.ordinals else None
+
+    def needed_beside(members: frozenset[str]) -> int:
+        if not owner.is_stateful:
+            return min(1, owner.wanted)
+        return part.needed(part.workload.size, members)
 
     def serves(members: frozenset[str]) -> bool:
-        return len(members) >= needed and (not primary or primary in members)
+        return sum(map(owner.is_member, members)) >= needed_beside(members) and (not primary or primary in members)
 
+    needed = max(needed_beside(members) for _, members in history)
     before, lowest = len(record.history[0][1]), min(len(members) for _, members in record.history)
-    was_down = not serves(record.history[0][1])
-    outages = [] if was_down or not owner.is_stateful else list(_spans(record, lambda members: not serves(members)))
-    fewer = list(_spans(record, lambda members: len(members) < before))
+    was_down = not serves(history[0][1])
+    outages = [] if was_down or not owner.is_stateful else list(_spans(history, lambda members: not serves(members)))
+    fewer = list(_spans(record.history, lambda members: len(members) < before))
     back = None if fewer and fewer[-1][1] == PLAYED else fewer[-1][1] if fewer else 0
     count = f"{lowest} of {owner.wanted} ready"
     sentences = []
@@ -105,11 +112,11 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
             f"It is down already, with {before} of {owner.wanted} ready, and loses {join_words(record.lost)} too."
         )
     elif record.lost and owner.is_stateful:
-        spare = ", and none to spare" if lowest == needed else ""
+        spare = ", and none to spare" if 0 < lowest == needed else ""
         sentences.append(
             f"Serves with {count}{spare}" + (f"; as before after {short_duration(back)}." if back else ".")
         )
-        sentences += cautions(owner, record.lost, "hung" if target.loses_power else "stopped")
+        sentences += cautions(record, "hung" if target.loses_power else "stopped")
     if before < owner.wanted and not was_down:
         sentences.append(f"Only {before} of {owner.wanted} {'is' if before == 1 else 'are'} ready now.")
     if blocking:
@@ -151,10 +158,10 @@ def _blocking(record: Record, play: Play, target: Target) -> str:
     return ""
 
 
-def _spans(record: Record, holds: Callable[[frozenset[str]], bool]) -> Iterator[Span]:
+def _spans(history: History, holds: Callable[[frozenset[str]], bool]) -> Iterator[Span]:
     """Yield the times in which something holds of the members that serve."""
     since = None
-    for at, members in record.history:
+    for at, members in history:
         if since is None and holds(members):
             since = at
         elif since is not None and not holds(members):
@@ -196,7 +203,7 @@ def _remedies(record: Record, target: Target) -> Iterator[str]:
         yield f"It needs room on a node that can use its volumes, if need be: `{kubectl('uncordon', target.question.target)}`."
     elif record.unplaced and not target.loses_power:
         yield "It needs room on a node that can use its volumes."
-    if record.lost and (step := record.owner.application.recognised.manual_step("restart")):
+    if record.lost and (step := record.part.application.recognised.manual_step("restart")):
         yield f"Unless its ConfigMaps say otherwise, a member that has restarted waits for a person to {step.do}."
 
 

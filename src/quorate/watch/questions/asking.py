@@ -19,7 +19,7 @@ from quorate.watch.questions.question import Answer, Question, QuestionError
 
 RESOURCES = (
     *("pods", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims", "poddisruptionbudgets.policy"),
-    *("nodes", "persistentvolumes", "csidrivers.storage.k8s.io"),
+    *("services", "nodes", "persistentvolumes", "csidrivers.storage.k8s.io"),
 )
 """What a copy is made of. Only pods and nodes are necessary. Leave out the key of a resource that could not be read."""
 TIME_LIMIT = 60.0

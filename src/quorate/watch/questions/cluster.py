@@ -12,7 +12,6 @@ from quorate.kube.names import ZONE
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
-from quorate.model.application import Application
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
@@ -20,7 +19,7 @@ from quorate.model.pod_owner import REPLICATED, owner_of
 from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
-from quorate.watch.groups import DEPLOYMENTS, SETS, application_alone, stand_in
+from quorate.watch.groups import DEPLOYMENTS, SETS, Part, part_alone, parts_in, stand_in
 from quorate.watch.questions.question import Event, Question, QuestionError
 from quorate.watch.state import workload_id
 
@@ -50,7 +49,6 @@ class Owner:
     obj: Obj | None = None
     is_operator: bool = False
     pods: list[Obj] = field(default_factory=list)
-    config_maps: Sequence[Obj] = ()
 
     @cached_property
     def id(self) -> str:
@@ -79,11 +77,6 @@ class Owner:
             return {}
         return {pod_name(self.name, i): i for i in ordinals(self.obj)}
 
-    @cached_property
-    def application(self) -> Application:
-        obj = self.obj or stand_in(self.kind, self.namespace, self.name, self.wanted)
-        return application_alone(obj, self.config_maps, self.pods)
-
     def is_member(self, pod: str) -> bool:
         """Whether the pod is wanted: a StatefulSet that shrinks has others, too."""
         return not self.is_set or pod in self.ordinals
@@ -99,10 +92,11 @@ class LiveCluster:
         self.owners: dict[str, Owner] = {}
         self.owner_of: dict[PodKey, Owner] = {}
         self.pods: dict[PodKey, Obj] = {}
+        self._parts: dict[str, dict[str, Part]] = {}
         for resource, kind in ((SETS, "StatefulSet"), (DEPLOYMENTS, "Deployment")):
             for obj in evidence.list(resource):
                 if (obj.get("spec") or {}).get("template"):
-                    owner = Owner(kind, *key_of(obj), obj, config_maps=evidence.list("configmaps"))
+                    owner = Owner(kind, *key_of(obj), obj)
                     self.owners[owner.id] = owner
         for pod in evidence.list("pods"):
             if pod.get("spec") and not is_finished(pod):
@@ -110,6 +104,20 @@ class LiveCluster:
                 owner = self.owner_of[key_of(pod)] = self.owners.setdefault(new.id, new)
                 owner.pods.append(pod)
                 self.pods[key_of(pod)] = pod
+
+    def part_of(self, owner: Owner) -> Part:
+        """Return the owner in its application."""
+        namespace = owner.namespace
+        if owner.is_set and namespace not in self._parts:
+            lists = {resource: self.evidence.list(resource, namespace) for resource in (SETS, "services", "configmaps")}
+            self._parts[namespace] = parts_in(namespace, lists)
+        obj = owner.obj or stand_in(owner.kind, namespace, owner.name, owner.wanted)
+        discovered = self._parts[namespace].get(owner.name) if owner.is_set else None
+        return discovered or part_alone(obj, self.evidence.list("configmaps", namespace), owner.pods)
+
+    def serving(self, owner: Owner) -> set[str]:
+        """Return the names of its members that serve."""
+        return {name_of(pod) for pod in owner.pods if self.serves(pod) and owner.is_member(name_of(pod))}
 
     def serves(self, pod: Obj) -> bool:
         """Whether the pod is ready, and not only between two crashes or because its node's death is not noticed yet."""

@@ -4,15 +4,15 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from quorate.drills.runner import shorten
-from quorate.drills.steps import EVICTION_RETRY, refusal_text
+from quorate.drills.steps import EVICTION_RETRY, evict_until_gone
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
+from quorate.watch.groups import Part
 from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of, node_of, object_labels
 from quorate.watch.questions.copies import (
     NEVER_READY,
@@ -24,10 +24,14 @@ from quorate.watch.questions.copies import (
     template_of,
     uid_of,
 )
+from quorate.watch.state import workload_id
 
 PLAYED: Duration = 20 * MINUTE
 """Enough for pods to leave a dead zone: its nodes are tainted one every 10 s, and their pods evicted 5 minutes later."""
 NO_ROOM = ("Insufficient ", "Too many pods")
+
+
+History = list[tuple[Duration, frozenset[str]]]
 
 
 @dataclass
@@ -43,8 +47,9 @@ class Record:
     """
 
     owner: Owner
+    part: Part
     serving: set[str]
-    history: list[tuple[Duration, frozenset[str]]]
+    history: History
     story: list[tuple[Duration, str]] = field(default_factory=list)
     lost: list[str] = field(default_factory=list)
     refusals: dict[str, str] = field(default_factory=dict)
@@ -69,8 +74,8 @@ class Play:
         self.records: dict[str, Record] = {}
         self._alike = selection.alike
         for owner in (*selection.owners, *selection.stranded):
-            serving = {name_of(pod) for pod in owner.pods if cluster.serves(pod) and owner.is_member(name_of(pod))}
-            self.records[label_of(owner)] = Record(owner, serving, [(0, frozenset(serving))])
+            serving = cluster.serving(owner)
+            self.records[label_of(owner)] = Record(owner, cluster.part_of(owner), serving, [(0, frozenset(serving))])
         for pod in list(world.reader.list("pods")):
             if record := self._record_of(pod):
                 record.pods[name_of(pod)] = pod
@@ -95,6 +100,21 @@ class Play:
             self._client.delete("pods", *key_of(pod), grace_seconds=0)
         self._world.run_for(PLAYED if pods else 0)
 
+    def history_with_others(self, record: Record) -> History:
+        """Return its history with the members of the other StatefulSets of its application."""
+        histories = [record.history]
+        for workload in record.part.others:
+            owner = self._cluster.owners[workload_id(workload.kind, workload.namespace, workload.name)]
+            played = self.records.get(label_of(owner))
+            histories.append(played.history if played else [(0, frozenset(self._cluster.serving(owner)))])
+        present = [history[0][1] for history in histories]
+        merged = [(0, frozenset[str]().union(*present))]
+        changes = ((at, i, members) for i, history in enumerate(histories) for at, members in history[1:])
+        for at, index, members in sorted(changes, key=lambda change: change[0]):
+            present[index] = members
+            merged.append((at, frozenset[str]().union(*present)))
+        return merged
+
     def _turn_off(self) -> None:
         for node in sorted(self._target.nodes - self.dead):
             self.dead.add(node)
@@ -115,32 +135,29 @@ class Play:
         return self.records[label_of(self._cluster.owner_of[key_of(pod)])]
 
     def _drain(self) -> None:
-        """Do what kubectl drain does: evict all pods at once, and try the refused ones again."""
-        self._client.patch("nodes", "", self._target.question.target, {"spec": {"unschedulable": True}})
-        while self._world.now < self._start + PLAYED:
-            # Pods that come to the node later stay there.
-            pods = self._world.reader.indexed("pods", "node", self._target.question.target)
-            left = [(r, pod) for pod in pods if (r := self._record_of(pod)) and self._is_original(pod)]
-            if not left:
-                self.drained = self._world.now - self._start
-                return
-            for record, pod in left:
-                if not is_terminating(pod):
-                    self._evict(record, pod)
-            self._world.run_for(EVICTION_RETRY)
+        node = self._target.question.target
+        self._client.patch("nodes", "", node, {"spec": {"unschedulable": True}})
+
+        def left() -> list[Obj]:  # Pods that come to the node later stay there.
+            pods = self._world.reader.indexed("pods", "node", node)
+            return [pod for pod in pods if self._record_of(pod) and self._is_original(pod)]
+
+        if not evict_until_gone(
+            self._world, self._client, left, self._start + PLAYED - EVICTION_RETRY, self._on_eviction
+        ):
+            self.drained = self._world.now - self._start
 
     def _is_original(self, pod: Obj) -> bool:
         return key_of(pod) in self._target.pods and pod["metadata"]["uid"] == uid_of("pod", *key_of(pod))
 
-    def _evict(self, record: Record, pod: Obj) -> None:
-        name = name_of(pod)
-        try:
-            self._client.evict(*key_of(pod))
+    def _on_eviction(self, pod: Obj, refusal: str) -> None:
+        record, name = self.records[object_labels(pod)[OWNER]], name_of(pod)
+        if not refusal:
             record.refusals.pop(name, None)
-        except StatusError as error:
-            if name not in record.refusals:
-                self._tell(record, f"{name} cannot be evicted: {refusal_text(error)}")
-            record.refusals[name] = refusal_text(error)
+            return
+        if name not in record.refusals:
+            self._tell(record, f"{name} cannot be evicted: {refusal}")
+        record.refusals[name] = refusal
 
     def _record_of(self, pod: Obj) -> Record | None:
         return self.records.get(object_labels(pod).get(OWNER, ""))
