@@ -2,7 +2,8 @@
 
 import pytest
 
-from quorate.kube.clock import EPOCH, MINUTE, SECOND, Clock, WallClock
+from quorate.kube.clock import EPOCH, MINUTE, SECOND, Clock
+from quorate.system.wall_clock import WallClock
 
 
 class Hands:

@@ -231,8 +231,8 @@ def _with_metrics(request: DiagnosisRequest, options: Options, default_namespace
     if options.prometheus is None:
         return request
     from quorate.diagnose.alerts import read_signs
-    from quorate.kube.clock import wall_microseconds
     from quorate.sources.prometheus import Prometheus
+    from quorate.system.wall_clock import wall_microseconds
 
     namespace = request.within(default_namespace).namespace
     signs, failures = read_signs(Prometheus(options.prometheus), namespace, options.now or wall_microseconds())

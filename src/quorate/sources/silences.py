@@ -7,12 +7,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, SECOND, Duration, Instant, wall_microseconds
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.alerts import InputError
 from quorate.system.http_client import NoResponseError
+from quorate.system.wall_clock import wall_microseconds
 
 # The silence of a planned change: which alerts it covers, and for how long.
 

@@ -15,7 +15,7 @@ from typing import Any, cast
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.clock import EPOCH, SECOND, Instant, WallClock, wall_microseconds
+from quorate.kube.clock import EPOCH, SECOND, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.times import parse_duration, parse_time
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
@@ -26,6 +26,7 @@ from quorate.simulator.server.kubeconfig import kubeconfig, write_kubeconfig
 from quorate.simulator.server.serve import Background, ServingOptions
 from quorate.simulator.server.snapshots import pack, read_snapshot, restore_world, take_snapshot, write_snapshot
 from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.system.wall_clock import WallClock, wall_microseconds
 from quorate.testing import clients, conditions
 from quorate.testing.world import CopyingClient, Faults, Manifests, ThreadProxy, apply
 

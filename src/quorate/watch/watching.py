@@ -12,7 +12,7 @@ from pathlib import Path
 
 from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.model.replication import depends_on_config_maps
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
@@ -20,6 +20,7 @@ from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import Reflector
+from quorate.system.wall_clock import wall_microseconds
 from quorate.watch import monitor
 from quorate.watch.diagnoser import Diagnoser
 from quorate.watch.groups import DEPLOYMENTS, SETS, config_maps_of

@@ -16,11 +16,12 @@ from quorate.diagnose.advice.steps import is_complete
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.target import parse_target, resolve
-from quorate.kube.clock import MINUTE, WallClock
+from quorate.kube.clock import MINUTE
 from quorate.model.kubectl import shell_lines
 from quorate.simulator.server.api import WorldApi
 from quorate.simulator.server.kubeconfig import write_kubeconfig
 from quorate.simulator.server.serve import Background, ServingOptions
+from quorate.system.wall_clock import WallClock
 
 pytestmark = pytest.mark.skipif(shutil.which("kubectl") is None, reason="needs kubectl")
 

@@ -3,9 +3,10 @@
 import asyncio
 import time
 
-from quorate.kube.clock import SECOND, Clock, WallClock
+from quorate.kube.clock import SECOND, Clock
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.server.driver import SLICE, Driver
+from quorate.system.wall_clock import WallClock
 
 
 class Storm:

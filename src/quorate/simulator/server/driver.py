@@ -4,8 +4,9 @@ import asyncio
 from collections.abc import Callable
 from time import perf_counter
 
-from quorate.kube.clock import Duration, Instant, WallClock
+from quorate.kube.clock import Duration, Instant
 from quorate.simulator.loop import SimulationLoop
+from quorate.system.wall_clock import WallClock
 
 SLICE = 0.05
 """Seconds that the world runs before the event loop gets a turn: a busy world delays each request by no more than that."""

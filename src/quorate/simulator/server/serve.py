@@ -10,7 +10,6 @@ from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from dataclasses import dataclass
 from typing import Any, NoReturn, Protocol, TypeVar
 
-from quorate.kube.clock import WallClock
 from quorate.simulator.apiserver.access.user import MASTERS
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.server.api import App, WorldApi
@@ -21,6 +20,7 @@ from quorate.simulator.server.persistence import DataError, Persistence
 from quorate.system.http_server import serving
 from quorate.system.listening import open_socket, url_of
 from quorate.system.signals import handle_signals
+from quorate.system.wall_clock import WallClock
 
 CERTIFIED_ADMIN = "quorate-admin"
 

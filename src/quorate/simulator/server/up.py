@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.errors import QuorateError
-from quorate.kube.clock import MILLISECOND, Duration, WallClock, wall_microseconds
+from quorate.kube.clock import MILLISECOND, Duration
 from quorate.kube.pod import is_ready
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
 from quorate.simulator.apiserver.allocation import SERVICE_CIDR, service_range
@@ -25,6 +25,7 @@ from quorate.simulator.server.serve import SecureServing, ServingOptions, serve
 from quorate.simulator.server.snapshots import read_snapshot, restore_world
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.system.processes import run_command
+from quorate.system.wall_clock import WallClock, wall_microseconds
 
 if TYPE_CHECKING:
     from quorate.simulator.server.dns_server import DnsServer

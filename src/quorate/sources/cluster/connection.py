@@ -11,10 +11,11 @@ from urllib.parse import urlencode
 import orjson
 
 from quorate.errors import QuorateError
-from quorate.kube.clock import SECOND, Instant, wall_microseconds
+from quorate.kube.clock import SECOND, Instant
 from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.credentials import Credentials
 from quorate.system.http_client import USER_AGENT, pool_manager
+from quorate.system.wall_clock import wall_microseconds
 
 if TYPE_CHECKING:
     import ssl

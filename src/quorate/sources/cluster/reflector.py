@@ -16,13 +16,14 @@ import urllib3
 
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
-from quorate.kube.clock import MILLISECOND, SECOND, Instant, wall_microseconds
+from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.times import parse_time
 from quorate.model.managed_fields import LAST_APPLIED
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster.client import ClusterClient, path_of
 from quorate.sources.cluster.connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError, RequestError, read_error
+from quorate.system.wall_clock import wall_microseconds
 
 # Lists and watches a live cluster, and reads its clock. It never writes.
 

@@ -17,10 +17,11 @@ import orjson
 import urllib3
 
 from quorate.kube import Obj
-from quorate.kube.clock import Instant, wall_microseconds
+from quorate.kube.clock import Instant
 from quorate.model.redaction import sanitize_data
 from quorate.report.output import echo
 from quorate.system.http_client import NoResponseError, failure_reason, pool_manager, request
+from quorate.system.wall_clock import wall_microseconds
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.messages import (
     key_of,

@@ -15,9 +15,10 @@ from pathlib import Path
 import orjson
 
 from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, TargetError
-from quorate.kube.clock import DAY, SECOND, Instant, monotonic_microseconds, wall_microseconds
+from quorate.kube.clock import DAY, SECOND, Instant
 from quorate.model.finding import Finding
 from quorate.sources.cluster.connection import ClusterError
+from quorate.system.wall_clock import monotonic_microseconds, wall_microseconds
 from quorate.watch.notify.delivery import Outbox, Sender
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.policy import load_incident

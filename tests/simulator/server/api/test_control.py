@@ -6,11 +6,11 @@ from typing import Any
 import orjson
 import pytest
 
-from quorate.kube.clock import WallClock
 from quorate.kube.errors import StatusError
 from quorate.simulator.server.api import ControlApi
 from quorate.simulator.server.driver import Driver
 from quorate.simulator.world import World, create_world
+from quorate.system.wall_clock import WallClock
 
 
 class Bench:
