@@ -31,7 +31,7 @@ from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.errors import StatusError
 from quorate.model.events import EVENT_TTL
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 
 WORLDS = 300
 ALL = (*SCENARIOS, *VARIANTS)

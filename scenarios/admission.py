@@ -81,7 +81,7 @@ def policy(cluster: ScenarioCluster) -> str:
 def _deny(cluster: ScenarioCluster, names: str, message: str) -> None:
     """Let the API server refuse these pods with this message, as its built-in admission plugins do."""
     from quorate.simulator.apiserver.admission.simulated_webhooks import DenyRule, RuleScope
-    from quorate.simulator.faults.injection.targets import add_webhook_rule
+    from quorate.simulator.faults.targets import add_webhook_rule
 
     add_webhook_rule(
         cluster.world,

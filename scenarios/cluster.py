@@ -10,7 +10,7 @@ from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence, LogKey
 from quorate.simulator.checkpoint import Checkpoint
-from quorate.simulator.faults.injection.catalogue import fault_named
+from quorate.simulator.faults.injector import fault_named
 from quorate.simulator.world import World, WorldConfig, create_world
 from scenarios.style import PLAIN, Style
 
@@ -149,7 +149,7 @@ class ScenarioCluster:
     def inject(self, fault: str, **arguments: Any) -> Any:
         """Inject one of the faults of `quorate.simulator.faults`."""
         module = fault_named(fault)
-        return module.inject(self.world, self.world.rng, **module.parse_arguments(arguments))
+        return module.inject(self.world, **module.parse_arguments(arguments))
 
     def run(self, duration: Duration) -> None:
         self.world.run_for(duration)

@@ -8,7 +8,7 @@ from typing import Any
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.store import Change
-from quorate.simulator.faults.injection.injector import FaultInjector
+from quorate.simulator.faults.injector import FaultInjector
 from quorate.simulator.world import World
 
 NAMESPACE, SETS, NODES, LENGTH = "prod", "statefulsets.apps", 6, 72 * HOUR

@@ -31,7 +31,7 @@ from quorate.change.rollout import Plan, change_of
 from quorate.change.trial import Members
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.stateful_sets import FROZEN, partition_of
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World, world_from_bytes
 
 RETENTION = {"whenDeleted": "Delete", "whenScaled": "Retain"}

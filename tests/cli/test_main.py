@@ -113,9 +113,13 @@ def test_a_diagnosis_of_a_dump_imports_neither_clients_nor_the_scheduler() -> No
     done = subprocess.run(
         [sys.executable, "-c", code, "diagnose", "-A", "--dump", dump], capture_output=True, text=True, check=True
     )
-    assert not {"pydantic", "urllib3", "ssl", "quorate.simulator.scheduler", "quorate.simulator.runtime.plan"} & set(
-        done.stderr.split()
-    )
+    assert not {
+        "pydantic",
+        "urllib3",
+        "ssl",
+        "quorate.simulator.scheduler",
+        "quorate.simulator.runtime.controller",
+    } & set(done.stderr.split())
 
 
 def test_a_world_is_served_without_signals_of_unix() -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from tests.forks import forked_quorate
 
-from quorate.kube.go_regexp import compile_regexp
+from quorate.kube.regexes import compile_regexp
 
 ROOT = Path(__file__).parents[2]
 PROGRAM = (sys.executable, "-m", "quorate")

@@ -15,7 +15,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose
 from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError, parse_target, resolve
 from quorate.diagnose.workload import ALONE, OTHERS
 from quorate.kube import api_resources
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import ObjectRef
 

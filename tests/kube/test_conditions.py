@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import MINUTE
-from quorate.kube.conditions import new_condition, set_condition, updated_pod_condition
+from quorate.kube.objects import new_condition, set_condition, updated_pod_condition
 
 START, LATER = "1970-01-01T00:00:00Z", "1970-01-01T00:01:00Z"
 READY = {"type": "Ready", "status": "True", "lastTransitionTime": START, "reason": "Up", "message": ""}

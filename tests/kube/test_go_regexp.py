@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.kube.go_regexp import compile_regexp
+from quorate.kube.regexes import compile_regexp
 
 
 @pytest.mark.parametrize(

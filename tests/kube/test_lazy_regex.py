@@ -5,7 +5,7 @@ import gc
 import re
 
 from quorate.diagnose.causes import load
-from quorate.kube.lazy_regex import LazyRegex, lazy_regex
+from quorate.kube.regexes import LazyRegex, lazy_regex
 
 
 def test_it_behaves_like_a_compiled_pattern() -> None:

@@ -1,4 +1,4 @@
-"""Each fault is a file with a test and a description."""
+"""Each fault has a test and a description."""
 
 import ast
 from pathlib import Path
@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from quorate.kube.times import parse_duration
-from quorate.simulator.faults.injection.catalogue import fault_named, names
+from quorate.simulator.faults.injector import fault_named, names
 
 ROOT = Path(__file__).parents[2]
 
@@ -31,12 +31,6 @@ def test_each_has_a_description(name: str) -> None:
         assert parameter.about
         if parameter.kind == "duration" and parameter.default is not None:
             parse_duration(str(parameter.default))
-
-
-def test_the_folder_contains_only_faults() -> None:
-    folder = ROOT / "src" / "quorate" / "simulator" / "faults"
-    files = {f.stem for f in folder.glob("*.py")} - {"__init__"}
-    assert files == {name.replace("-", "_") for name in names()}
 
 
 @pytest.mark.parametrize("name", names())

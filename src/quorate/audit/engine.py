@@ -17,9 +17,9 @@ from quorate.drills.trial import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import dns1123_label_errors
 from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
 from quorate.model.discovery import MOST_MEMBERS
 from quorate.model.disruption import gate, restarts_pods

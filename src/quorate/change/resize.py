@@ -17,9 +17,8 @@ from quorate.kube import Obj
 from quorate.kube.budgets import holds_orphans
 from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.conditions import find_condition
 from quorate.kube.names import SERVER_FIELDS
-from quorate.kube.owners import is_controlled_by
+from quorate.kube.objects import find_condition, is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import FROZEN, is_unobserved, ordinals, parse_pod_name, pod_name

@@ -8,9 +8,9 @@ from quorate.change.machine import Stop, Wait
 from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.pod import condition, is_ready, phase
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import PODS, claim_name, pod_name
 from quorate.model.fix import ObjectRef
 from quorate.simulator.nodes.simulated.annotations import PREFIX

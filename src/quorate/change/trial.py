@@ -21,7 +21,7 @@ from quorate.model.leaders import Leaders
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
-from quorate.simulator.runtime.plan import Key
+from quorate.simulator.runtime.controller import Key
 from quorate.simulator.world import World
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import RequestError

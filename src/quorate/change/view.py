@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import (

@@ -4,7 +4,7 @@ import re
 
 from quorate.drills.member_sets import main_container
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.application import Application
 from quorate.model.fix import Patch, edit_container
 from quorate.model.workload import Workload

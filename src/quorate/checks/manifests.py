@@ -14,8 +14,8 @@ from quorate.drills.deploy import PLACEHOLDER
 from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.errors import StatusError
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import Type, minor_version, own_minor_version, type_of
 from quorate.kube.well_formed import well_formed
 from quorate.model.finding import Finding, Observed, Severity, Simulated

@@ -29,7 +29,7 @@ from quorate.model.fix import Edit, Fix, Patch, apply_actions, edit, edit_contai
 from quorate.model.pod_state import exit_of
 from quorate.model.wording import join_words, plural, short_duration
 from quorate.model.workload import SETTINGS, is_rehearsed, title_of
-from quorate.simulator.nodes.simulated import sync
+from quorate.simulator.nodes.simulated import lifecycle
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Tells
 
@@ -541,7 +541,7 @@ def _first_sleep(container: Obj) -> Duration:
     if hook.get("exec"):
         found = re.match(BEGINS_WITH_SLEEP, " ".join(hook["exec"].get("command") or ()))
         hook = {"exec": {"command": [found[0]]}} if found else {}
-    return sync.duration({"lifecycle": {"preStop": hook}}, "preStop")
+    return lifecycle.hook_duration({"lifecycle": {"preStop": hook}}, "preStop")
 
 
 def _simulate_stop(grace: Duration, trial: Trial) -> Simulated:

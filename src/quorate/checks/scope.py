@@ -7,7 +7,7 @@ from typing import TypeVar, cast
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.model.application import Application, applications_of
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in

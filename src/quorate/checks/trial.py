@@ -24,7 +24,7 @@ from quorate.model.finding import Proof, Severity, Simulated, refuted
 from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spec
 from quorate.model.wording import short_duration
 from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
-from quorate.simulator.nodes.simulated.images import name_error
+from quorate.simulator.nodes.simulated.containers import name_error
 from quorate.simulator.world import World
 
 if TYPE_CHECKING:

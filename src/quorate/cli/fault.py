@@ -15,8 +15,8 @@ from quorate.model.command import quorate
 from quorate.report import terminal
 from quorate.report.document import Document, table
 from quorate.report.output import echo, print_data
-from quorate.simulator.faults.injection.catalogue import Fault, fault_named, names
-from quorate.simulator.faults.injection.fault import Parameter
+from quorate.simulator.faults.fault import Fault, Parameter
+from quorate.simulator.faults.injector import fault_named, names
 
 if TYPE_CHECKING:
     from quorate.simulator.server.world_client import WorldClient

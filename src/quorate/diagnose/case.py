@@ -23,9 +23,9 @@ from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS, hash_label
+from quorate.kube.objects import WORKLOADS, hash_label
 from quorate.kube.pod import claim_names, condition, is_finished
+from quorate.kube.regexes import lazy_regex
 from quorate.model.application import Application
 from quorate.model.discovery import application_of
 from quorate.model.events import Event, instant

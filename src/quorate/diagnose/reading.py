@@ -21,7 +21,7 @@ from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of
 from quorate.kube.pod import claim_names, is_finished, is_ready
 from quorate.model.components import matches
 from quorate.model.events import about_of

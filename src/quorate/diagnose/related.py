@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from quorate.diagnose.workload import claim_owner, workload_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Selector, SelectorIndex, of_labels, selector
 from quorate.model.evidence import Evidence
 

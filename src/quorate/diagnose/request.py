@@ -24,7 +24,7 @@ from quorate.diagnose.target import (
     resolve,
 )
 from quorate.diagnose.workload import ALONE, KINDS
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign

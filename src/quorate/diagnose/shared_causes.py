@@ -9,8 +9,8 @@ from quorate.diagnose.advice.safety import safe
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.clock import HOUR
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
 from quorate.model.evidence import Evidence
 from quorate.model.fix import changes_template

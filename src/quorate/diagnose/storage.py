@@ -8,8 +8,8 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep, placeholder
 from quorate.model.events import Event, instant

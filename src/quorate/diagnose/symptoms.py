@@ -7,7 +7,7 @@ from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import condition, grace_period, is_ready
 from quorate.model.command import Command, describe, get, logs
 from quorate.model.events import PINGED, instant

@@ -16,7 +16,7 @@ from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.errors import QuorateError
 from quorate.kube import Obj, api_resources
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
 from quorate.kube.clock import Instant
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.model.command import Command, command
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence

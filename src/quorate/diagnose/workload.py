@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
 from quorate.model.evidence import Evidence

@@ -16,10 +16,10 @@ from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.decode import DecodeError, decode
 from quorate.kube.errors import StatusError
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import ZONE, strings_in
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.ports import Writer
+from quorate.kube.regexes import lazy_regex
 from quorate.model.application import Application, applications_of
 from quorate.model.manifests import Manifest, is_helm_test, name_of
 from quorate.model.wording import short_duration

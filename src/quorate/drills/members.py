@@ -6,7 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
 from quorate.model.manifests import Manifest, is_custom, name_of
 from quorate.model.workload import JUDGED_AS, namespace_of, title_of

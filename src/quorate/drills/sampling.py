@@ -10,7 +10,7 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.monitoring.family import Family, ResourceMetrics
 from quorate.monitoring.metrics import all_metrics, format_labels
-from quorate.simulator.nodes.simulated.pages import page
+from quorate.simulator.nodes.simulated.logs import page
 from quorate.simulator.world import World
 
 INTERVAL: Duration = 30 * SECOND

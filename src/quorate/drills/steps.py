@@ -21,7 +21,7 @@ from quorate.kube.claims import PROVISIONED_BY, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.names import HOSTNAME
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import micro_time_text, parse_duration

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.conditions import find_condition
+from quorate.kube.objects import conditions_of, find_condition
 
 VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 
@@ -201,7 +201,7 @@ def is_remote(api_service: Obj) -> bool:
 
 
 def is_available(api_service: Obj) -> bool:
-    found = find_condition((api_service.get("status") or {}).get("conditions") or (), "Available")
+    found = find_condition(conditions_of(api_service), "Available")
     return found is not None and found["status"] == "True"
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.quantity import scaled_value
 from quorate.kube.selectors import matches
@@ -54,7 +55,7 @@ class Budget:
 
     @property
     def name(self) -> str:
-        return str(self.obj["metadata"]["name"])
+        return str(name_of(self.obj))
 
     @property
     def label(self) -> str:
@@ -108,7 +109,7 @@ def allowed_evictions(budget: Obj, replicas: int, healthy: int | None = None) ->
 
 def budgets_selecting(budgets: Iterable[Obj], labels: Mapping[str, str] | None) -> list[Obj]:
     """Return those budgets of a namespace that select a pod with these labels."""
-    return [budget for budget in budgets if matches((budget.get("spec") or {}).get("selector"), labels)]
+    return [budget for budget in budgets if matches(spec_of(budget).get("selector"), labels)]
 
 
 def is_healthy(pod: Obj) -> bool:
@@ -128,7 +129,7 @@ def has_failed_sync(budget: Obj) -> bool:
 
 def lets_unready_go(budget: Obj) -> bool:
     """Whether a pod that is not ready may be evicted even while no disruption is allowed (unhealthyPodEvictionPolicy)."""
-    if (budget.get("spec") or {}).get("unhealthyPodEvictionPolicy") == "AlwaysAllow":
+    if spec_of(budget).get("unhealthyPodEvictionPolicy") == "AlwaysAllow":
         return True
     status = _status(budget)
     return 0 < int(status.get("desiredHealthy") or 0) <= int(status.get("currentHealthy") or 0)
@@ -144,12 +145,12 @@ def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False)
     for pod in pods:
         selecting = budgets_selecting(budgets, pod["metadata"].get("labels"))
         if evict and len(selecting) > 1:
-            both = " and ".join(budget["metadata"]["name"] for budget in selecting)
-            return f"budgets {both} both cover {pod['metadata']['name']}, and Kubernetes evicts no pod of two budgets"
+            both = " and ".join(name_of(budget) for budget in selecting)
+            return f"budgets {both} both cover {name_of(pod)}, and Kubernetes evicts no pod of two budgets"
         for budget in selecting:
             if not is_ready(pod) and (not evict or lets_unready_go(budget)):
                 continue
-            name, status = budget["metadata"]["name"], _status(budget)
+            name, status = name_of(budget), _status(budget)
             disruptions[name] = disruptions.get(name, 0) + 1
             allowed = int(status.get("disruptionsAllowed") or 0)
             if not is_observed(budget):
@@ -163,4 +164,4 @@ def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False)
 
 
 def _status(budget: Obj) -> Obj:
-    return budget.get("status") or {}
+    return status_of(budget)

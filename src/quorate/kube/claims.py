@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.objects import annotations_of, is_terminating, labels_of, name_of, spec_of, status_of
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import selector
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
@@ -26,6 +27,11 @@ CLAIM_PROTECTION = "kubernetes.io/pvc-protection"
 VOLUME_PROTECTION = "kubernetes.io/pv-protection"
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
+
+
+CLAIMS, VOLUMES, STORAGE_CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io"
+
+
 _LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")
 
 
@@ -39,7 +45,7 @@ def annotation(obj: Obj, name: str) -> str | None:
 
 def storage_class_name(obj: Obj) -> str:
     """The storage class of a claim or a volume; "" for none. The beta annotation takes precedence over the field."""
-    beta = (obj["metadata"].get("annotations") or {}).get(BETA_CLASS)
+    beta = annotations_of(obj).get(BETA_CLASS)
     return str(beta) if beta is not None else obj["spec"].get("storageClassName") or ""
 
 
@@ -55,7 +61,7 @@ def is_default(storage_class: Obj) -> bool:
 def default_class(classes: Iterable[Obj]) -> Obj | None:
     """The default class. Of several, the newest; of several of the same age, the first by name."""
     default: Obj | None = None
-    for storage_class in sorted((c for c in classes if is_default(c)), key=lambda c: c["metadata"]["name"]):
+    for storage_class in sorted((c for c in classes if is_default(c)), key=lambda c: name_of(c)):
         if default is None or _created(storage_class) > _created(default):
             default = storage_class
     return default
@@ -107,7 +113,7 @@ def satisfies_claim(volume: Obj, claim: Obj) -> bool:
         return False
     offered, requested = capacity(volume), requested_storage(claim)
     return (
-        not volume["metadata"].get("deletionTimestamp")
+        not is_terminating(volume)
         and (offered == requested or compare(offered, requested) >= 0)
         and volume_mode(volume) == volume_mode(claim)
         and attributes_class(volume) == attributes_class(claim)
@@ -118,9 +124,9 @@ def is_available_for(volume: Obj, claim: Obj) -> bool:
     """Whether a volume that is not reserved for the claim may be chosen for it: phase, class and labels."""
     label_selector = claim["spec"].get("selector")
     return (
-        (volume.get("status") or {}).get("phase") == "Available"
+        status_of(volume).get("phase") == "Available"
         and storage_class_name(volume) == storage_class_name(claim)
-        and (label_selector is None or selector(label_selector).matches(volume["metadata"].get("labels")))
+        and (label_selector is None or selector(label_selector).matches(labels_of(volume)))
     )
 
 
@@ -174,7 +180,7 @@ def must_attach(volume: Obj, driver: Obj | None) -> bool:
 
 
 def is_attach_required(driver: Obj | None) -> bool:
-    return driver is None or (driver.get("spec") or {}).get("attachRequired") is not False
+    return driver is None or spec_of(driver).get("attachRequired") is not False
 
 
 @lru_cache(maxsize=8192)
@@ -190,11 +196,11 @@ def unique_volume_name(volume: Obj) -> str:
 
 def volume_of(attachment: Obj) -> str:
     """The name of the PersistentVolume that is attached; "" for an inline one."""
-    return ((attachment.get("spec") or {}).get("source") or {}).get("persistentVolumeName") or ""
+    return (spec_of(attachment).get("source") or {}).get("persistentVolumeName") or ""
 
 
 def node_of(attachment: Obj) -> str:
-    return (attachment.get("spec") or {}).get("nodeName") or ""
+    return spec_of(attachment).get("nodeName") or ""
 
 
 def by_volume(attachment: Obj) -> Iterable[str]:
@@ -207,7 +213,7 @@ def by_node(attachment: Obj) -> Iterable[str]:
 
 
 def is_attached(attachment: Obj) -> bool:
-    return bool((attachment.get("status") or {}).get("attached"))
+    return bool(status_of(attachment).get("attached"))
 
 
 def allows_multi_attach(volume: Obj) -> bool:
@@ -218,7 +224,7 @@ def allows_multi_attach(volume: Obj) -> bool:
 
 def is_growing(claim: Obj) -> bool:
     """Whether a claim has a volume that is smaller than its request."""
-    capacity = ((claim.get("status") or {}).get("capacity") or {}).get("storage")
+    capacity = (status_of(claim).get("capacity") or {}).get("storage")
     return bool(capacity) and compare(capacity or "0", requested_storage(claim)) < 0
 
 

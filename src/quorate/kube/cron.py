@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 if TYPE_CHECKING:
     from zoneinfo import ZoneInfo

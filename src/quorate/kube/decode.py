@@ -23,7 +23,7 @@ from typing import Any, NamedTuple
 from quorate.kube import Obj, quantity
 from quorate.kube.api_resources import APIResource
 from quorate.kube.caches import skipping_unchanged
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import Field, Type, type_named
 from quorate.kube.times import micro_time_text, parse_time, time_text
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 # These accept what the expressions in the messages accept, without backtracking.
 _NAME = lazy_regex(r"[A-Za-z0-9][-A-Za-z0-9_.]*+(?<![-_.])")

@@ -9,6 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Literal
 
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, namespace_of, status_of
 from quorate.kube.selectors import Selector, SelectorIndex, matches, selector
 
 NamespaceLabels = Callable[[str], Mapping[str, str] | None]
@@ -29,7 +30,7 @@ class NetworkPolicies:
         for policy in policies:
             selected = selector(policy["spec"].get("podSelector") or {}), policy
             for direction in _directions(policy["spec"]):
-                found.setdefault((direction, policy["metadata"].get("namespace", "")), []).append(selected)
+                found.setdefault((direction, namespace_of(policy)), []).append(selected)
         self._selecting = {key: SelectorIndex(of_namespace) for key, of_namespace in found.items()}
 
     def denying(self, source: Obj, target: Obj, port: int | None = None, protocol: str = "TCP") -> tuple[Obj, ...]:
@@ -54,10 +55,10 @@ class NetworkPolicies:
 
     def _isolating(self, pod: Obj, direction: Direction) -> tuple[Obj, ...]:
         """Return the policies that select the pod for this direction."""
-        index = self._selecting.get((direction, pod["metadata"].get("namespace", "")))
+        index = self._selecting.get((direction, namespace_of(pod)))
         if index is None or pod["spec"].get("hostNetwork"):
             return ()
-        return tuple(index.matching(pod["metadata"].get("labels") or {}))
+        return tuple(index.matching(labels_of(pod)))
 
     def _peer_allowed(self, peers: list[Obj] | None, policy: Obj, pod: Obj) -> bool:
         """Whether one of the rule's peers is the pod. A rule without peers allows all."""
@@ -66,11 +67,11 @@ class NetworkPolicies:
     def _is_peer(self, peer: Obj, policy: Obj, pod: Obj) -> bool:
         block = peer.get("ipBlock")
         if block:
-            address = (pod.get("status") or {}).get("podIP")
+            address = status_of(pod).get("podIP")
             return not address or _in_block(block, address)
         if pod["spec"].get("hostNetwork"):
             return False  # its packets have the node's address
-        namespace = pod["metadata"].get("namespace") or ""
+        namespace = namespace_of(pod)
         if peer.get("namespaceSelector") is None:
             if namespace != policy["metadata"].get("namespace"):
                 return False

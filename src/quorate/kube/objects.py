@@ -1,9 +1,19 @@
-"""Read the fields that all API objects have. A field that is missing or null reads as empty.
+"""What all API objects have: metadata, owner references, conditions. A field that is missing or null reads as empty.
 
 What is returned belongs to the object: do not change it.
 """
 
+from collections.abc import Sequence
+from functools import lru_cache
+from typing import Any
+
 from quorate.kube import Obj
+from quorate.kube.clock import Instant
+from quorate.kube.times import time_text
+
+# Read the fields that all API objects have. A field that is missing or null reads as empty.
+#
+# What is returned belongs to the object: do not change it.
 
 
 def name_of(obj: Obj) -> str:
@@ -80,3 +90,94 @@ def field_at(obj: Obj | None, *path: str) -> Obj:
     for key in path:
         obj = obj.get(key) if obj else None
     return obj or {}
+
+
+# Owner references, as garbage collection and adoption use them.
+
+
+def controller_of(obj: Obj) -> Obj | None:
+    """The ownerReference whose `controller` is true; None for an orphan."""
+    for ref in obj["metadata"].get("ownerReferences") or ():
+        if ref.get("controller"):
+            return ref
+    return None
+
+
+def is_controlled_by(obj: Obj, owner: Obj) -> bool:
+    ref = controller_of(obj)
+    return ref is not None and ref["uid"] == owner["metadata"]["uid"]
+
+
+def controller_reference(owner: Obj) -> Obj:
+    """The ownerReference that a controller sets on objects that it creates or adopts."""
+    return controller_references(owner)[0]
+
+
+def controller_references(owner: Obj) -> list[Obj]:
+    """The ownerReferences of an object that a controller creates. Its objects share the list: never change it."""
+    meta = owner["metadata"]
+    return _references(owner["apiVersion"], owner["kind"], meta["name"], meta["uid"])
+
+
+@lru_cache(maxsize=4096)
+def _references(api_version: str, kind: str, name: str, uid: str) -> list[Obj]:
+    return [
+        {
+            "apiVersion": api_version,
+            "kind": kind,
+            "name": name,
+            "uid": uid,
+            "controller": True,
+            "blockOwnerDeletion": True,
+        }
+    ]
+
+
+WORKLOADS = {
+    "StatefulSet": "statefulsets.apps",
+    "Deployment": "deployments.apps",
+    "DaemonSet": "daemonsets.apps",
+    "ReplicaSet": "replicasets.apps",
+    "Job": "jobs.batch",
+    "ReplicationController": "replicationcontrollers",
+}
+"""The kinds that control pods, with their resources."""
+
+
+def hash_label(kind: str) -> str:
+    """Return the label that tells of which revision of its controller a pod is."""
+    return "pod-template-hash" if kind in ("Deployment", "ReplicaSet") else "controller-revision-hash"
+
+
+# Conditions of an object's status. Their lastTransitionTime changes only with their status.
+
+
+def find_condition(conditions: Sequence[Obj], type: str) -> Obj | None:
+    for condition in conditions:
+        if condition["type"] == type:
+            return condition
+    return None
+
+
+def new_condition(type: str, status: str, now: Instant, old: Obj | None = None, /, **fields: Any) -> Obj:
+    """Return a condition with these fields, e.g. `reason` and `message`, in place of the `old` one."""
+    same = old is not None and old["status"] == status
+    changed_at = (old.get("lastTransitionTime") if old is not None and same else None) or time_text(now)
+    return {"type": type, "status": status, "lastTransitionTime": changed_at, **fields}
+
+
+def set_condition(conditions: Sequence[Obj], type: str, status: str, now: Instant, /, **fields: Any) -> list[Obj]:
+    """Return the conditions with a new one in the place of its type, else at the end (meta.SetStatusCondition)."""
+    old = find_condition(conditions, type)
+    new = new_condition(type, status, now, old, **fields)
+    return [*conditions, new] if old is None else [new if condition is old else condition for condition in conditions]
+
+
+def updated_pod_condition(pod: Obj, type: str, status: str, reason: str, message: str, now: Instant) -> Obj | None:
+    """Return a pod's new condition; None if the pod has it already (podutil.UpdatePodCondition)."""
+    old = find_condition((pod.get("status") or {}).get("conditions") or (), type)
+    new = new_condition(type, status, now, old, reason=reason, message=message)
+    if pod["metadata"].get("generation"):
+        new["observedGeneration"] = pod["metadata"]["generation"]
+    fields = ("status", "reason", "message", "observedGeneration")
+    return None if old is not None and all(old.get(field) == new.get(field) for field in fields) else new

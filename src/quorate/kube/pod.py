@@ -6,6 +6,7 @@ from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import name_of
 from quorate.kube.quantity import add, compare, milli, value
 from quorate.kube.times import parse_time
 
@@ -82,7 +83,7 @@ def claim_names(pod: Obj) -> list[str]:
         if "persistentVolumeClaim" in volume:
             out.append(volume["persistentVolumeClaim"]["claimName"])
         elif "ephemeral" in volume:
-            out.append(f"{pod['metadata']['name']}-{volume['name']}")
+            out.append(f"{name_of(pod)}-{volume['name']}")
     return out
 
 

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.objects import spec_of, status_of, uid_of
 from quorate.kube.pod import ResourceList, is_finished, totals
 from quorate.kube.quantity import add, compare, from_value, subtract
 from quorate.kube.selectors import Requirement
@@ -66,7 +67,7 @@ def _is_extended_resource(name: str) -> bool:
 
 def scopes_of(quota: Obj) -> tuple[Scope, ...]:
     """All scopes of a quota. It counts only objects that are in every one."""
-    spec = quota.get("spec") or {}
+    spec = spec_of(quota)
     plain = [(scope, "Exists", ()) for scope in spec.get("scopes") or ()]
     expressions = (spec.get("scopeSelector") or {}).get("matchExpressions") or ()
     return (*plain, *((c["scopeName"], c["operator"], tuple(c.get("values") or ())) for c in expressions))
@@ -152,7 +153,7 @@ def usage(resource: str, obj: Obj) -> ResourceList:
         case "persistentvolumeclaims":
             return _claim_usage(obj)
         case "services":
-            return _service_usage(obj.get("spec") or {})
+            return _service_usage(spec_of(obj))
     found = {f"count/{resource}": "1"}
     if resource in COUNTED_BY_NAME:
         found[resource] = "1"
@@ -185,7 +186,7 @@ def _claim_usage(claim: Obj) -> ResourceList:
     if of_class:
         out[f"{of_class}{_CLASS_INFIX}persistentvolumeclaims"] = "1"
     requested = ((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage")
-    allocated = ((claim.get("status") or {}).get("allocatedResources") or {}).get("storage")
+    allocated = (status_of(claim).get("allocatedResources") or {}).get("storage")
     if requested is not None:
         if allocated is not None and compare(allocated, requested) > 0:
             requested = allocated  # a failed expansion counts until its storage is released
@@ -251,7 +252,7 @@ class UsageTotals:
         for name, amount in used.items():
             self.amounts[name] = operation(self.amounts.get(name, "0"), amount)
         if resource == "pods":
-            uid, until = obj["metadata"]["uid"], uncounted_from(obj)
+            uid, until = uid_of(obj), uncounted_from(obj)
             if operation is subtract:
                 self.terminating.pop(uid, None)
             elif until is not None:

@@ -8,6 +8,7 @@ from functools import lru_cache
 from operator import itemgetter
 
 from quorate.kube import Obj, names
+from quorate.kube.objects import labels_of
 
 # The grammar of labelSelector texts (apimachinery/pkg/labels): `a=b, c!=d, e in (f,g), h notin (i), !k, l>1`.
 
@@ -447,7 +448,7 @@ def _required(selector: Selector) -> list[Pair]:
 
 def matches_selector(pod: Obj, node: Obj) -> bool:
     """Whether a node has the labels of the nodeSelector of a pod."""
-    labels = node["metadata"].get("labels") or {}
+    labels = labels_of(node)
     return all(labels.get(k) == v for k, v in (pod["spec"].get("nodeSelector") or {}).items())
 
 

@@ -4,6 +4,7 @@ import re
 from functools import lru_cache
 
 from quorate.kube import Obj
+from quorate.kube.objects import status_of
 
 # What the spec of a StatefulSet says about its pods.
 
@@ -28,7 +29,7 @@ def partition_of(obj: Obj) -> int:
 
 def is_unobserved(obj: Obj) -> bool:
     """Whether the controller has yet to see the newest spec."""
-    return int((obj.get("status") or {}).get("observedGeneration") or 0) < int(obj["metadata"].get("generation") or 0)
+    return int(status_of(obj).get("observedGeneration") or 0) < int(obj["metadata"].get("generation") or 0)
 
 
 # The names of a StatefulSet's pods and claims. Only this module builds or parses them.

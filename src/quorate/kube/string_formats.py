@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from quorate.kube import quantity
 from quorate.kube.cel.values import parse_duration
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 Rule = Callable[[str], bool]
 

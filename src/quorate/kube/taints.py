@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from quorate.kube import Obj
+from quorate.kube.objects import spec_of
 
 NODE_STATE_TAINTS = "node.kubernetes.io/"
 """Prefix of the taints that the node controller sets for the state of a node."""
@@ -36,4 +37,4 @@ def untolerated(taints: Iterable[Obj], tolerations: Iterable[Obj] | None) -> lis
 
 
 def is_out_of_service(node: Obj) -> bool:
-    return any(taint["key"] == OUT_OF_SERVICE for taint in (node.get("spec") or {}).get("taints") or ())
+    return any(taint["key"] == OUT_OF_SERVICE for taint in spec_of(node).get("taints") or ())

@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.claims import annotation
+from quorate.kube.objects import finalizers_of, name_of, uid_of
 
 GROUP = "snapshot.storage.k8s.io"
 SNAPSHOTS, CONTENTS, CLASSES = (
@@ -26,7 +27,7 @@ OF_CLAIM, RESTORING, HANDLE = "snapshots-of-claim", "restoring", "volume-handle"
 
 
 def key_text(obj: Obj) -> str:
-    return f"{obj['metadata']['namespace']}/{obj['metadata']['name']}"
+    return f"{obj['metadata']['namespace']}/{name_of(obj)}"
 
 
 def status_of(obj: Obj) -> dict[str, Any]:
@@ -52,7 +53,7 @@ def bound_content(snapshot: Obj) -> str:
 
 def dynamic_content(snapshot: Obj) -> str:
     """Return the name of the content that is created for a snapshot."""
-    return f"snapcontent-{snapshot['metadata']['uid']}"
+    return f"snapcontent-{uid_of(snapshot)}"
 
 
 def content_ref(content: Obj) -> Obj:
@@ -66,7 +67,7 @@ def refers_to(content: Obj, snapshot: Obj) -> bool:
 
 
 def finalizers(obj: Obj) -> list[str]:
-    return obj["metadata"].get("finalizers") or []
+    return finalizers_of(obj)
 
 
 def data_source(claim: Obj) -> Obj | None:

@@ -6,7 +6,7 @@ from quorate.kube import Obj, quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of
 from quorate.kube.pod import is_ready
 from quorate.model.disruption import ROLLED_OUT
 from quorate.model.evidence import Evidence

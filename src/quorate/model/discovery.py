@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, is_healthy, refusal
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import config_references
 from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, selector
 from quorate.model.application import Application, Decision, applications_of

@@ -12,7 +12,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import type_of
 from quorate.model.events import Event, about_of, parse_event
 from quorate.model.fix import ObjectRef

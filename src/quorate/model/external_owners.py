@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef

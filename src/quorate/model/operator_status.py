@@ -7,7 +7,7 @@ from typing import Any, Literal
 
 from quorate.kube import api_resources
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.redaction import redact
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "Job")

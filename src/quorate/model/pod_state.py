@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.redaction import redact
 

@@ -13,7 +13,7 @@ from dataclasses import fields, is_dataclass
 from functools import lru_cache
 from typing import Any
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 MASK = "***"
 MASKED_NOTE = f"# {MASK} stands for a secret. Put its value back before you use this."

@@ -4,7 +4,7 @@ import re
 from itertools import pairwise
 from typing import Any
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, command, kubectl, placeholder
 
 UNNAMED_CONTAINER = "(name not seen)"

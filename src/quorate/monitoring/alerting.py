@@ -12,7 +12,7 @@ from typing import Any
 
 from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import duration_text
 
 # Adds the label `statefulset` to series about pods, claims and budgets, so that alerts can be grouped and inhibited by it.

@@ -10,7 +10,7 @@ from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.metrics import family_text
-from quorate.simulator.runtime.plan import Key
+from quorate.simulator.runtime.controller import Key
 
 # How the rollouts of a StatefulSet end. It has no condition or deadline that tells, so this follows its revisions.
 

@@ -12,7 +12,7 @@ from quorate.kube.ports import Reader
 from quorate.monitoring.family import Labels, ResourceMetrics, Sample, seconds, text
 from quorate.monitoring.kinds import volumesnapshot
 from quorate.monitoring.restore_drills import DRILL_PREFIX, drill_namespace
-from quorate.simulator.runtime.plan import Key
+from quorate.simulator.runtime.controller import Key
 
 # Metrics that take several objects to compute.
 

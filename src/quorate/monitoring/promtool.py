@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import duration
 from quorate.monitoring.rule_engine import EngineResult, EngineTask, FiringAlert
 from quorate.system.parallel import cores

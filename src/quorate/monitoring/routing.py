@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 # Weekly times such as "sat 02:00-04:00 Europe/Berlin", as Alertmanager's time intervals.
 

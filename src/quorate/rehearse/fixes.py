@@ -19,8 +19,8 @@ from quorate.drills.member_sets import main_container, selector_of_members, sets
 from quorate.kube import Obj
 from quorate.kube.budgets import allowed_evictions
 from quorate.kube.clock import SECOND
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import HOSTNAME, ZONE, full_name
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, applications_of, who_must_serve
 from quorate.model.finding import Finding

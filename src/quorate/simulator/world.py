@@ -22,17 +22,17 @@ from quorate.simulator.apiserver.store import Change, Store
 from quorate.simulator.bootstrap import create_bootstrap_objects, create_snapshot_class, create_snapshot_crds
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.controllers.registry import all_controllers
-from quorate.simulator.faults.injection.fault import ActiveFault
-from quorate.simulator.faults.injection.injector import FaultInjector
+from quorate.simulator.faults.fault import ActiveFault
+from quorate.simulator.faults.injector import FaultInjector
 from quorate.simulator.loop import RandomStreams, SimulationLoop
 from quorate.simulator.nodes.simulated import KUBELET
 from quorate.simulator.nodes.simulated.lifecycle import PodLifecycle
 from quorate.simulator.nodes.simulated.logs import lines as log_lines
-from quorate.simulator.nodes.simulated.pages import page as pod_response
+from quorate.simulator.nodes.simulated.logs import page as pod_response
 from quorate.simulator.runtime.controller import Controller
+from quorate.simulator.runtime.executor import EventRecorder
 from quorate.simulator.runtime.informer import SharedInformer
-from quorate.simulator.runtime.manager import Manager
-from quorate.simulator.runtime.recorder import EventRecorder
+from quorate.simulator.runtime.runner import Manager
 from quorate.simulator.world_config import WorldConfig
 
 if TYPE_CHECKING:

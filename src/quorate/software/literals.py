@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from functools import lru_cache
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 Alternatives = tuple[tuple[tuple[str, ...], ...], ...]
 """What a match contains, in lower case: for one of these alternatives, of each of its parts one text."""

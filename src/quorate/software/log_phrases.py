@@ -24,7 +24,7 @@ from typing import Any, NamedTuple
 from quorate.errors import QuorateError
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.config import Field, Section, Text, Texts, document, listed, suggestion
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.software.literals import Alternatives, alternatives_of, literals_of, may_match
 
 FOLDER = "quorate.software.logs"

@@ -17,8 +17,8 @@ from quorate.kube.times import parse_duration
 from quorate.simulator.apiserver.client import LocalClient
 from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.store import Store
-from quorate.simulator.faults.injection.fault import ActiveFault
-from quorate.simulator.faults.injection.injector import FaultInjector
+from quorate.simulator.faults.fault import ActiveFault
+from quorate.simulator.faults.injector import FaultInjector
 from quorate.simulator.world import World
 from quorate.sources.manifests.reader import ManifestError, manifests_in, read_manifests
 

@@ -1,7 +1,7 @@
 import pytest
 
 from quorate.kube.clock import SECOND
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 
 NAME = "v1.stats.example.com"

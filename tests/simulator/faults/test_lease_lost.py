@@ -4,7 +4,7 @@ from tests.simulator.faults.conftest import mismatch, ready, set_image, the_set,
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.times import parse_time
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 
 LEASES = "leases.coordination.k8s.io"

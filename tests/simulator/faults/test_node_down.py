@@ -4,7 +4,7 @@ import pytest
 from tests.simulator.faults.conftest import ready, until
 
 from quorate.kube.clock import MINUTE
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 
 

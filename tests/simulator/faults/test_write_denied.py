@@ -3,7 +3,7 @@ from tests.simulator.faults.conftest import messages, mismatch, ready, set_image
 
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.errors import StatusError
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 
 TEXT = 'admission webhook "policy.example.com" denied the request: image is not signed'

@@ -3,8 +3,8 @@ from typing import Any
 import pytest
 
 from quorate.kube.errors import StatusError
+from quorate.simulator.runtime.controller import ActionEvents, Create, Evict, Plan, RecordEvent, Update
 from quorate.simulator.runtime.executor import PlanExecutor
-from quorate.simulator.runtime.plan import ActionEvents, Create, Evict, Plan, RecordEvent, Update
 
 ABOUT = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "it"}}
 

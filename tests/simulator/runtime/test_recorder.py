@@ -7,8 +7,8 @@ import pytest
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.errors import StatusError
-from quorate.simulator.runtime.plan import RecordEvent
-from quorate.simulator.runtime.recorder import BURST, EventRecorder
+from quorate.simulator.runtime.controller import RecordEvent
+from quorate.simulator.runtime.executor import BURST, EventRecorder
 
 POD: Obj = {
     "apiVersion": "v1",

@@ -11,11 +11,9 @@ from quorate.kube.clock import MILLISECOND, SECOND, Clock
 from quorate.kube.indexer import Indexer
 from quorate.kube.ports import Reader
 from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.runtime.controller import Controller, Watch, own_key
-from quorate.simulator.runtime.executor import PlanExecutor
+from quorate.simulator.runtime.controller import Controller, Key, Patch, Plan, Ref, Watch, own_key
+from quorate.simulator.runtime.executor import EventRecorder, PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
-from quorate.simulator.runtime.plan import Key, Patch, Plan, Ref
-from quorate.simulator.runtime.recorder import EventRecorder
 from quorate.simulator.runtime.runner import MAX_SYNCS, RATE_WINDOW, ControllerWarning, Runner
 
 Syncs = list[tuple[int, Key, Any]]

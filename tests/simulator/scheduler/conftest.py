@@ -9,7 +9,7 @@ import pytest
 
 from quorate.kube.clock import EPOCH
 from quorate.kube.indexer import Indexer
-from quorate.simulator.runtime.plan import Bind, Delete, Patch, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import Bind, Delete, Patch, Plan, RecordEvent, Update
 from quorate.simulator.scheduler import CONTROLLERS
 from quorate.simulator.scheduler.cycle import Cycle
 from quorate.simulator.scheduler.podinfo import PodInfo

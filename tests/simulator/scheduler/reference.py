@@ -5,22 +5,29 @@ from zlib import crc32
 
 from quorate.kube.selectors import node_term_matches
 from quorate.kube.taints import tolerated
+from quorate.simulator.scheduler import filters
 from quorate.simulator.scheduler.cycle import NOT_NAMED, Cycle, add_pod, feasible_nodes_to_find
-from quorate.simulator.scheduler.filters import NODE_PLUGINS, node_affinity
+from quorate.simulator.scheduler.filters import NODE_PLUGINS
 from quorate.simulator.scheduler.framework import FilterStatus, PreFilterStatus
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import PREFERRED, PodInfo, nominated_node
-from quorate.simulator.scheduler.scores.balanced_allocation import balance
-from quorate.simulator.scheduler.scores.normalize import normalized
-from quorate.simulator.scheduler.spread import HOSTNAME, constraints, counts, default_constraints
-from quorate.simulator.scheduler.terms import Term
+from quorate.simulator.scheduler.podinfo import (
+    HOSTNAME,
+    PREFERRED,
+    PodInfo,
+    Term,
+    constraints,
+    counts,
+    default_constraints,
+    nominated_node,
+)
+from quorate.simulator.scheduler.scores import balance, normalized
 from quorate.simulator.scheduler.view import Cluster
 
 SOFT = "PreferNoSchedule"
 
 
 def find_nodes(pod: PodInfo, cluster: Cluster) -> tuple[list[NodeInfo], dict[str, FilterStatus]]:
-    cycle, nodes, names = Cycle(pod, cluster), cluster.view.nodes(), node_affinity.named_nodes(pod)
+    cycle, nodes, names = Cycle(pod, cluster), cluster.view.nodes(), filters.named_nodes(pod)
     if isinstance(names, PreFilterStatus) or cycle.run_pre_filters() is not None:
         return [], {}
     nominated = cluster.view.node(nominated_node(pod.pod))
@@ -44,7 +51,7 @@ def check_node(cycle: Cycle, node: NodeInfo) -> FilterStatus | None:
     for other in node.nominated.values():
         if other.key != cycle.pod.key and other.priority >= cycle.pod.priority:
             add_pod(checks, crowded, other)
-    statuses = [plugin.check(cycle.pod, node) for plugin in NODE_PLUGINS]
+    statuses = [plugin(cycle.pod, node) for plugin in NODE_PLUGINS]
     statuses += [check.check(crowded) for check in checks] + [check.check(node) for check in cycle.checks]
     return next(filter(None, statuses), None)
 
@@ -98,7 +105,7 @@ def topology_spread(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> li
     totals = {node: 0.0 for node in nodes if node in included}
     for c in wanted:
         size = len(totals) if c.key == HOSTNAME else len({node.labels.get(c.key, "") for node in totals})
-        counted = [n for n in included if counts(c, pod, node_affinity.check(pod, n) is None, n.taints)]
+        counted = [n for n in included if counts(c, pod, filters.node_affinity(pod, n) is None, n.taints)]
         for node in (n for n in totals if c.key in n.labels):
             domain = (
                 [node] if c.key == HOSTNAME else [n for n in counted if n.labels.get(c.key, "") == node.labels[c.key]]

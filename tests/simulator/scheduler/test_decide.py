@@ -7,7 +7,7 @@ import pytest
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Bind, Patch, RecordEvent, Ref
+from quorate.simulator.runtime.controller import Bind, Patch, RecordEvent, Ref
 from quorate.simulator.scheduler import CONTROLLERS
 from quorate.simulator.scheduler.cycle import note
 

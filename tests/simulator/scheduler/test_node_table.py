@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from tests.simulator.scheduler import reference
 from tests.simulator.scheduler.random_cluster import RandomCluster
 
-from quorate.simulator.scheduler import cycle, node_table
+from quorate.simulator.scheduler import cycle, nodeinfo
 from quorate.simulator.scheduler.cycle import Cycle, select_host
-from quorate.simulator.scheduler.node_table import node_set
+from quorate.simulator.scheduler.nodeinfo import node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.scores import SCORES
 
@@ -27,9 +27,9 @@ def compare(stage: Any, pod: PodInfo) -> None:
     if not nodes:
         assert attempt.diagnose().statuses == statuses
         return
-    for plugin in SCORES:
-        expected = reference.SCORES[plugin.__name__.rpartition(".")[2]][1](pod, cluster, nodes)
-        points = plugin.score(pod, cluster, found) or {expected[0]: found}
+    for plugin, _ in SCORES:
+        expected = reference.SCORES[plugin.__name__][1](pod, cluster, nodes)
+        points = plugin(pod, cluster, found) or {expected[0]: found}
         assert [number for node in nodes for number, some in points.items() if some & node.bit] == expected
     assert select_host(pod, cluster, found, attempt.first) is reference.select_host(pod, cluster, nodes)
 
@@ -39,7 +39,7 @@ def compare(stage: Any, pod: PodInfo) -> None:
 def test_the_choice_is_that_of_the_reference(new_stage: Any, seed: int, enough: int, kept: int) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(cycle, "MIN_FEASIBLE_NODES", enough)
-        patch.setattr(node_table, "MAX_GROUPINGS", kept)
+        patch.setattr(nodeinfo, "MAX_GROUPINGS", kept)
         stage = new_stage()
         cluster = RandomCluster(stage, Random(seed))
         for step in range(40):

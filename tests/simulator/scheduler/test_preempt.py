@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.runtime.plan import Delete, Patch, RecordEvent
-from quorate.simulator.scheduler import preempt
+from quorate.simulator.runtime.controller import Delete, Patch, RecordEvent
+from quorate.simulator.scheduler import cycle
 
 
 def fill(stage: Any, *pods: tuple[str, str, str, int]) -> None:
@@ -129,7 +129,7 @@ def test_the_least_harmful_node(stage: Any) -> None:
 
 
 def test_the_search_continues_for_a_node_without_budget_violation(stage: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(preempt, "MIN_CANDIDATES", 2)
+    monkeypatch.setattr(cycle, "MIN_CANDIDATES", 2)
     stage.nodes(6)
     fill(stage, *((name, f"node-{i}", "4", 1) for i, name in enumerate("abcdef")))
     for app in "abdef":

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.simulator.scheduler import framework
-from quorate.simulator.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
+from quorate.simulator.scheduler.framework import ANY, CLAIMS, unschedulable_plugins
 
 APP = [("ns", "app")]
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"

@@ -9,7 +9,7 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from quorate.kube.clock import MILLISECOND, MINUTE
-from quorate.kube.owners import is_controlled_by
+from quorate.kube.objects import is_controlled_by
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world

@@ -19,7 +19,7 @@ from quorate.audit.report.report import (
 from quorate.audit.result import file_of, shown_place
 from quorate.checks.check import Check
 from quorate.checks.registry import check_named
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.finding import Finding
 from quorate.model.wording import plural
 from quorate.report.document import (

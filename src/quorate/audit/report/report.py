@@ -9,7 +9,7 @@ from quorate.audit.result import AuditResult, Ignored
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.checks.scope import Scope
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, KubeconfigOptions, command
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import helm_release, owner_of_object

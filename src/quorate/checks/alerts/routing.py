@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 MATCHER = lazy_regex(r'"?([^\s{},=!~"]+)"?\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^,}]*))')
 """One of Alertmanager's matchers: severity=~"critical|warning", or without the quotes."""

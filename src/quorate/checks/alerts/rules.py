@@ -9,7 +9,7 @@ from quorate.checks.alerts.routing import Delivery, delivery, matcher_holds
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.alert_rules import QUIET_SEVERITIES
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.finding import Finding, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.monitoring.promql import Selector, selectors

@@ -11,7 +11,7 @@ from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of

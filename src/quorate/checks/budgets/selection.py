@@ -13,8 +13,8 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members
 from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Requirement, matches, selector
 from quorate.model.fix import Create, Edit, ObjectRef, edit
 from quorate.model.manifests import is_custom

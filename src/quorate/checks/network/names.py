@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.finding import SEVERITIES, Finding

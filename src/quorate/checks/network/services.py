@@ -23,8 +23,8 @@ from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Trial
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.finding import Finding, Severity, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, Patch, edit

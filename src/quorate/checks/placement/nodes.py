@@ -13,7 +13,7 @@ from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions
 from quorate.model.workload import is_folder_of_node
 from quorate.simulator.scheduler.cycle import Cycle, select_host
-from quorate.simulator.scheduler.node_table import node_set
+from quorate.simulator.scheduler.nodeinfo import node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import Cluster, ClusterView
 

@@ -11,8 +11,8 @@ from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import kubectl
 from quorate.model.finding import Finding, Simulated, refuted

@@ -11,8 +11,8 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef

@@ -28,9 +28,9 @@ from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
 from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.claim_usage import DELETE_AFTER, DELETED, Claim, claims_of, marked_until, released_volumes

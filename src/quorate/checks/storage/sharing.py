@@ -18,9 +18,9 @@ from quorate.drills.members import hosts_of_volume
 from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import HOSTNAME
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit

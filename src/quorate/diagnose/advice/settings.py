@@ -6,8 +6,8 @@ from quorate.diagnose.advice.steps import edit_by_hand, list_variables
 from quorate.diagnose.case import Case
 from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 

@@ -13,9 +13,9 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.network.settings import pod_spec
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, command, get, has_placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import helm_release, owner_of_object

@@ -52,8 +52,8 @@ from quorate.diagnose.pods.variables import Unexpanded, correction, may_refer, u
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt
 from quorate.model.command import get, logs
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step, set_env

@@ -20,7 +20,7 @@ from quorate.diagnose.network.policies import closed_from_outside
 from quorate.diagnose.network.ports import ports_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, command, describe, get, grep, placeholder
 from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED

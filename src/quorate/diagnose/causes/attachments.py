@@ -21,8 +21,8 @@ from quorate.diagnose.storage import (
     unregistered_driver,
 )
 from quorate.diagnose.workload import workload_of
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.command import get, grep, kubectl, logs, placeholder
 from quorate.model.components import find_component, pod_down_on, words_of

@@ -53,8 +53,8 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, logs, placeholder
 from quorate.model.events import instant

@@ -31,10 +31,10 @@ from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import condition
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down

@@ -22,9 +22,9 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, is_finished, totals
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get, grep, logs
 from quorate.model.components import component_down
 from quorate.model.events import Event

@@ -28,9 +28,9 @@ from quorate.kube.claims import (
     volume_mode,
 )
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import selector, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration

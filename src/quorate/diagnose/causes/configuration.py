@@ -43,8 +43,8 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt, nearest
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import describe, get

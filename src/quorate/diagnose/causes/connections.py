@@ -40,8 +40,8 @@ from quorate.diagnose.rollouts import latest_changes, newest, undo_patch
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import get, placeholder
 from quorate.model.events import instant

@@ -22,8 +22,8 @@ from quorate.diagnose.nodes.scheduling import scheduling_failure
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep, kubectl, logs

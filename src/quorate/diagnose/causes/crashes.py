@@ -48,9 +48,9 @@ from quorate.diagnose.rollouts import (
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, logs
 from quorate.model.components import network_down_on
 from quorate.model.fix import Fix, ObjectRef, Patch

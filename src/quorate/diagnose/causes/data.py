@@ -28,10 +28,10 @@ from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, logs, placeholder
 from quorate.model.events import instant

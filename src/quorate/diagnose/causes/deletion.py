@@ -18,8 +18,8 @@ from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, grace_period
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, grep, logs
 from quorate.model.events import REFUSED, Event, instant

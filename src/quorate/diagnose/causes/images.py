@@ -23,9 +23,9 @@ from quorate.diagnose.pods.images import (
 )
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import registry, registry_host
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, patch_pod_spec

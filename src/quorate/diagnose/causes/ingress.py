@@ -18,7 +18,7 @@ from quorate.diagnose.pods.configuration import maker_of, maker_of_another
 from quorate.diagnose.related import with_labels
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration

@@ -13,8 +13,8 @@ from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import crashes
 from quorate.kube import Obj, cron
 from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND, Duration
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import describe, get, kubectl, logs, placeholder

@@ -28,10 +28,10 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get, grep, kubectl, logs, placeholder
 from quorate.model.components import find_component, pod_down_on, words_of
 from quorate.model.events import instant

@@ -17,8 +17,8 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_finished
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.model.fix import Create, Fix, ObjectRef, Patch, patch_template, restart

@@ -25,8 +25,8 @@ from quorate.diagnose.pods.images import assess, failing_pulls, pull_error
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on

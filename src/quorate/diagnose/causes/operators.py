@@ -21,9 +21,9 @@ from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, command, describe, get, logs
 from quorate.model.events import instant

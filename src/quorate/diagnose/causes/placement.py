@@ -32,9 +32,9 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches_affinity, matches_selector, required_affinity, selector, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS

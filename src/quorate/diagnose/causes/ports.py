@@ -54,7 +54,7 @@ from quorate.diagnose.rollouts import undo_patch
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, logs
 from quorate.model.events import FORWARD_FAILED, Event

@@ -23,8 +23,8 @@ from quorate.diagnose.pods.probes import (
 )
 from quorate.diagnose.rollouts import advice_with_rollback, caused_by_update
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, kubectl, logs
 from quorate.model.fix import Fix

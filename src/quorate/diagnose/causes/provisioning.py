@@ -28,8 +28,8 @@ from quorate.diagnose.storage import (
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep, logs

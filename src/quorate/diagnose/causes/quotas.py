@@ -23,11 +23,11 @@ from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names, totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get
 from quorate.model.fix import Fix, Patch, Remedy, set_resources
 from quorate.model.unseen import UNNAMED_CONTAINER

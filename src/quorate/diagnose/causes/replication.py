@@ -36,10 +36,10 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import alert_about
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT, pods_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get, grep, kubectl, logs
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 from quorate.model.logs.lines import LogLine

@@ -23,10 +23,10 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import condition
 from quorate.kube.quantity import add, compare, parse
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, kubectl, logs, placeholder
 from quorate.model.events import instant
 from quorate.model.fix import Fix, Patch, Remedy, Step, patch_pod_spec, set_env, set_resources

@@ -45,11 +45,11 @@ from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import repository
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names, is_ready
 from quorate.kube.quantity import add, parse
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, kubectl, logs
 from quorate.model.events import instant

@@ -21,9 +21,9 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import signs_about
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, logs
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec

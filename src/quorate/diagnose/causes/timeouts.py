@@ -27,8 +27,8 @@ from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, logs
 from quorate.model.fix import Fix, Patch, Step, restart, scale
 from quorate.model.logs.lines import lasting_lines

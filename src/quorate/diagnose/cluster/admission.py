@@ -7,9 +7,9 @@ from quorate.diagnose.case import Case, CreationFailure
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import totals
 from quorate.kube.quantity import compare, parse
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, command, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch

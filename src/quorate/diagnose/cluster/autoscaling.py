@@ -6,9 +6,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.conditions import find_condition
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of, find_condition
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef

@@ -15,9 +15,9 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.command import command, get, kubectl, logs
 from quorate.model.events import instant

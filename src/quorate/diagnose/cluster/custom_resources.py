@@ -11,9 +11,9 @@ from quorate.diagnose.network.calls import service_named
 from quorate.diagnose.related import with_labels
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches, of_labels, text
 from quorate.model.command import get
 from quorate.model.evidence import Evidence

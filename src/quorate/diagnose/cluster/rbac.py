@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.logs.servers import label_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence

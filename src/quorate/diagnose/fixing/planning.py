@@ -12,7 +12,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS
-from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of
 from quorate.kube.suggestions import nearest
 from quorate.model.command import command
 from quorate.model.evidence import Evidence, ListRequest

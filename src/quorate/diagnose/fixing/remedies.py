@@ -23,7 +23,7 @@ from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.indexer import key_of
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import claim_names, condition, is_finished, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage

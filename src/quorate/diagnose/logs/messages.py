@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.workload import KINDS, pods_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, logs
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef

@@ -15,7 +15,7 @@ from quorate.diagnose.pods.probes import fails_by_itself
 from quorate.diagnose.pods.states import server_came_back
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, logs
 from quorate.model.components import network_down_on
 from quorate.model.evidence import Evidence

@@ -32,8 +32,8 @@ from quorate.diagnose.pods.probes import find_flaw, probe_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, workload_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import LogMessage, log_of, messages_of

@@ -17,9 +17,9 @@ from quorate.diagnose.network.settings import (
 from quorate.diagnose.related import labels_of_pods, selected_workloads, services_selecting, with_labels
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import ASIDE, PEER_KINDS, messages_of

@@ -20,8 +20,8 @@ from quorate.diagnose.network.calls import (
 from quorate.diagnose.network.settings import containers_at_work
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import LogMessage, log_of, messages_of

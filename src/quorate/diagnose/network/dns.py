@@ -15,7 +15,7 @@ from quorate.diagnose.network.calls import calls_of, service_named, workloads_th
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import ONE_NODE, UNHEARD
 from quorate.model.evidence import Evidence

@@ -14,9 +14,9 @@ from quorate.diagnose.network.settings import addresses_in, settings_of
 from quorate.diagnose.related import labels_of_pods, services_selecting
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step

@@ -34,10 +34,10 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels, selector
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, placeholder

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.software.configuration import one_of
 from quorate.software.entry import Catalogue, per_catalogue

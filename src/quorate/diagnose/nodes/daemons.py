@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.nodes.scheduling import taint_text
 from quorate.kube import Obj
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.taints import untolerated
 from quorate.model.command import describe
 from quorate.model.components import matches, pod_on, words_of
@@ -65,13 +65,13 @@ def _missing(evidence: Evidence, name: str, daemon_sets: list[Obj]) -> MissingDa
 
 def _is_placeable(daemon_set: Obj, node: Obj) -> bool:
     """Whether the node has the labels that the DaemonSet wants, whatever its taints are."""
-    from quorate.simulator.controllers.daemonset.pods import should_run_on  # Only a missing pod needs it.
+    from quorate.simulator.controllers.daemonset.snapshot import should_run_on  # Only a missing pod needs it.
 
     return should_run_on(daemon_set["spec"]["template"]["spec"], (), {**node, "spec": {}}).runs
 
 
 def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
-    from quorate.simulator.controllers.daemonset.pods import tolerations  # Only a missing pod needs it.
+    from quorate.simulator.controllers.daemonset.snapshot import tolerations  # Only a missing pod needs it.
 
     spec, meta, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"], node["metadata"]["name"]
     label, taints = f"DaemonSet/{meta['name']}", untolerated(node["spec"].get("taints") or (), tolerations(spec))

@@ -14,11 +14,11 @@ from quorate.kube.pod import totals
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.evidence import Evidence
 from quorate.simulator.scheduler import framework
-from quorate.simulator.scheduler.filters.node_unschedulable import CORDONED
-from quorate.simulator.scheduler.obstacles import PLACE, VOLUMES, obstacles
+from quorate.simulator.scheduler.cycle import PLACE, VOLUMES, obstacles
+from quorate.simulator.scheduler.filters import CORDONED
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import Cluster, ClusterView
-from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume_claim
+from quorate.simulator.scheduler.volumes import unclaimed_class, volume_claim
 
 CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 """Labels and taints of the nodes that run the control plane."""

@@ -8,8 +8,8 @@ from functools import lru_cache
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names, condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import (
     matches_affinity,
     matches_selector,

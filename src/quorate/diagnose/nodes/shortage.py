@@ -24,7 +24,7 @@ from quorate.diagnose.nodes.states import (
 from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import is_finished
 from quorate.kube.quantity import parse
 from quorate.model.command import VALUE, describe, get, kubectl, logs

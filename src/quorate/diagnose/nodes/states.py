@@ -9,9 +9,9 @@ from typing import Any
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, is_finished, totals
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration, time_text
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence

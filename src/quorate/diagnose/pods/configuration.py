@@ -12,7 +12,7 @@ from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, describe, get, kubectl, placeholder
 from quorate.model.components import operator_down
 from quorate.model.evidence import Evidence

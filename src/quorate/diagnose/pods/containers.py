@@ -11,9 +11,9 @@ from quorate.diagnose.pods.probes import LISTENS, OF_SERVER
 from quorate.diagnose.rollouts import template_of
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import repository
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.lines import KNOWN_LINES, searcher
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact

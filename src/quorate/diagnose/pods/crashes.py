@@ -10,9 +10,9 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.pods.probes import concerns
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import grace_period
 from quorate.kube.quantity import parse
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, logs
 from quorate.model.events import instant
 from quorate.model.fix import Fix

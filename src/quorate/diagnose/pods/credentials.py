@@ -13,7 +13,7 @@ from quorate.diagnose.network.settings import Setting, pod_spec, settings_of, wo
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, patch_pod_spec, restart

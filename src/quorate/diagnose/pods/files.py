@@ -9,7 +9,7 @@ from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 # Files of an image that a volume hides, because it is mounted on the folder in which they are.
 

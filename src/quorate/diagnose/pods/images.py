@@ -9,8 +9,8 @@ from typing import Any, Literal
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.network.names import is_slip
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import full_name, repository
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, command, kubectl, placeholder
 from quorate.model.fix import Fix, Manual

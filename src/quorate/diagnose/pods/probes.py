@@ -14,7 +14,7 @@ from quorate.diagnose.network.settings import Setting, settings_of
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import Duration
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState

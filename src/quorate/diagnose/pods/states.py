@@ -8,9 +8,9 @@ from quorate.diagnose.network.calls import pods_behind, service_of_host
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import condition, is_ready, phase
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event, instant
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine, parse_lines

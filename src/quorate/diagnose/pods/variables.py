@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.network.settings import pod_spec
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence

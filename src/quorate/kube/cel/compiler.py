@@ -45,7 +45,7 @@ from quorate.kube.cel.types import (
     optional_of,
 )
 from quorate.kube.cel.values import NONE, CelError, Optional, TypeValue, UInt, no_overload
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 # The result of checking an expression.
 

@@ -22,8 +22,8 @@ from quorate.kube.cel.values import (
     equal,
     no_overload,
 )
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.json_patch import quoted
+from quorate.kube.regexes import lazy_regex
 
 # '%s is %d'.format([...]) (cel-go: ext/formatting.go, with its default locale, English).
 

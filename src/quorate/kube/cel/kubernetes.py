@@ -11,8 +11,6 @@ from urllib.parse import parse_qs, quote, urlsplit
 from quorate.kube import quantity, string_formats
 from quorate.kube.cel.types import Library, declare, merged, opaque
 from quorate.kube.cel.values import NONE, CelError, Opaque, Optional
-from quorate.kube.go_regexp import compile_regexp
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import (
     dns1035_label_errors,
     dns1123_label_errors,
@@ -20,6 +18,7 @@ from quorate.kube.names import (
     label_value_errors,
     qualified_name_errors,
 )
+from quorate.kube.regexes import compile_regexp, lazy_regex
 
 # IP addresses and CIDRs in expressions (Kubernetes: the ip and cidr libraries), with the parse errors of Go's net/netip.
 

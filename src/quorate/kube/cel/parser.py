@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube.cel.values import UInt
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 # The syntax tree of expressions. `at` is the position that Kubernetes' CEL reports: the operator of a binary operation, the
 # dot of a selection, the parenthesis of a call.

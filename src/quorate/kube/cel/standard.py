@@ -29,7 +29,7 @@ from quorate.kube.cel.values import (
     parse_timestamp,
     timestamp_text,
 )
-from quorate.kube.go_regexp import compile_regexp
+from quorate.kube.regexes import compile_regexp
 
 
 def _add(a: int, b: int) -> int:

@@ -10,6 +10,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import annotations_of, metadata_of
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch import typed
 from quorate.kube.patch.fieldset import Node, Path, Shape, shape_of
@@ -39,7 +40,7 @@ LIMIT = 262_144
 
 def allowed_conflicts(shape: Shape, live: Obj) -> Node | None:
     """The fields that client-side apply set and that have not changed since. None if it did not apply the object."""
-    text = (live["metadata"].get("annotations") or {}).get(ANNOTATION)
+    text = annotations_of(live).get(ANNOTATION)
     if not text:
         return None
     try:
@@ -58,10 +59,10 @@ def allowed_conflicts(shape: Shape, live: Obj) -> Node | None:
 
 def with_last_applied(obj: Obj, config: Obj) -> Obj:
     """Update the annotation if the object has one."""
-    annotations = obj["metadata"].get("annotations") or {}
+    annotations = annotations_of(obj)
     if not annotations.get(ANNOTATION):
         return obj
-    meta = config.get("metadata") or {}
+    meta = metadata_of(config)
     own = {k: v for k, v in (meta.get("annotations") or {}).items() if k != ANNOTATION}
     meta = {**meta, "annotations": own} if own else {k: v for k, v in meta.items() if k != "annotations"}
     text = escape_html(orjson.dumps({**config, "metadata": meta}, option=orjson.OPT_SORT_KEYS).decode()) + "\n"

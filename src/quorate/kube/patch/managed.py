@@ -14,6 +14,7 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.caches import IdentityCache
 from quorate.kube.clock import Instant
+from quorate.kube.objects import metadata_of
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch.fieldset import EMPTY, Node, Path, Shape, of_path, shape_of, union
 from quorate.kube.patch.typed import by_key, compare
@@ -227,7 +228,7 @@ def same_managers(a: Obj, b: Obj) -> bool:
 
 def without_managed_fields(obj: Obj) -> Obj:
     """The object without its managedFields."""
-    meta = obj.get("metadata") or {}
+    meta = metadata_of(obj)
     if "managedFields" not in meta:
         return obj
     return {**obj, "metadata": {k: v for k, v in meta.items() if k != "managedFields"}}
@@ -235,8 +236,8 @@ def without_managed_fields(obj: Obj) -> Obj:
 
 def _entries(old: Obj | None, new: Obj, subresource: str) -> list[Obj]:
     """The entries before this write: those in the request if they are valid, else the stored ones."""
-    stored: list[Obj] = (old and (old.get("metadata") or {}).get("managedFields")) or []
-    requested = (new.get("metadata") or {}).get("managedFields")
+    stored: list[Obj] = (old and metadata_of(old).get("managedFields")) or []
+    requested = metadata_of(new).get("managedFields")
     if subresource or requested is None or requested is stored:
         return stored
     if requested in ([], [{}]):
@@ -362,7 +363,7 @@ def _age_order(entry: Obj) -> tuple[Any, ...]:
 
 def with_managed_fields(obj: Obj, entries: list[Obj]) -> Obj:
     """The object with these entries; without managedFields if there are none."""
-    meta = obj.get("metadata") or {}
+    meta = metadata_of(obj)
     if not entries:
         if "managedFields" not in meta:
             return obj

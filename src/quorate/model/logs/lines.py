@@ -10,8 +10,8 @@ from functools import lru_cache
 from typing import Any, Literal, NamedTuple
 
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import strings_in
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.logs.times import named_time
 from quorate.model.redaction import redact

@@ -7,8 +7,8 @@ from itertools import takewhile
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine, parse_lines, searcher
 from quorate.model.logs.recovery_messages import AILING, CONNECTED, NOT, SERVING, THERE, WAITS, WORKS

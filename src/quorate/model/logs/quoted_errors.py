@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Sequence
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import HARMLESS, LogMessage, end_of, message_in, phrases_for
 from quorate.software.log_phrases import GENERAL, built_in_index

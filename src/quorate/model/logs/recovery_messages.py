@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 CONNECTED = lazy_regex(
     r"\b(re)?connected\b|connection (re-?)?(established|stored)|\bresolved\b|\brecovered\b|back online|alarm .*cleared|"

@@ -1,7 +1,7 @@
 """Times at the beginning of a log line that have the name of a month, or AM and PM: as C, Apache, Boost, Java, PHP, Redis and Node.js write them."""
 
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.software.log_phrases import Phrase
 
 Found = tuple[Phrase, dict[str, str]]

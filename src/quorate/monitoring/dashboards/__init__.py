@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from importlib import resources
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 NAMES = ("executive", "on-call", "debug")
 SCHEMAS = ("classic", "v2")

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.config import Field, Text, suggestion
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import duration, functions, selectors
 from quorate.monitoring.slo.objective import Indicator, Ratio, Sampled
 from quorate.monitoring.slo.queries import (

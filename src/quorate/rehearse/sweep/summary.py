@@ -7,7 +7,7 @@ from math import ceil
 
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import Duration
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.rehearse.sweep.grid import Case, Combination
 from quorate.rehearse.sweep.sweeping import CaseResult
 

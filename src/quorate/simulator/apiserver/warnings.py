@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from ipaddress import IPv6Address, IPv6Interface, ip_address, ip_interface
 
 from quorate.kube import Obj, quantity
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import dns1123_label_errors, label_value_errors
+from quorate.kube.regexes import lazy_regex
 
 # Warnings about IP addresses that are valid but not in the usual form (Kubernetes: GetWarningsForIP, GetWarningsForCIDR).
 

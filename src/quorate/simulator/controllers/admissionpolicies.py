@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, built_in_resources, by_kind
 from quorate.kube.clock import Instant
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import NOTHING, Key, Patch, Plan, Ref
+from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch
 
 # The snapshot of the controller: the policy itself.
 
@@ -16,7 +16,7 @@ POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
 
 
 def policy_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return [("", new["metadata"]["name"])] if new is not None else []
+    return [("", name_of(new))] if new is not None else []
 
 
 def take_snapshot(reader: Reader, key: Key, _: Any) -> Obj | None:
@@ -114,7 +114,7 @@ def _variable_types(spec: Obj, kind: APIResource) -> "Mapping[str, Type]":
 
 def decide(policy: Obj, _: Instant) -> Plan:
     generation = policy["metadata"].get("generation", 0)
-    if generation <= (policy.get("status") or {}).get("observedGeneration", 0):
+    if generation <= status_of(policy).get("observedGeneration", 0):
         return NOTHING
     warnings = type_checking_warnings(policy)
     status = {"observedGeneration": generation, "typeChecking": {"expressionWarnings": warnings} if warnings else {}}

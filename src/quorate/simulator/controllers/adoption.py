@@ -7,12 +7,11 @@ from collections.abc import Callable, Collection, Iterable
 
 from quorate.kube import Obj
 from quorate.kube.indexer import key_of
-from quorate.kube.owners import controller_of, controller_reference
+from quorate.kube.objects import controller_of, controller_reference, labels_of, name_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Requirement, Selector
-from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Key, Patch, Ref
+from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Action, Index, Key, Patch, Ref
 
 
 def claim_objects(
@@ -48,15 +47,15 @@ def claim_objects(
 
 
 def adopt(owner: Obj, resource: str, orphan: Obj, finalizer: str = "") -> Patch:
-    body: Obj = {"ownerReferences": [controller_reference(owner)], "uid": orphan["metadata"]["uid"]}
+    body: Obj = {"ownerReferences": [controller_reference(owner)], "uid": uid_of(orphan)}
     if finalizer:
         body["finalizers"] = [finalizer]
     return Patch(Ref.of(resource, orphan), {"metadata": body}, "strategic", events=IGNORE_NOT_FOUND)
 
 
 def release(owner: Obj, resource: str, obj: Obj, finalizer: str = "") -> Patch:
-    reference = {"$patch": "delete", "uid": owner["metadata"]["uid"]}
-    body: Obj = {"ownerReferences": [reference], "uid": obj["metadata"]["uid"]}
+    reference = {"$patch": "delete", "uid": uid_of(owner)}
+    body: Obj = {"ownerReferences": [reference], "uid": uid_of(obj)}
     if finalizer:
         body["$deleteFromPrimitiveList/finalizers"] = [finalizer]
     return Patch(Ref.of(resource, obj), {"metadata": body}, "strategic", events=IGNORE_NOT_FOUND)
@@ -68,7 +67,7 @@ def owner_of(reader: Reader, obj: Obj, resource: str, kind: str) -> Obj | None:
     if ref is None or ref["kind"] != kind:
         return None
     owner = reader.get(resource, obj["metadata"]["namespace"], ref["name"])
-    return owner if owner is not None and owner["metadata"]["uid"] == ref["uid"] else None
+    return owner if owner is not None and uid_of(owner) == ref["uid"] else None
 
 
 def concerned_keys(
@@ -99,7 +98,7 @@ def _owner_keys(reader: Reader, obj: Obj, reference: Obj, resource: str, kind: s
         return ()
     namespace, name = obj["metadata"]["namespace"], reference["name"]
     owner = reader.get(resource, namespace, name)
-    return ((namespace, name),) if owner is not None and owner["metadata"]["uid"] == reference["uid"] else ()
+    return ((namespace, name),) if owner is not None and uid_of(owner) == reference["uid"] else ()
 
 
 def orphan_namespace(obj: Obj) -> Iterable[str]:
@@ -132,7 +131,7 @@ def orphan_pods(reader: Reader, namespace: str, selector: Selector) -> list[Obj]
     candidates = reader.indexed("pods", ORPHAN_PODS.name, index_value(namespace, selector))
     if not candidates:
         return []
-    return [pod for pod in candidates if not is_terminating(pod) and selector.matches(pod["metadata"].get("labels"))]
+    return [pod for pod in candidates if not is_terminating(pod) and selector.matches(labels_of(pod))]
 
 
 # Views to find pods by selector, and selectors by labels, without a full scan. Several controllers share them.
@@ -153,8 +152,8 @@ class PodsByLabel:
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if not self._labels:
             return
-        old_labels = (old["metadata"].get("labels") or {}) if old is not None else {}
-        new_labels = (new["metadata"].get("labels") or {}) if new is not None else {}
+        old_labels = labels_of(old) if old is not None else {}
+        new_labels = labels_of(new) if new is not None else {}
         if old_labels is new_labels:
             return
         obj = new if new is not None else old
@@ -181,9 +180,9 @@ class PodsByLabel:
     def _add_label(self, namespace: str, label: str, pods: Iterable[Obj]) -> None:
         self._labels.setdefault(namespace, []).append(label)
         for pod in pods:
-            value = (pod["metadata"].get("labels") or {}).get(label)
+            value = labels_of(pod).get(label)
             if value is not None:
-                self._names.setdefault((namespace, label, value), set()).add(pod["metadata"]["name"])
+                self._names.setdefault((namespace, label, value), set()).add(name_of(pod))
 
 
 def _discard(names: dict[Pair, set[str]], pair: Pair, name: str) -> None:
@@ -205,11 +204,11 @@ def selected_pods(reader: Reader, namespace: str, selector: Selector) -> list[Ob
         if names is not None and (candidates is None or len(names) < len(candidates)):
             candidates = names
     if candidates is None:
-        return [pod for pod in reader.list("pods", namespace) if selector.matches(pod["metadata"].get("labels"))]
+        return [pod for pod in reader.list("pods", namespace) if selector.matches(labels_of(pod))]
     pods = [reader.get("pods", namespace, name) for name in sorted(candidates)]
     if len(selector.requirements) == 1:
         return [pod for pod in pods if pod is not None]
-    return [pod for pod in pods if pod is not None and selector.matches(pod["metadata"].get("labels"))]
+    return [pod for pod in pods if pod is not None and selector.matches(labels_of(pod))]
 
 
 class Selectors:

@@ -7,10 +7,9 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.conditions import find_condition, set_condition
+from quorate.kube.objects import annotations_of, conditions_of, find_condition, name_of, set_condition
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.controller import Controller, Watch, own_key
-from quorate.simulator.runtime.plan import NOTHING, Key, Plan, Update
+from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Plan, Update, Watch, own_key
 
 # An APIService, its Service and the EndpointSlices of that.
 
@@ -54,7 +53,7 @@ def slice_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[
 
 def _behind(reader: Reader, service: Key) -> list[Key]:
     """Return the APIServices that the Service serves."""
-    refs = ((a["metadata"]["name"], a["spec"].get("service") or {}) for a in reader.list(API_SERVICES))
+    refs = ((name_of(a), a["spec"].get("service") or {}) for a in reader.list(API_SERVICES))
     return [("", name) for name, ref in refs if (ref.get("namespace"), ref.get("name")) == service]
 
 
@@ -71,7 +70,7 @@ PASSED = ("True", "Passed", "all checks passed")
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     api_service = snapshot.api_service
     value, reason, message = _availability(snapshot)
-    conditions = (api_service.get("status") or {}).get("conditions") or ()
+    conditions = conditions_of(api_service)
     old = find_condition(conditions, "Available") or {}
     requeue_at = now + RESYNC if reason == "FailedDiscoveryCheck" else None
     if (old.get("status"), old.get("reason"), old.get("message")) == (value, reason, message):
@@ -99,7 +98,7 @@ def _availability(snapshot: Snapshot) -> tuple[str, str, str]:
         if not any(_has_endpoint(s, port_name) for s in snapshot.slices):
             message = f'endpointslices for {name} have no addresses with port name "{port_name}"'
             return "False", "MissingEndpoints", message
-    if (snapshot.api_service["metadata"].get("annotations") or {}).get(FAULT) == "NoAnswer":
+    if annotations_of(snapshot.api_service).get(FAULT) == "NoAnswer":
         host = f"{service['spec'].get('clusterIP')}:{port}"
         url = f"https://{host}/apis/{spec['group']}/{spec['version']}"
         error = f'Get "{url}": dial tcp {host}: connect: connection refused'

@@ -6,10 +6,10 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import NOTHING, Key, Plan, Update
+from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Plan, Update, Watch
 
 # The snapshot of an aggregated ClusterRole.
 
@@ -30,7 +30,7 @@ def aggregation_selectors(role: Obj) -> Iterable[Obj]:
 
 def aggregating_roles(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Every aggregated role, since any of them may select the changed role."""
-    return [("", role["metadata"]["name"]) for role in reader.list(ROLES) if aggregation_selectors(role)]
+    return [("", name_of(role)) for role in reader.list(ROLES) if aggregation_selectors(role)]
 
 
 def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:
@@ -41,7 +41,7 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:
         other
         for selector in aggregation_selectors(role)
         for other in reader.list(ROLES)
-        if other is not role and matches(selector, other["metadata"].get("labels") or {})
+        if other is not role and matches(selector, labels_of(other))
     ]
     return Snapshot(role, tuple(sources))
 

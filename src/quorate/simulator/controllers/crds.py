@@ -4,13 +4,24 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.kube import Obj, conditions
+from quorate.kube import Obj, objects
 from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.kube.objects import is_terminating, name_of, status_of, uid_of
 from quorate.kube.pod import condition
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import CRDS
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, NOTHING, Delete, Key, Patch, Plan, Ref, Update
+from quorate.simulator.runtime.controller import (
+    IGNORE_MISSING_OR_CHANGED,
+    NOTHING,
+    Controller,
+    Delete,
+    Key,
+    Patch,
+    Plan,
+    Ref,
+    Update,
+    Watch,
+)
 
 # Conditions of CustomResourceDefinitions (Kubernetes: apiextensions-apiserver's apihelpers).
 
@@ -23,7 +34,7 @@ def is_condition_true(definition: Obj, type: str) -> bool:
 def set_condition(status: Obj, type: str, value: str, reason: str, message: str, now: Instant) -> Obj:
     """Return the status with this condition."""
     old = status.get("conditions") or ()
-    return {**status, "conditions": conditions.set_condition(old, type, value, now, reason=reason, message=message)}
+    return {**status, "conditions": objects.set_condition(old, type, value, now, reason=reason, message=message)}
 
 
 # Accept the names of a definition that no other one of its group has (Kubernetes: controller/status).
@@ -34,7 +45,7 @@ AcceptedNames = tuple[Obj, str, str]
 
 def calculate_names_status(definition: Obj, others: Iterable[Obj], now: Instant) -> Obj | None:
     """Return the new status with accepted names and conditions; None if nothing changes."""
-    status: Obj = definition.get("status") or {}
+    status: Obj = status_of(definition)
     accepted = _non_empty(status.get("acceptedNames") or {})
     if _non_empty(definition["spec"]["names"]) == accepted:
         return None
@@ -65,7 +76,7 @@ def _names_in_use(definitions: Iterable[Obj]) -> tuple[set[str], set[str]]:
     resources: set[str] = set()
     kinds: set[str] = set()
     for definition in definitions:
-        names = (definition.get("status") or {}).get("acceptedNames") or {}
+        names = status_of(definition).get("acceptedNames") or {}
         resources |= {names.get("plural", ""), names.get("singular", ""), *(names.get("shortNames") or ())}
         kinds |= {names.get("kind", ""), names.get("listKind", "")}
     return resources - {""}, kinds - {""}
@@ -73,7 +84,7 @@ def _names_in_use(definitions: Iterable[Obj]) -> tuple[set[str], set[str]]:
 
 def _accept_names(definition: Obj, others: Iterable[Obj]) -> AcceptedNames:
     requested: Obj = definition["spec"]["names"]
-    accepted: Obj = (definition.get("status") or {}).get("acceptedNames") or {}
+    accepted: Obj = status_of(definition).get("acceptedNames") or {}
     resources, kinds = _names_in_use([*others, definition])
     names, reason, message = dict(accepted), "", ""
     for field, in_use, conflict_reason in (
@@ -151,15 +162,15 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
 def definition_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The definition. If it gives up names, also the others of its group, which may request them."""
     obj = new or old or {}
-    keys = [("", obj["metadata"]["name"])]
+    keys = [("", name_of(obj))]
     if old is not None and (new is None or _accepted(old) != _accepted(new)):
         group = group_of(obj)
-        keys += [("", o["metadata"]["name"]) for o in reader.list(CRDS) if group_of(o) == group]
+        keys += [("", name_of(o)) for o in reader.list(CRDS) if group_of(o) == group]
     return dict.fromkeys(keys)
 
 
 def _accepted(definition: Obj) -> Any:
-    return (definition.get("status") or {}).get("acceptedNames")
+    return status_of(definition).get("acceptedNames")
 
 
 def object_deleted(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -168,7 +179,7 @@ def object_deleted(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
         return ()
     group, kind = old["apiVersion"].rpartition("/")[0], old["kind"]
     return [
-        ("", o["metadata"]["name"])
+        ("", name_of(o))
         for o in (reader.list(CRDS) if group else ())
         if is_deleting_instances(o) and group_of(o) == group and o["spec"]["names"]["kind"] == kind
     ]
@@ -200,7 +211,7 @@ def _update_status(definition: Obj, status: Obj) -> Plan:
 
 
 def _set_terminating(definition: Obj, value: str, reason: str, message: str, now: Instant) -> Obj:
-    return set_condition(definition.get("status") or {}, "Terminating", value, reason, message, now)
+    return set_condition(status_of(definition), "Terminating", value, reason, message, now)
 
 
 def _delete_instances(snapshot: Snapshot, now: Instant) -> Plan:
@@ -219,9 +230,9 @@ def _delete_instances(snapshot: Snapshot, now: Instant) -> Plan:
         return _remove_finalizer(definition, status)
     resource = resource_of(definition)
     deletes = tuple(
-        Delete(Ref.of(resource, o), o["metadata"]["uid"], events=IGNORE_MISSING_OR_CHANGED)
+        Delete(Ref.of(resource, o), uid_of(o), events=IGNORE_MISSING_OR_CHANGED)
         for o in snapshot.instances
-        if not o["metadata"].get("deletionTimestamp")
+        if not is_terminating(o)
     )
     timed_out = now - snapshot.deletion_started >= DELETION_TIMEOUT
     old = condition(definition, "Terminating")
@@ -235,7 +246,7 @@ def _delete_instances(snapshot: Snapshot, now: Instant) -> Plan:
 
 def _remove_finalizer(definition: Obj, status: Obj) -> Plan:
     finalizers = [f for f in definition["metadata"]["finalizers"] if f != CLEANUP_FINALIZER]
-    name = definition["metadata"]["name"]
+    name = name_of(definition)
     status_update = Update(CRDS, {**definition, "status": status}, "status", IGNORE_MISSING_OR_CHANGED)
     finalizer_patch = Patch(
         Ref(CRDS, "", name), {"metadata": {"finalizers": finalizers or None}}, events=IGNORE_MISSING_OR_CHANGED

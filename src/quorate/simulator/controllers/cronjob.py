@@ -9,15 +9,37 @@ from typing import Any, NamedTuple
 from quorate.kube import Obj, cron
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Instant
 from quorate.kube.cron import ConstantDelaySchedule, Schedule, ScheduleError, zone
-from quorate.kube.owners import controller_of, controller_reference, is_controlled_by
+from quorate.kube.objects import (
+    controller_of,
+    controller_reference,
+    is_controlled_by,
+    metadata_of,
+    name_of,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.controllers.adoption import concerned_keys
 from quorate.simulator.controllers.job.pods import finished
 from quorate.simulator.controllers.pod_control import IGNORE_NAMESPACE_TERMINATING
-from quorate.simulator.runtime.controller import Controller, Index, Watch, own_key
-from quorate.simulator.runtime.plan import Action, ActionEvents, Create, Delete, Key, Plan, RecordEvent, Ref, Update
+from quorate.simulator.runtime.controller import (
+    Action,
+    ActionEvents,
+    Controller,
+    Create,
+    Delete,
+    Index,
+    Key,
+    Plan,
+    RecordEvent,
+    Ref,
+    Update,
+    Watch,
+    own_key,
+)
 
 # Names and annotations of a CronJob's Jobs.
 
@@ -27,7 +49,7 @@ SCHEDULED_TIMESTAMP = "batch.kubernetes.io/cronjob-scheduled-timestamp"
 
 def job_name(cron_job: Obj, scheduled: Instant) -> str:
     """Return the Job's name. It contains the scheduled minute, so the same run cannot be created twice."""
-    return f"{cron_job['metadata']['name']}-{scheduled // MINUTE}"
+    return f"{name_of(cron_job)}-{scheduled // MINUTE}"
 
 
 def time_zone(cron_job: Obj) -> str:
@@ -126,7 +148,7 @@ CONTROLLERS = (
 
 def create(cron_job: Obj, scheduled: Instant) -> Create:
     meta, template = cron_job["metadata"], cron_job["spec"]["jobTemplate"]
-    template_meta = template.get("metadata") or {}
+    template_meta = metadata_of(template)
     name = job_name(cron_job, scheduled)
     annotations = {
         **(template_meta.get("annotations") or {}),
@@ -136,7 +158,7 @@ def create(cron_job: Obj, scheduled: Instant) -> Create:
     if template_meta.get("labels"):
         metadata["labels"] = template_meta["labels"]
     metadata["ownerReferences"] = [controller_reference(cron_job)]
-    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": template.get("spec") or {}}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": spec_of(template)}
     events = ActionEvents(
         RecordEvent(cron_job, "Normal", "SuccessfulCreate", f"Created job {name}"),
         RecordEvent(cron_job, "Warning", "FailedCreate", "Error creating job: {error}"),
@@ -174,8 +196,8 @@ def oldest_beyond_limit(jobs: Sequence[Obj], limit: int | None) -> list[Obj]:
 
 
 def _start_time(job: Obj) -> tuple[bool, str, str]:
-    start_time = (job.get("status") or {}).get("startTime")
-    return start_time is None, start_time or "", job["metadata"]["name"]
+    start_time = status_of(job).get("startTime")
+    return start_time is None, start_time or "", name_of(job)
 
 
 # Find the scheduled time to run now, and the time of the next sync (Kubernetes: cronjob/utils.go).
@@ -205,7 +227,7 @@ def most_recent_schedule_time(
 
     `with_deadline` skips times that are older than startingDeadlineSeconds.
     """
-    status, spec = cron_job.get("status") or {}, cron_job["spec"]
+    status, spec = status_of(cron_job), cron_job["spec"]
     earliest = parse_time(status.get("lastScheduleTime") or cron_job["metadata"]["creationTimestamp"])
     if with_deadline and spec.get("startingDeadlineSeconds") is not None:
         earliest = max(earliest, now - int(spec["startingDeadlineSeconds"]) * SECOND)
@@ -279,7 +301,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     schedule_text, zone = cron_job["spec"].get("schedule", ""), time_zone(cron_job)
     if memory is not None and (memory.schedule, memory.zone) != (schedule_text, zone):
         return _update_schedule(cron_job, memory, schedule_text, zone, now)
-    old_status = cron_job.get("status") or {}
+    old_status = status_of(cron_job)
     context = _SyncContext(
         cron_job,
         list(old_status.get("active") or ()),
@@ -322,7 +344,7 @@ def _parse_schedule(cron_job: Obj) -> Schedule | ConstantDelaySchedule:
 
 
 def _status_update(context: _SyncContext) -> Update | None:
-    old_status = context.cron_job.get("status") or {}
+    old_status = status_of(context.cron_job)
     values = {
         "active": context.active,
         "lastScheduleTime": context.last_scheduled,
@@ -337,7 +359,7 @@ def _status_update(context: _SyncContext) -> Update | None:
 def _record_created_job(context: _SyncContext, snapshot: Snapshot, created: CreatedJob) -> bool:
     """Record the Job created last, with its scheduled time. Return False if the status has it already."""
     job = snapshot.get_job(created.name)
-    if job is None or not is_controlled_by(job, context.cron_job) or context.is_active(job["metadata"]["uid"]):
+    if job is None or not is_controlled_by(job, context.cron_job) or context.is_active(uid_of(job)):
         return False
     if context.last_scheduled is not None and parse_time(context.last_scheduled) >= created.scheduled:
         return False
@@ -351,8 +373,8 @@ def _cleanup_finished_jobs(context: _SyncContext, owned: Sequence[Obj]) -> None:
     for kind, limit in (("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")):
         finished_jobs = [job for job in owned if (finished(job) or {}).get("type") == kind]
         for job in oldest_beyond_limit(finished_jobs, spec.get(limit)):
-            context.actions.append(delete(context.cron_job, job["metadata"]["name"]))
-            context.remove_active(job["metadata"]["uid"])
+            context.actions.append(delete(context.cron_job, name_of(job)))
+            context.remove_active(uid_of(job))
 
 
 def _update_active_jobs(context: _SyncContext, snapshot: Snapshot) -> None:
@@ -375,7 +397,7 @@ def _update_active_jobs(context: _SyncContext, snapshot: Snapshot) -> None:
                 last_successful is None or parse_time(completion_time) > parse_time(last_successful)
             ):
                 context.last_successful = completion_time
-    known = {job["metadata"]["uid"] for job in snapshot.jobs}
+    known = {uid_of(job) for job in snapshot.jobs}
     for ref in list(context.active):
         if ref.get("uid") not in known and snapshot.get_job(ref.get("name", "")) is None:
             context.add_event("Normal", "MissingJob", f"Active job went missing: {ref.get('name', '')}")
@@ -444,6 +466,6 @@ def _create_job(context: _SyncContext, snapshot: Snapshot, scheduled: Instant, n
     elif not is_controlled_by(existing, cron_job):
         # Another owner's Job has the name. Kubernetes then schedules no further sync.
         context.requeue_at = None
-    elif not context.is_active(existing["metadata"]["uid"]):
+    elif not context.is_active(uid_of(existing)):
         context.active.append(reference(existing))
         context.last_scheduled = time_text(scheduled)

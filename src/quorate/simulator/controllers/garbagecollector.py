@@ -6,11 +6,23 @@ from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.objects import finalizers_of, is_terminating, namespace_of, owners_of, uid_of
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import resource_of
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, NOTHING, Action, Delete, Key, Patch, Plan, RecordEvent, Ref
+from quorate.simulator.runtime.controller import (
+    IGNORE_NOT_FOUND,
+    NOTHING,
+    Action,
+    Controller,
+    Delete,
+    Key,
+    Patch,
+    Plan,
+    RecordEvent,
+    Ref,
+    Watch,
+)
 
 # The snapshot of one object, its owners and its dependents. Keys are ("", uid).
 
@@ -49,7 +61,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     resource = resource_of(reader, obj["apiVersion"], obj["kind"])
     if resource is None:
         return None
-    owners = tuple(_owner(reader, obj, ref) for ref in obj["metadata"].get("ownerReferences") or ())
+    owners = tuple(_owner(reader, obj, ref) for ref in owners_of(obj))
     dependents = []
     for dependent in reader.indexed("*", "owners", key[1]):
         dependent_resource = resource_of(reader, dependent["apiVersion"], dependent["kind"])
@@ -60,16 +72,16 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
 
 def _owner(reader: Reader, obj: Obj, ref: Obj) -> Owner:
     """Look up an owner by kind and name in the object's namespace, and compare the uid."""
-    namespace = obj["metadata"].get("namespace", "")
+    namespace = namespace_of(obj)
     holders = reader.indexed("*", "uid", ref["uid"])
-    in_other_namespace = bool(holders) and holders[0]["metadata"].get("namespace", "") not in ("", namespace)
+    in_other_namespace = bool(holders) and namespace_of(holders[0]) not in ("", namespace)
     resource = resource_of(reader, ref["apiVersion"], ref["kind"])
     if resource is None:
         return Owner(ref, "unknown", in_other_namespace)
     if resource.namespaced and not namespace:
         return Owner(ref, "impossible", in_other_namespace)
     owner = reader.get(resource.name, namespace if resource.namespaced else "", ref["name"])
-    if owner is None or owner["metadata"]["uid"] != ref["uid"]:
+    if owner is None or uid_of(owner) != ref["uid"]:
         return Owner(ref, "dangling", in_other_namespace)
     return Owner(ref, "waiting" if is_deleting_with(owner, FOREGROUND) else "solid")
 
@@ -104,7 +116,7 @@ def object_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
                 keys["", meta["uid"]] = None
                 if finalizer == FOREGROUND:
                     for dependent in reader.indexed("*", "owners", meta["uid"]):
-                        keys["", dependent["metadata"]["uid"]] = None
+                        keys["", uid_of(dependent)] = None
     return keys
 
 
@@ -113,7 +125,7 @@ def _object_deleted(reader: Reader, old: Obj) -> Iterable[Key]:
     if old["kind"] == "Event":
         return ()
     meta = old["metadata"]
-    keys: list[Key] = [("", dependent["metadata"]["uid"]) for dependent in reader.indexed("*", "owners", meta["uid"])]
+    keys: list[Key] = [("", uid_of(dependent)) for dependent in reader.indexed("*", "owners", meta["uid"])]
     for ref in meta.get("ownerReferences") or ():
         if is_deleting_with(_with_uid(reader, old, ref), FOREGROUND):
             keys.append(("", ref["uid"]))
@@ -127,7 +139,7 @@ def _with_uid(reader: Reader, obj: Obj, ref: Obj) -> Obj | None:
     """
     resource = resource_of(reader, ref["apiVersion"], ref["kind"])
     if resource is not None:
-        namespace = obj["metadata"].get("namespace", "") if resource.namespaced else ""
+        namespace = namespace_of(obj) if resource.namespaced else ""
         named = reader.get(resource.name, namespace, ref["name"])
         if named is not None and named["metadata"].get("uid") == ref["uid"]:
             return named
@@ -142,7 +154,7 @@ def _needs_lookup(reader: Reader, obj: Obj, ref: Obj) -> bool:
         return True
     meta = owner["metadata"]
     is_same = owner["kind"] == ref["kind"] and owner["apiVersion"] == ref["apiVersion"] and meta["name"] == ref["name"]
-    is_reachable = meta.get("namespace", "") in ("", obj["metadata"].get("namespace", ""))
+    is_reachable = meta.get("namespace", "") in ("", namespace_of(obj))
     return not (is_same and is_reachable) or is_deleting_with(owner, FOREGROUND)
 
 
@@ -162,7 +174,7 @@ Policy = Literal["Background", "Foreground", "Orphan"]
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     obj = snapshot.obj
-    if obj["metadata"].get("deletionTimestamp"):
+    if is_terminating(obj):
         if is_deleting_with(obj, ORPHAN):
             return Plan(orphan_dependents(snapshot))
         return Plan(process_deleting_dependents(snapshot)) if is_deleting_with(obj, FOREGROUND) else NOTHING
@@ -178,7 +190,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 
 def _invalid_namespace_event(obj: Obj, owner: Owner) -> RecordEvent:
-    ref, namespace = owner.ref, obj["metadata"].get("namespace", "")
+    ref, namespace = owner.ref, namespace_of(obj)
     reference = f"[{ref['apiVersion']}/{ref['kind']}, namespace: {namespace}, name: {ref['name']}, uid: {ref['uid']}]"
     message = f'ownerRef {reference} does not exist in namespace "{namespace}"'
     return RecordEvent(obj, "Warning", "OwnerRefInvalidNamespace", message)
@@ -196,7 +208,7 @@ def attempt_to_delete(snapshot: Snapshot) -> tuple[Action, ...]:
     if "waiting" in states and snapshot.dependents:
         # Its own dependents have to be deleted before it.
         return (*_unblock_owners(snapshot), _delete(snapshot, "Foreground"))
-    finalizers = snapshot.obj["metadata"].get("finalizers") or ()
+    finalizers = finalizers_of(snapshot.obj)
     policy: Policy = "Orphan" if ORPHAN in finalizers else "Foreground" if FOREGROUND in finalizers else "Background"
     return (_delete(snapshot, policy),)
 
@@ -225,19 +237,19 @@ def _unblock_owners(snapshot: Snapshot) -> tuple[Action, ...]:
 
 def process_deleting_dependents(snapshot: Snapshot) -> tuple[Action, ...]:
     """Remove the foregroundDeletion finalizer once no dependent blocks the owner's deletion."""
-    uid = snapshot.obj["metadata"]["uid"]
+    uid = uid_of(snapshot.obj)
     is_blocked = any(_blocks(dependent, uid) for _, dependent in snapshot.dependents)
     return () if is_blocked else (_remove_finalizer(snapshot, FOREGROUND),)
 
 
 def _blocks(dependent: Obj, uid: str) -> bool:
-    refs = dependent["metadata"].get("ownerReferences") or ()
+    refs = owners_of(dependent)
     return any(ref["uid"] == uid and ref.get("blockOwnerDeletion") for ref in refs)
 
 
 def orphan_dependents(snapshot: Snapshot) -> tuple[Action, ...]:
     """Remove the owner reference from all dependents, then the orphan finalizer."""
-    uids = {snapshot.obj["metadata"]["uid"]}
+    uids = {uid_of(snapshot.obj)}
     patches = tuple(remove_owners(resource, dependent, uids) for resource, dependent in snapshot.dependents)
     return (*patches, _remove_finalizer(snapshot, ORPHAN))
 

@@ -10,10 +10,9 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.caches import IdentityCache, trimmed
-from quorate.kube.owners import controller_reference
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Delete, Ref
-
-REVISIONS = "controllerrevisions.apps"
+from quorate.kube.objects import controller_reference, labels_of
+from quorate.kube.stateful_sets import REVISIONS
+from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Delete, Ref
 
 
 def template_patch(template: Obj) -> Obj:
@@ -43,7 +42,7 @@ def _revision_order(revision: Obj) -> tuple[int, str, str]:
 def new_revision(owner: Obj, number: int, name: str, hash_label: str, revision_hash: str) -> Obj:
     """Return a new revision with the template's labels and all annotations of the owner."""
     meta, template = owner["metadata"], owner["spec"]["template"]
-    labels = {**((template.get("metadata") or {}).get("labels") or {}), hash_label: revision_hash}
+    labels = {**labels_of(template), hash_label: revision_hash}
     metadata: Obj = {"name": name, "namespace": meta["namespace"], "labels": labels}
     if meta.get("annotations"):
         metadata["annotations"] = meta["annotations"]

@@ -7,15 +7,24 @@ from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj, quantity, selectors
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.conditions import set_condition
+from quorate.kube.objects import annotations_of, labels_of, name_of, set_condition, status_of, uid_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector, go_text
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.controllers.adoption import PodsByLabel, selected_pods
 from quorate.simulator.controllers.resources import Resource, resource_of
-from quorate.simulator.runtime.controller import Controller, Watch, own_key
-from quorate.simulator.runtime.plan import Action, ActionEvents, Key, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import (
+    Action,
+    ActionEvents,
+    Controller,
+    Key,
+    Plan,
+    RecordEvent,
+    Update,
+    Watch,
+    own_key,
+)
 
 # Limit the desired replicas by stabilization windows and scaling policies (Kubernetes: normalizeDesiredReplicas...).
 
@@ -242,7 +251,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
     hpa = reader.get(AUTOSCALERS, *key)
     if hpa is None:
         return None
-    if memory is None or memory.uid != hpa["metadata"]["uid"]:
+    if memory is None or memory.uid != uid_of(hpa):
         return Snapshot(hpa)
     resource, target = target_of(reader, hpa)
     if target is None or resource is None:
@@ -271,17 +280,17 @@ def selector_of(target: Obj, resource: Resource) -> Selector | None:
 
 
 def _autoscalers_of_same_pods(reader: Reader, hpa: Obj, pods: Sequence[Obj]) -> list[str]:
-    own = hpa["metadata"]["name"]
-    others = [o for o in reader.list(AUTOSCALERS, hpa["metadata"]["namespace"]) if o["metadata"]["name"] != own]
+    own = name_of(hpa)
+    others = [o for o in reader.list(AUTOSCALERS, hpa["metadata"]["namespace"]) if name_of(o) != own]
     names = [own] if others and pods else []
     for other in others if pods else ():
         resource, target = target_of(reader, other)
         # Kubernetes learns the selector of an autoscaler with its first sync, which also sets conditions.
-        if target is None or resource is None or not (other.get("status") or {}).get("conditions"):
+        if target is None or resource is None or not status_of(other).get("conditions"):
             continue
         selector = selector_of(target, resource)
-        if selector is not None and any(selector.matches(p["metadata"].get("labels")) for p in pods):
-            names.append(other["metadata"]["name"])
+        if selector is not None and any(selector.matches(labels_of(p)) for p in pods):
+            names.append(name_of(other))
     return sorted(names) if len(names) > 1 else []
 
 
@@ -347,7 +356,7 @@ def of_pods(pods: Sequence[Obj], resource: str, container: str = "") -> Usage:
 
 def _has_usage_annotation(pod: Obj) -> bool:
     names = (PREFIX + "cpu", PREFIX + "memory")
-    return any(key.startswith(names) for key in pod["metadata"].get("annotations") or ())
+    return any(key.startswith(names) for key in annotations_of(pod))
 
 
 def _of_pod(pod: Obj, resource: str) -> int | None:
@@ -365,7 +374,7 @@ def _of_container(pod: Obj, resource: str, container: str) -> int | None:
 
 
 def _annotated_usage(pod: Obj, name: str) -> int | None:
-    text = (pod["metadata"].get("annotations") or {}).get(PREFIX + name)
+    text = annotations_of(pod).get(PREFIX + name)
     try:
         return None if text is None else quantity.milli(text)
     except ValueError:
@@ -411,7 +420,7 @@ class Proposal(NamedTuple):
 def group_pods(pods: Iterable[Obj], usage: Mapping[str, int], resource: str, now: Instant) -> Groups:
     ready, unready, missing, ignored = 0, set(), set(), set()
     for pod in pods:
-        name, state = pod["metadata"]["name"], phase(pod)
+        name, state = name_of(pod), phase(pod)
         if is_terminating(pod) or state == "Failed":
             ignored.add(name)
         elif state == "Pending":
@@ -522,7 +531,7 @@ def _requests(pods: Iterable[Obj], resource: str, container: str) -> dict[str, i
     """Return the requests of each pod in thousandths, including sidecar containers. Raises MetricsError if one is missing."""
     requests = {}
     for pod in pods:
-        spec, name = pod["spec"], pod["metadata"]["name"]
+        spec, name = pod["spec"], name_of(pod)
         pod_request = ((spec.get("resources") or {}).get("requests") or {}).get(resource)
         if pod_request is not None and not container:
             requests[name] = quantity.milli(pod_request)
@@ -703,11 +712,11 @@ class _SyncContext:
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     hpa, memory = snapshot.hpa, snapshot.memory
     if memory is None:
-        memory = Memory(hpa["metadata"]["uid"], now + PERIOD)
+        memory = Memory(uid_of(hpa), now + PERIOD)
     if now < memory.next_sync:
         return Plan(requeue_at=memory.next_sync, memory=memory)
     memory = memory._replace(next_sync=now + PERIOD)
-    old_status = hpa.get("status") or {}
+    old_status = status_of(hpa)
     context = _SyncContext(
         hpa,
         now,
@@ -871,7 +880,7 @@ def _with_value(obj: Obj, path: Sequence[str], value: int) -> Obj:
 
 
 def _status_update(context: _SyncContext) -> Update | None:
-    old_status = context.hpa.get("status") or {}
+    old_status = status_of(context.hpa)
     status: Obj = {
         "desiredReplicas": context.desired,
         "currentMetrics": context.metrics,
@@ -891,7 +900,7 @@ def _status_on_error(context: _SyncContext) -> Update | Literal["none", "same"]:
     """Return the status for a failed update of the scale: desiredReplicas stays unchanged."""
     if not context.is_scaled:
         return "same"
-    old_status = context.hpa.get("status") or {}
+    old_status = status_of(context.hpa)
     message = "the HPA controller was unable to update the target scale: {error}"
     failed = _SyncContext(
         context.hpa,

@@ -14,11 +14,11 @@ from typing import Any, Final
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import name_of, spec_of
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Create, Key, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import Action, Controller, Create, Key, Plan, RecordEvent, Update, Watch
 
 # Acquire and renew a Lease (client-go: tools/leaderelection, with the default periods of both processes).
 
@@ -48,13 +48,13 @@ class Snapshot:
 
 def namespace_created(process: str, _: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Start when kube-system is created. From then on the process syncs by its retry period."""
-    is_created = old is None and new is not None and new["metadata"]["name"] == NAMESPACE
+    is_created = old is None and new is not None and name_of(new) == NAMESPACE
     return ((NAMESPACE, process),) if is_created else ()
 
 
 def leader_changed(process: str, _: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The process, when its Lease is created or gets a new holder."""
-    if new is None or new["metadata"]["name"] != process or new["metadata"]["namespace"] != NAMESPACE:
+    if new is None or name_of(new) != process or new["metadata"]["namespace"] != NAMESPACE:
         return ()
     return ((NAMESPACE, process),) if old is None or _holder(old) != _holder(new) else ()
 
@@ -68,7 +68,7 @@ def decide(source: str, snapshot: Snapshot, now: Instant) -> Plan:
     elector, lease = snapshot.elector or _new_elector(snapshot.key, now), snapshot.lease
     if lease is None:
         return _plan(elector, now, Create(LEASES, _lease(snapshot.key, _spec(elector, now, acquired=now))))
-    old_spec = lease.get("spec") or {}
+    old_spec = spec_of(lease)
     if _holder(lease) == elector.identity:
         if not elector.is_leader:
             message = f"{elector.identity} became leader"
@@ -96,7 +96,7 @@ def _plan(elector: Elector, now: Instant, *actions: Action) -> Plan:
 
 
 def _holder(lease: Obj) -> str:
-    return (lease.get("spec") or {}).get("holderIdentity") or ""
+    return spec_of(lease).get("holderIdentity") or ""
 
 
 def _lease(key: Key, spec: Obj) -> Obj:

@@ -7,13 +7,23 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES, built_in_resources, stale_versions
 from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
-from quorate.kube.conditions import new_condition
+from quorate.kube.objects import finalizers_of, is_terminating, new_condition, spec_of, status_of, uid_of
 from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
 from quorate.simulator.controllers.resources import CRDS
-from quorate.simulator.runtime.controller import Controller, Watch, own_key
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Key, Plan, Ref, Update
+from quorate.simulator.runtime.controller import (
+    IGNORE_NOT_FOUND,
+    Action,
+    Controller,
+    Delete,
+    Key,
+    Plan,
+    Ref,
+    Update,
+    Watch,
+    own_key,
+)
 
 # List all objects in a namespace, including custom resources.
 
@@ -41,7 +51,7 @@ def namespace_contents(reader: Reader, namespace: str) -> tuple[ResourceObjects,
     """Return the resources that have objects in the namespace."""
     kinds = list(_built_in())
     for definition in reader.list(CRDS):
-        spec = definition.get("spec") or {}
+        spec = spec_of(definition)
         if spec.get("scope") == "Namespaced":
             name = f"{spec['names']['plural']}.{spec['group']}"
             kinds.append((name, name))
@@ -80,9 +90,9 @@ class Snapshot:
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     namespace = reader.get("namespaces", "", key[1])
-    if namespace is None or not namespace["metadata"].get("deletionTimestamp"):
+    if namespace is None or not is_terminating(namespace):
         return None
-    if FINALIZER not in ((namespace.get("spec") or {}).get("finalizers") or ()):
+    if FINALIZER not in (spec_of(namespace).get("finalizers") or ()):
         return None
     return Snapshot(namespace, namespace_contents(reader, key[1]), memory, stale_versions(reader.list(API_SERVICES)))
 
@@ -112,7 +122,7 @@ def status(
     namespace: Obj, remaining: tuple[ResourceObjects, ...], now: Instant, stale_versions: tuple[str, ...] = ()
 ) -> Obj:
     """Return the status for the remaining contents; the same object as before if nothing changes."""
-    old: Obj = namespace.get("status") or {}
+    old: Obj = status_of(namespace)
     new = {**_NO_FAILURE, **_discovery_failure(stale_versions), **_remaining(remaining)}
     old_conditions = {c["type"]: c for c in old.get("conditions") or ()}
     conditions = [
@@ -142,7 +152,7 @@ def _remaining(remaining: tuple[ResourceObjects, ...]) -> dict[str, tuple[str, s
     finalizers: dict[str, int] = {}
     for group in remaining:
         for obj in group.objects:
-            for name in obj["metadata"].get("finalizers") or ():
+            for name in finalizers_of(obj):
                 finalizers[name] = finalizers.get(name, 0) + 1
     conditions: dict[str, tuple[str, str, str]] = {}
     if remaining:
@@ -184,7 +194,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
         return Plan(requeue_at=due, memory=Memory(version, due))
     remaining = _pods_first(snapshot.contents)
     deletion_requested = memory is not None and memory.deletion_requested
-    to_delete = [(g.resource, o) for g in remaining for o in g.objects if not o["metadata"].get("deletionTimestamp")]
+    to_delete = [(g.resource, o) for g in remaining for o in g.objects if not is_terminating(o)]
     if to_delete and not deletion_requested:
         requeue_at = now + RECHECK_DELAY
         return Plan(
@@ -211,7 +221,7 @@ def _pods_first(contents: tuple[ResourceObjects, ...]) -> tuple[ResourceObjects,
 
 def _delete_actions(to_delete: list[tuple[str, Obj]]) -> tuple[Action, ...]:
     return tuple(
-        Delete(Ref.of(resource, obj), uid=obj["metadata"]["uid"], propagation="Background", events=IGNORE_NOT_FOUND)
+        Delete(Ref.of(resource, obj), uid=uid_of(obj), propagation="Background", events=IGNORE_NOT_FOUND)
         for resource, obj in to_delete
     )
 
@@ -244,7 +254,7 @@ def _update_status(snapshot: Snapshot, remaining: tuple[ResourceObjects, ...], n
 def _remove_finalizer(namespace: Obj) -> Update:
     """Remove the finalizer. The request has no resourceVersion, since the status update before it changes that."""
     meta = {k: v for k, v in namespace["metadata"].items() if k != "resourceVersion"}
-    spec = namespace.get("spec") or {}
+    spec = spec_of(namespace)
     finalizers = [name for name in spec.get("finalizers") or () if name != FINALIZER]
     return Update(
         "namespaces",

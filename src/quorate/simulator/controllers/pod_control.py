@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
 from quorate.kube import Obj
-from quorate.kube.owners import controller_references
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, RecordEvent, Ref
+from quorate.kube.objects import controller_references, metadata_of
+from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, RecordEvent, Ref
 
 # Slow start: create pods in batches that double after each success (Kubernetes: slowStartBatch).
 #
@@ -31,7 +31,7 @@ def pod_metadata(owner: Obj, template: Obj, labels: Mapping[str, str]) -> Obj:
 
     The API server generates the end of its name.
     """
-    meta, template_meta = owner["metadata"], template.get("metadata") or {}
+    meta, template_meta = owner["metadata"], metadata_of(template)
     metadata: Obj = {"generateName": f"{meta['name']}-", "namespace": meta["namespace"]}
     template_labels = template_meta.get("labels") or {}
     if labels or template_labels:

@@ -21,13 +21,12 @@ from quorate.simulator.controllers import (
     nodes,
     podgc,
     replicaset,
-    replicationcontroller,
     resourcequota,
     serviceaccounts,
     statefulset,
-    ttlafterfinished,
     volumes,
 )
+from quorate.simulator.controllers.job import snapshot
 from quorate.simulator.nodes import csi, simulated
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.scheduler import CONTROLLERS as SCHEDULER
@@ -56,12 +55,12 @@ def all_controllers(
         *statefulset.CONTROLLERS,
         *replicaset.CONTROLLERS,
         *deployment.CONTROLLERS,
-        *replicationcontroller.CONTROLLERS,
+        *replicaset.REPLICATION_CONTROLLERS,
         *daemonset.CONTROLLERS,
         *job.CONTROLLERS,
         *cronjob.CONTROLLERS,
         *horizontalpodautoscaler.CONTROLLERS,
-        *ttlafterfinished.CONTROLLERS,
+        *snapshot.TTL_CONTROLLERS,
         *(SCHEDULER if scheduler else ()),
         *simulated.controllers(node_monitor_grace_period, heartbeats),
         *csi.CONTROLLERS,

@@ -1,4 +1,4 @@
-"""The ReplicaSet controller (Kubernetes: pkg/controller/replicaset)."""
+"""The controller of ReplicaSets and of ReplicationControllers (Kubernetes: pkg/controller/replicaset, replication)."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -8,9 +8,8 @@ from typing import Any, NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
-from quorate.kube.conditions import new_condition
 from quorate.kube.indexer import key_of
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import annotations_of, conditions_of, controller_of, labels_of, name_of, new_condition, uid_of
 from quorate.kube.pod import condition, is_available, is_finished, is_ready, is_terminating, next_available, phase
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector
@@ -25,8 +24,9 @@ from quorate.simulator.controllers.adoption import (
     orphan_pods,
 )
 from quorate.simulator.controllers.pod_control import create_pod, delete_pod, pod_metadata
-from quorate.simulator.runtime.controller import Controller, Index, Watch, own_key
-from quorate.simulator.runtime.plan import Batch, Create, Key, Plan, Update
+from quorate.simulator.runtime.controller import Batch, Controller, Create, Index, Key, Plan, Update, Watch, own_key
+
+# The ReplicaSet controller (Kubernetes: pkg/controller/replicaset).
 
 # The order in which surplus pods are deleted (Kubernetes: ActivePodsWithRanks in controller_utils.go).
 #
@@ -85,7 +85,7 @@ def _rank(pods_by_node: Counter[str], pod: Obj) -> tuple[bool, int, bool, int, i
 
 def _deletion_cost(pod: Obj) -> int:
     """Return the pod-deletion-cost; 0 unless it is an int32 without plus sign and leading zeroes."""
-    text = (pod["metadata"].get("annotations") or {}).get(DELETION_COST, "0")
+    text = annotations_of(pod).get(DELETION_COST, "0")
     digits = text.removeprefix("-")
     if not digits.isascii() or not digits.isdigit() or str(int(digits)) != digits or text == "-0":
         return 0
@@ -180,7 +180,7 @@ def take_snapshot(workload: WorkloadKind, reader: Reader, key: Key, memory: Any)
     replica_set = reader.get(workload.resource, namespace, name)
     if replica_set is None:
         return None
-    owned = reader.indexed(PODS, "owner", replica_set["metadata"]["uid"])
+    owned = reader.indexed(PODS, "owner", uid_of(replica_set))
     surplus = len(owned) > replica_set["spec"].get("replicas", 1)
     orphans = [pod for pod in orphan_pods(reader, namespace, workload.selector(replica_set)) if not is_finished(pod)]
     siblings = _siblings(reader, workload, replica_set) if surplus else ()
@@ -192,7 +192,7 @@ def _siblings(reader: Reader, workload: WorkloadKind, replica_set: Obj) -> list[
     if owner is None:
         return []
     replica_sets = reader.indexed(workload.resource, "owner", owner["uid"])
-    return [pod for sibling in replica_sets for pod in reader.indexed(PODS, "owner", sibling["metadata"]["uid"])]
+    return [pod for sibling in replica_sets for pod in reader.indexed(PODS, "owner", uid_of(sibling))]
 
 
 # A ReplicaSet's status: counts of its active pods, and the ReplicaFailure condition.
@@ -213,7 +213,7 @@ def status_of(
     template = ((spec.get("template") or {}).get("metadata") or {}).get("labels") or {}
     fully_labeled = ready = available = 0
     for pod in active:
-        labels = pod["metadata"].get("labels") or {}
+        labels = labels_of(pod)
         if labels is template or template.items() <= labels.items():
             fully_labeled += 1
         if is_ready(pod):
@@ -229,7 +229,7 @@ def status_of(
     if workload.counts_terminating:
         status["terminatingReplicas"] = terminating
     status["observedGeneration"] = replica_set["metadata"].get("generation", 0)
-    old_conditions = (replica_set.get("status") or {}).get("conditions") or ()
+    old_conditions = conditions_of(replica_set)
     if not old_conditions and not failed:
         return status
     failure = condition(replica_set, FAILURE)
@@ -266,7 +266,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     claims, owned = claim_objects(replica_set, PODS, snapshot.pods, selector)
     if claims:
         # Finished and terminating pods that no longer match are not released.
-        pods = [pod for pod in snapshot.pods if is_active(pod) or selector.matches(pod["metadata"].get("labels"))]
+        pods = [pod for pod in snapshot.pods if is_active(pod) or selector.matches(labels_of(pod))]
         claims, _ = claim_objects(replica_set, PODS, pods, selector)
     if claims:
         return Plan(tuple(claims), status_on_error="none")
@@ -292,7 +292,7 @@ def _manage_replicas(snapshot: Snapshot, active: Sequence[Obj], now: Instant) ->
     surplus = len(active) - replica_set["spec"].get("replicas", 1)
     if surplus > 0:
         surplus_pods = pods_to_delete(active, snapshot.siblings, min(surplus, BURST), now)
-        return (tuple((delete_pod(replica_set, pod["metadata"]["name"]),) for pod in surplus_pods),)
+        return (tuple((delete_pod(replica_set, name_of(pod)),) for pod in surplus_pods),)
     if surplus < 0:
         return slowstart.batches([(_create(replica_set),)] * min(-surplus, BURST))
     return ()
@@ -346,3 +346,8 @@ def controller(name: str, workload: WorkloadKind, user: str) -> Controller:
 
 
 CONTROLLERS = (controller("replicaset-controller", REPLICA_SET, "replicaset-controller"),)
+
+
+# The ReplicationController controller: the ReplicaSet controller for another kind (Kubernetes: pkg/controller/replication).
+
+REPLICATION_CONTROLLERS = (controller("replication-controller", REPLICATION_CONTROLLER, "replication-controller"),)

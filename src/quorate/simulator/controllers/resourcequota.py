@@ -6,6 +6,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import ResourceList, is_finished
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import canonical
@@ -19,8 +20,7 @@ from quorate.kube.quota import (
     scopes_of,
     total_usage,
 )
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Key, Plan, Update
+from quorate.simulator.runtime.controller import Controller, Key, Plan, Update, Watch
 
 # The snapshot of one ResourceQuota and the usage in its namespace.
 
@@ -40,7 +40,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     if quota is None:
         return None
     namespace, scopes = key[0], scopes_of(quota)
-    hard = list((quota.get("spec") or {}).get("hard") or ())
+    hard = list(spec_of(quota).get("hard") or ())
     summed_names = tuple(name for resource in TRACKED_RESOURCES for name in matching_resources(resource, hard))
     other_usage: ResourceList = {}
     for resource in sorted({r for name in hard if name not in summed_names and (r := _resource_of(name))}):
@@ -73,7 +73,7 @@ def quota_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
             return ((namespace, meta["name"]),) if old.get("spec") != new.get("spec") else ()
         if not _usage_changed(obj.get("kind") or "", old, new):
             return ()
-    return [(namespace, quota["metadata"]["name"]) for quota in quotas]
+    return [(namespace, name_of(quota)) for quota in quotas]
 
 
 def _usage_changed(kind: str, old: Obj, new: Obj) -> bool:
@@ -97,9 +97,9 @@ RESYNC_PERIOD: Duration = 5 * MINUTE
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
-    hard = _canonical((snapshot.quota.get("spec") or {}).get("hard") or {})
+    hard = _canonical(spec_of(snapshot.quota).get("hard") or {})
     used = used_of(snapshot, hard, now)
-    status = snapshot.quota.get("status") or {}
+    status = status_of(snapshot.quota)
     next_change, resync_at = snapshot.sums.next_change(now), (now // RESYNC_PERIOD + 1) * RESYNC_PERIOD
     requeue_at = resync_at if next_change is None else min(next_change, resync_at)
     old = (_canonical(status.get("hard") or {}), _canonical(status.get("used") or {}))

@@ -5,6 +5,7 @@ from functools import lru_cache
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
+from quorate.kube.objects import spec_of
 from quorate.kube.ports import Reader
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
@@ -36,7 +37,7 @@ def _built_in_resource(api_version: str, kind: str) -> Resource | None:
 def _custom_resource(reader: Reader, api_version: str, kind: str) -> Resource | None:
     group, _, version = api_version.rpartition("/")
     for definition in reader.list(CRDS) if group else ():
-        spec: Obj = definition.get("spec") or {}
+        spec: Obj = spec_of(definition)
         names: Obj = spec.get("names") or {}
         if spec.get("group") != group or names.get("kind") != kind:
             continue

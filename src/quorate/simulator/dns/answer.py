@@ -17,6 +17,7 @@ from ipaddress import AddressValueError, IPv4Address, IPv6Address
 from typing import Literal
 
 from quorate.kube import Obj
+from quorate.kube.objects import spec_of
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Index
 
@@ -28,7 +29,7 @@ SERVICE_NAME_LABEL = "kubernetes.io/service-name"
 
 
 def cluster_addresses(service: Obj) -> Iterable[str]:
-    spec = service.get("spec") or {}
+    spec = spec_of(service)
     if spec.get("type") == "ExternalName":
         return ()
     return [ip for ip in spec.get("clusterIPs") or [spec.get("clusterIP")] if ip and ip != "None"]

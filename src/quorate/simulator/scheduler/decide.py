@@ -1,11 +1,15 @@
 """One scheduling attempt for one pod: bind it, assume it while its volumes are bound, or report why it is unschedulable."""
 
+from dataclasses import dataclass
+from typing import Any
+
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.conditions import new_condition, updated_pod_condition
+from quorate.kube.objects import new_condition, updated_pod_condition
 from quorate.kube.pod import condition
+from quorate.kube.ports import Reader
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.plan import (
+from quorate.simulator.runtime.controller import (
     IGNORE_NOT_FOUND,
     NO_EVENTS,
     NOTHING,
@@ -13,6 +17,7 @@ from quorate.simulator.runtime.plan import (
     ActionEvents,
     Bind,
     Delete,
+    Key,
     Patch,
     Plan,
     RecordEvent,
@@ -26,20 +31,63 @@ from quorate.simulator.scheduler.cycle import (
     Diagnosis,
     fit_error,
     note,
+    preempt,
     select_host,
 )
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import SCHEDULER, PodInfo, is_gated, nominated_node
-from quorate.simulator.scheduler.preempt import preempt
-from quorate.simulator.scheduler.snapshot import AssumedPod, Snapshot, UnschedulablePod
-from quorate.simulator.scheduler.volumes.binding import (
+from quorate.simulator.scheduler.podinfo import SCHEDULER, PodInfo, is_gated, is_pending, nominated_node
+from quorate.simulator.scheduler.view import Cluster, ClusterView
+from quorate.simulator.scheduler.volumes import (
     BIND_TIMEOUT,
     TIMEOUT_MESSAGE,
+    PodVolumes,
     binding_failure,
     binding_requests,
     binding_status,
 )
-from quorate.simulator.scheduler.volumes.matching import PodVolumes
+
+# The state for one scheduling attempt of a pod, and the scheduler's memory of the last attempt.
+
+
+@dataclass(frozen=True, slots=True)
+class UnschedulablePod:
+    """No node fitted when the view was at `version`. Without a change, the pod is not retried before `retry_at`.
+
+    After an error (`errors` in a row) changes do not shorten the wait, and `version` is None.
+    """
+
+    version: int | None
+    retry_at: Instant
+    errors: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class AssumedPod:
+    """A pod that is assumed on `node` until it is bound; its volumes must be bound by `until`."""
+
+    node: str
+    until: Instant
+    errors: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    pod: PodInfo
+    cluster: Cluster
+    memory: UnschedulablePod | AssumedPod | None
+
+
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
+    """Return None for a pod that is deleted, assigned, terminating, finished, or another scheduler's."""
+    view = reader.view(ClusterView)
+    info = view.pending.get(key)
+    if info is None:
+        pod = reader.get("pods", *key)
+        if pod is None or not is_pending(pod):
+            return None
+        info = view.pods.get(key) or PodInfo(pod)
+    return Snapshot(info, Cluster(view, reader), memory)
+
 
 FLUSH_INTERVAL: Duration = 5 * MINUTE
 """An unschedulable pod is retried after this time even if nothing has changed."""

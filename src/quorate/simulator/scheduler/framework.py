@@ -1,9 +1,11 @@
 """What the plugins of the scheduler share: their interface, their results and the reasons that they give."""
 
 from dataclasses import dataclass
+from functools import lru_cache
 
-from quorate.simulator.scheduler.node_table import NodeSet, NodeTable, node_set
-from quorate.simulator.scheduler.nodeinfo import NodeInfo
+from quorate.kube import Obj
+from quorate.kube.pod import condition
+from quorate.simulator.scheduler.nodeinfo import NodeInfo, NodeSet, NodeTable, node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
 
 # Why a node, or every node, does not fit a pod.
@@ -120,3 +122,58 @@ def claim_deleted(name: str) -> str:
 
 def claim_of_another(namespace: str, name: str, pod: str) -> str:
     return f"PVC {namespace}/{name} was not created for pod {namespace}/{pod} (pod is not owner)"
+
+
+# The plugins that rejected a pod, read back from the message of its PodScheduled condition.
+#
+# All copies of a world share the condition, and it survives a restart.
+
+ANY = "*"
+"""A pod that no plugin rejected (there were no nodes, or an error occurred): any event may help it."""
+
+CLAIMS = "VolumeBinding/claims"
+"""Rejected because of its own claims: only a change of these or of their class can help."""
+
+NO_PLUGINS: frozenset[str] = frozenset()
+
+_NAMED = (
+    (UNSCHEDULABLE, NODE_UNSCHEDULABLE),
+    (OTHER_NAME, NODE_NAME),
+    (UNTOLERATED, TAINT_TOLERATION),
+    (OTHER_SELECTOR, NODE_AFFINITY),
+    (NAMES_CONFLICT, NODE_AFFINITY),
+    (OTHER_NODES, NODE_AFFINITY),
+    (PORTS_TAKEN, NODE_PORTS),
+    (TOO_MANY_PODS, NODE_RESOURCES_FIT),
+    (INSUFFICIENT, NODE_RESOURCES_FIT),
+    (ONE_POD_ONLY, VOLUME_RESTRICTIONS),
+    (TOO_MANY_VOLUMES, NODE_VOLUME_LIMITS),
+    (UNBOUND, CLAIMS),
+    ("persistentvolumeclaim ", CLAIMS),
+    ("PVC ", CLAIMS),
+    (VOLUME_ELSEWHERE, VOLUME_BINDING),
+    (NO_VOLUME, VOLUME_BINDING),
+    (VOLUME_MISSING, VOLUME_BINDING),
+    ('persistentvolume "', VOLUME_ZONE),
+    (OTHER_ZONE, VOLUME_ZONE),
+    (SPREAD, POD_TOPOLOGY_SPREAD),
+    (AFFINITY, INTER_POD_AFFINITY),
+    (ANTI_AFFINITY, INTER_POD_AFFINITY),
+    (THEIR_ANTI_AFFINITY, INTER_POD_AFFINITY),
+)
+
+
+def unschedulable_plugins(pod: Obj) -> frozenset[str]:
+    """Return the plugins that rejected the pod; empty if none did."""
+    found = condition(pod, "PodScheduled")
+    if found is None or found["status"] != "False" or found.get("reason") == "SchedulingGated":
+        return NO_PLUGINS
+    if found.get("reason") != "Unschedulable":
+        return frozenset((ANY,))
+    return _named(found.get("message") or "")
+
+
+@lru_cache(maxsize=4096)
+def _named(message: str) -> frozenset[str]:
+    about_nodes = message.partition(" no new claims to deallocate")[0]
+    return frozenset(plugin for words, plugin in _NAMED if words in about_nodes) or frozenset((ANY,))

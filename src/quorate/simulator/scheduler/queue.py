@@ -8,19 +8,18 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import amounts, is_finished
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.controller import Index, Watch
-from quorate.simulator.runtime.plan import Key
+from quorate.simulator.runtime.controller import Index, Key, Watch
+from quorate.simulator.scheduler import filters
 from quorate.simulator.scheduler import framework as reasons
-from quorate.simulator.scheduler.filters import node_affinity, node_unschedulable, taint_toleration
-from quorate.simulator.scheduler.filters.node_ports import clash
+from quorate.simulator.scheduler.filters import clash
+from quorate.simulator.scheduler.framework import ANY, CLAIMS, unschedulable_plugins
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
-from quorate.simulator.scheduler.podinfo import PodInfo, is_pending, same_for_scheduling
-from quorate.simulator.scheduler.spread import constraints, service_labels
-from quorate.simulator.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
+from quorate.simulator.scheduler.podinfo import PodInfo, constraints, is_pending, same_for_scheduling, service_labels
 from quorate.simulator.scheduler.view import ClusterView, same_node
-from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume_claim
+from quorate.simulator.scheduler.volumes import unclaimed_class, volume_claim
 
 # Queueing hints: whether an event may help a pod that a plugin rejected. One small function per plugin and kind of event.
 #
@@ -28,7 +27,7 @@ from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume
 
 
 def _info(node: Obj) -> NodeInfo:
-    out = NodeInfo(node["metadata"]["name"])
+    out = NodeInfo(name_of(node))
     out.set_labels_and_taints(node)
     return out
 
@@ -46,15 +45,15 @@ def _became_acceptable(
 
 
 def _became_schedulable(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
-    return _became_acceptable(node_unschedulable.check, pod, old, new)
+    return _became_acceptable(filters.node_unschedulable, pod, old, new)
 
 
 def _taints_changed(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
-    return _became_acceptable(taint_toleration.check, pod, old, new)
+    return _became_acceptable(filters.taint_toleration, pod, old, new)
 
 
 def _affinity_matches(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
-    return _became_acceptable(node_affinity.check, pod, old, new)
+    return _became_acceptable(filters.node_affinity, pod, old, new)
 
 
 def _node_added(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
@@ -79,7 +78,7 @@ def _resources_added(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
 
 
 def _allocatable(node: Obj) -> dict[str, int]:
-    return amounts((node.get("status") or {}).get("allocatable"))
+    return amounts(status_of(node).get("allocatable"))
 
 
 def _labels_changed(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
@@ -223,7 +222,7 @@ def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
     keys = _pods_to_requeue(view, NODE_HINTS, old, new)
     if new is None and old is not None:
         # Pods assumed on a deleted node must be scheduled again.
-        entry = view.node_infos.get(old["metadata"]["name"])
+        entry = view.node_infos.get(name_of(old))
         keys += [k for k in entry.pods if k in view.pending] if entry is not None else []
     return dict.fromkeys(keys)
 

@@ -31,8 +31,8 @@ from quorate.simulator.apiserver.admission.webhook_client import WebhookPending
 from quorate.simulator.apiserver.handler import LogRequest, Response, WatchRequest
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, error_response, json_response
 from quorate.simulator.apiserver.store import Change, Store
-from quorate.simulator.faults.injection.catalogue import catalogue
-from quorate.simulator.faults.injection.fault import FaultError, FaultNotFoundError
+from quorate.simulator.faults.fault import FaultError, FaultNotFoundError
+from quorate.simulator.faults.injector import catalogue
 from quorate.simulator.loop import RandomStreams
 from quorate.simulator.server.credentials import TokenKeys
 from quorate.simulator.server.driver import Driver

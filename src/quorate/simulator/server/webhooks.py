@@ -20,7 +20,7 @@ import aiohttp
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.simulator.apiserver.admission.webhook_client import (
     ALLOWED,
     WebhookCall,

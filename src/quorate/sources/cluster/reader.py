@@ -8,7 +8,7 @@ from dataclasses import replace
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.kube.pod import claim_names, is_ready, phase
 from quorate.model.command import kubectl
 from quorate.model.evidence import (

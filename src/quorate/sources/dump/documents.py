@@ -13,7 +13,7 @@ import orjson
 
 from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.go_yaml import YamlError
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.unseen import LINE_BREAK
 from quorate.sources.dump.files import Logs
 

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import IO, Any
 
 from quorate.errors import QuorateError
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import LogKey
 from quorate.model.unseen import UNNAMED_CONTAINER, is_unnamed
 

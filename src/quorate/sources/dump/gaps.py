@@ -4,7 +4,7 @@ from collections.abc import Container, Iterable, Iterator
 
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
-from quorate.kube.owners import WORKLOADS, controller_of, hash_label
+from quorate.kube.objects import WORKLOADS, controller_of, hash_label
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
 from quorate.model.unseen import AT_LEAST

@@ -9,7 +9,7 @@ from typing import Literal
 
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import parse_time
 from quorate.sources.kubectl_text.commands import Command, is_prompt, parse_command
 from quorate.sources.kubectl_text.descriptions import is_within_data

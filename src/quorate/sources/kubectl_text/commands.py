@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from quorate.kube.api_resources import APIResource
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.sources.kubectl_text.fields import kind_named
 
 _COMMAND = lazy_regex(

@@ -8,9 +8,9 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.owners import WORKLOADS
+from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_ready
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.pod_state import SETTLED
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER

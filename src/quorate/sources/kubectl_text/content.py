@@ -7,7 +7,7 @@ from typing import NamedTuple
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.evidence import LogKey
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.unseen import NO_ENDPOINTS
 from quorate.sources.kubectl_text.descriptions import Section, cells_of, pod, template
 from quorate.sources.kubectl_text.fields import (

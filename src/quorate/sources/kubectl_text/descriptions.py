@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from itertools import chain, pairwise, repeat
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.sources.kubectl_text.fields import container_status, described_time, given, number_or_text
 
 # The tree of a `kubectl describe`: keys with values, and what is indented below them.

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints, is_custom

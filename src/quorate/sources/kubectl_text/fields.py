@@ -7,7 +7,7 @@ from typing import Any
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import parse_time, time_text
 from quorate.model.unseen import UNNAMED_CONTAINER
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
 from quorate.model.operator_status import complaints
 from quorate.model.unseen import CLIENT, OF_NO_POD, UNNAMED

@@ -7,8 +7,8 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints

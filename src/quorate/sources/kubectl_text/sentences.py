@@ -7,7 +7,7 @@ from typing import NamedTuple
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
 from quorate.model.redaction import may_be_secret
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.unseen import UNNAMED_CONTAINER, UNSEEN_EXIT_CODE
 from quorate.sources.kubectl_text.fields import (
     UNKNOWN,

@@ -13,7 +13,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from quorate.kube.config import Section, Text, Texts, document, listed
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 FOLDER = Path(__file__).with_name("told")
 LONGEST = 20_000

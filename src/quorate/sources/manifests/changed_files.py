@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from quorate.kube.go_yaml import decode
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.manifests import Chart, Manifest
 from quorate.sources.manifests.folders import CHART, KUSTOMIZATIONS, SUFFIXES, read_by, references_of
 from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests

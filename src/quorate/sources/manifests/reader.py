@@ -14,7 +14,7 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources, by_kind, resource_of
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Indexer
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence, is_namespaced

@@ -11,7 +11,7 @@ from typing import Any
 from quorate.errors import QuorateError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
 from quorate.model.manifests import Chart
 

@@ -22,7 +22,7 @@ from quorate.kube.names import SERVER_FIELDS
 from quorate.model.wording import short_duration
 from quorate.model.workload import REHEARSED, claims_of
 from quorate.simulator.checkpoint import Checkpoint
-from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 from quorate.watch.alert_tests import built_in, made_up
 from quorate.watch.alert_tests.series import SCRAPE, Piece, Pieces, Series, metric_of

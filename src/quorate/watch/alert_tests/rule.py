@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import Selector, duration, lookback, selectors, windows
 from quorate.watch.alert_tests.series import SCRAPE, accepts
 

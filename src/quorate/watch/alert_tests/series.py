@@ -10,7 +10,7 @@ from typing import NamedTuple
 from quorate.drills.alert_rules import AGE
 from quorate.drills.sampling import INTERVAL, is_time
 from quorate.kube.clock import SECOND
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import Selector
 
 SCRAPE = INTERVAL // SECOND

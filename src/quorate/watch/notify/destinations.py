@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Literal
 from urllib.parse import SplitResult, parse_qs, unquote, urlsplit
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 SMTP_VARIABLE = "QUORATE_SMTP_URL"
 SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}

@@ -10,7 +10,7 @@ from quorate.kube.budgets import BUDGETS, Budget, has_failed_sync, is_observed
 from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import ZONE
-from quorate.kube.owners import controller_reference
+from quorate.kube.objects import controller_reference
 from quorate.kube.pod import amounts, condition, host_ports, is_ready, is_terminating, phase, pod_requests
 from quorate.kube.selectors import node_selector_matches, selector
 from quorate.kube.times import duration_text, time_text
@@ -19,7 +19,7 @@ from quorate.model.manifests import name_of
 from quorate.model.pod_owner import POD_NAME, REPLICATED
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT, csi_driver, stable_uid
-from quorate.simulator.nodes.simulated import sync
+from quorate.simulator.nodes.simulated import lifecycle
 from quorate.simulator.nodes.simulated.annotations import DOWN, PREFIX, behaviour
 from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.world_config import WorldConfig
@@ -125,7 +125,7 @@ def _running(ready: bool, since: str) -> Obj:
 
 def _stopping(pod: Obj) -> dict[str, str]:
     """Return the annotation for the time that the pod is known to need to stop."""
-    sleeps = [sync.duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
+    sleeps = [lifecycle.hook_duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
     time = max(sleeps, default=0) + behaviour({"metadata": pod.get("metadata") or {}}).stop_after
     return {PREFIX + "stop-after": duration_text(time)} if time else {}
 

@@ -2,7 +2,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.daemonset.pods import NOWHERE, RUNS, STAYS, should_run_on, tolerations
+from quorate.simulator.controllers.daemonset.snapshot import NOWHERE, RUNS, STAYS, should_run_on, tolerations
 
 KEEP_OFF = {"key": "team", "value": "a", "effect": "NoSchedule"}
 LEAVE = {"key": "team", "value": "a", "effect": "NoExecute"}

@@ -10,8 +10,8 @@ from quorate.kube.errors import StatusError
 from quorate.kube.indexer import Indexer
 from quorate.kube.times import time_text
 from quorate.simulator.controllers import deployment, replicaset
+from quorate.simulator.runtime.controller import Action, Create, Plan, RecordEvent
 from quorate.simulator.runtime.executor import PlanExecutor
-from quorate.simulator.runtime.plan import Action, Create, Plan, RecordEvent
 
 Obj = dict[str, Any]
 DEPLOYMENTS, SETS, PODS = "deployments.apps", "replicasets.apps", "pods"

@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import SECOND
-from quorate.simulator.runtime.plan import NOTHING
+from quorate.simulator.runtime.controller import NOTHING
 
 REVISION = "deployment.kubernetes.io/revision"
 

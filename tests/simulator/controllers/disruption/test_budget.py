@@ -8,10 +8,9 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.disruption import CONTROLLERS
-from quorate.simulator.controllers.disruption.budget import CONTROLLER
-from quorate.simulator.controllers.disruption.stale import CONTROLLER as PODS
-from quorate.simulator.runtime.plan import Plan, RecordEvent, Update
+from quorate.simulator.controllers.disruption import BUDGET_CONTROLLER, CONTROLLERS
+from quorate.simulator.controllers.disruption import POD_CONTROLLER as PODS
+from quorate.simulator.runtime.controller import Plan, RecordEvent, Update
 
 Obj = dict[str, Any]
 NOW = 1_767_225_600 * SECOND
@@ -83,8 +82,8 @@ def cache(*objs: Obj) -> Indexer:
 
 
 def sync(*objs: Obj, now: int = NOW, name: str = "web") -> Plan:
-    snapshot = CONTROLLER.take_snapshot(cache(*objs), ("n", name), None)
-    return CONTROLLER.decide(snapshot, now)
+    snapshot = BUDGET_CONTROLLER.take_snapshot(cache(*objs), ("n", name), None)
+    return BUDGET_CONTROLLER.decide(snapshot, now)
 
 
 def status(plan: Plan) -> Obj:
@@ -260,7 +259,7 @@ def test_selectors() -> None:
 
 def test_a_pod_enqueues_the_budgets_that_select_it() -> None:
     held = cache(budget(), budget("all", selector={}), budget("other", selector={"matchLabels": {"app": "x"}}))
-    keys = CONTROLLER.watches[1].keys
+    keys = BUDGET_CONTROLLER.watches[1].keys
     assert list(keys(held, None, pod("a"))) == [("n", "all"), ("n", "web")]
     assert list(keys(held, pod("a"), None)) == [("n", "all"), ("n", "web")]
     assert list(keys(held, pod("a"), pod("a", app="x"))) == [("n", "all"), ("n", "other")]

@@ -8,9 +8,8 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.endpointslices import CONTROLLERS
-from quorate.simulator.controllers.endpointslices.decide import MAX_ENDPOINTS, pack_endpoints
-from quorate.simulator.runtime.plan import Create, Delete, Plan, RecordEvent, Update
+from quorate.simulator.controllers.endpointslices import CONTROLLERS, MAX_ENDPOINTS, pack_endpoints
+from quorate.simulator.runtime.controller import Create, Delete, Plan, RecordEvent, Update
 
 Obj = dict[str, Any]
 SLICE_CONTROLLER, LEGACY, MIRROR = CONTROLLERS

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
 from quorate.simulator.controllers.garbagecollector import CONTROLLERS
-from quorate.simulator.runtime.plan import Action, Delete, Patch, Plan, RecordEvent
+from quorate.simulator.runtime.controller import Action, Delete, Patch, Plan, RecordEvent
 
 Obj = dict[str, Any]
 (COLLECTOR,) = CONTROLLERS

@@ -8,7 +8,7 @@ from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.namespace import CONTROLLERS, DELETION_GRACE_PERIOD, RECHECK_DELAY, Memory
-from quorate.simulator.runtime.plan import Delete, Plan, Update
+from quorate.simulator.runtime.controller import Delete, Plan, Update
 
 Obj = dict[str, Any]
 (CONTROLLER,) = CONTROLLERS

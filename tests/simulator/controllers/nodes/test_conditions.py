@@ -6,8 +6,8 @@ import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.nodes.conditions import CONTROLLER, Snapshot, decide
-from quorate.simulator.runtime.plan import Patch, Update
+from quorate.simulator.controllers.nodes import CONDITIONS_CONTROLLER, ConditionsSnapshot, decide_conditions
+from quorate.simulator.runtime.controller import Patch, Update
 
 
 def node(conditions: dict[str, str], taints: list[tuple[str, str]] | None = None, **spec: Any) -> dict[str, Any]:
@@ -37,7 +37,7 @@ def key(name: str) -> str:
     ],
 )
 def test_no_schedule_taints_match_the_conditions(found: dict[str, Any], after: list[str] | None) -> None:
-    actions = decide(Snapshot(found), EPOCH).actions
+    actions = decide_conditions(ConditionsSnapshot(found), EPOCH).actions
     if after is None:
         assert not actions
         return
@@ -53,7 +53,7 @@ def test_foreign_taints_are_kept() -> None:
         {"Ready": "True"},
         [(key("unreachable"), "NoSchedule"), ("mine", "NoSchedule"), (key("unreachable"), "NoExecute")],
     )
-    (patch,) = decide(Snapshot(found), EPOCH).actions
+    (patch,) = decide_conditions(ConditionsSnapshot(found), EPOCH).actions
     assert isinstance(patch, Patch)
     assert [(t["key"], t["effect"]) for t in patch.body["spec"]["taints"]] == [
         ("mine", "NoSchedule"),
@@ -68,7 +68,7 @@ def test_deprecated_labels_are_reconciled() -> None:
         "beta.kubernetes.io/os": "plan9",
         "kubernetes.io/arch": "arm64",
     }
-    (patch,) = decide(Snapshot(found), EPOCH).actions
+    (patch,) = decide_conditions(ConditionsSnapshot(found), EPOCH).actions
     assert isinstance(patch, Patch)
     assert patch.body == {
         "metadata": {"labels": {"beta.kubernetes.io/os": "linux", "beta.kubernetes.io/arch": "arm64"}}
@@ -80,7 +80,7 @@ def test_ready_pods_of_an_unreachable_node_are_marked_not_ready() -> None:
     other = {"type": "ContainersReady", "status": "True"}
     pod = {"metadata": {"name": "p", "namespace": "d"}, "status": {"phase": "Running", "conditions": [ready, other]}}
     silent = node({"Ready": "Unknown"}, [(key("unreachable"), "NoSchedule")])
-    (update,) = decide(Snapshot(silent, [pod]), EPOCH + 50 * SECOND).actions
+    (update,) = decide_conditions(ConditionsSnapshot(silent, [pod]), EPOCH + 50 * SECOND).actions
     assert isinstance(update, Update)
     conditions = update.obj["status"]["conditions"]
     assert conditions[0] == {**ready, "status": "False", "lastTransitionTime": time_text(EPOCH + 50 * SECOND)}
@@ -94,7 +94,7 @@ def test_ready_pods_of_an_unreachable_node_are_marked_not_ready() -> None:
 
 
 def test_heartbeats_enqueue_nothing() -> None:
-    keys = CONTROLLER.watches[0].keys
+    keys = CONDITIONS_CONTROLLER.watches[0].keys
     before = node({"Ready": "True"})
     after = {
         **before,

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
-from quorate.simulator.controllers.nodes.eviction import CONTROLLER, Snapshot, Timer, decide
-from quorate.simulator.runtime.plan import Delete, Patch, Plan, RecordEvent
+from quorate.simulator.controllers.nodes import EVICTION_CONTROLLER, EvictionSnapshot, Timer, decide_eviction
+from quorate.simulator.runtime.controller import Delete, Patch, Plan, RecordEvent
 
 KEY = ("ns", "web-0")
 UNREACHABLE = (("node.kubernetes.io/unreachable", ""),)
@@ -35,7 +35,7 @@ def deletes(plan: Plan) -> bool:
 
 
 def see(found: Any, taints: Any, timer: Timer | None = None, at: int = EPOCH) -> Plan:
-    return decide(Snapshot(KEY, found, taints, timer), at)
+    return decide_eviction(EvictionSnapshot(KEY, found, taints, timer), at)
 
 
 @pytest.mark.parametrize(
@@ -117,7 +117,7 @@ def test_a_failed_deletion_is_retried_without_another_event() -> None:
 
 
 def test_only_relevant_changes_enqueue_a_pod() -> None:
-    keys = CONTROLLER.watches[0].keys
+    keys = EVICTION_CONTROLLER.watches[0].keys
     reader: Any = None
     before = pod(exists())
     assert list(keys(reader, before, {**before, "status": {"phase": "Running"}})) == []

@@ -4,9 +4,8 @@ from typing import Any
 
 from quorate.kube.clock import SECOND
 from quorate.kube.times import micro_time_text, time_text
-from quorate.simulator.controllers.nodes.monitor import Memory, Snapshot, decide
-from quorate.simulator.controllers.nodes.taints import NOT_READY, UNREACHABLE
-from quorate.simulator.runtime.plan import Patch, Plan, RecordEvent, Update
+from quorate.simulator.controllers.nodes import NOT_READY, UNREACHABLE, Memory, MonitorSnapshot, decide_monitor
+from quorate.simulator.runtime.controller import Patch, Plan, RecordEvent, Update
 
 T0 = 1_000_000 * SECOND
 """A whole number of periods."""
@@ -37,7 +36,9 @@ def node(
 
 def sync(nodes: list[dict[str, Any]], at: int, memory: Any = None, renewed: int | None = T0) -> Plan:
     leases = tuple(micro_time_text(renewed) if renewed is not None else "" for _ in nodes)
-    return decide(Snapshot(tuple(nodes), leases, memory or Memory(last_sync=T0 - PERIOD, due=at)), at, GRACE, PERIOD)
+    return decide_monitor(
+        MonitorSnapshot(tuple(nodes), leases, memory or Memory(last_sync=T0 - PERIOD, due=at)), at, GRACE, PERIOD
+    )
 
 
 def events(plan: Plan) -> list[str]:

@@ -3,7 +3,7 @@
 import pytest
 
 from quorate.kube.clock import SECOND
-from quorate.simulator.controllers.nodes.monitor import (
+from quorate.simulator.controllers.nodes import (
     LARGE_CLUSTER_TAINT_INTERVAL,
     TAINT_INTERVAL,
     Zone,

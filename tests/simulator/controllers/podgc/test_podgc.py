@@ -6,9 +6,9 @@ import pytest
 
 from quorate.kube.clock import SECOND
 from quorate.kube.taints import OUT_OF_SERVICE
-from quorate.simulator.controllers.podgc import finished, orphaned, unbound
-from quorate.simulator.controllers.podgc.removal import PERIOD, mark_failed_and_delete
-from quorate.simulator.runtime.plan import Delete, Patch, Plan
+from quorate.simulator.controllers import podgc
+from quorate.simulator.controllers.podgc import PERIOD, mark_failed_and_delete
+from quorate.simulator.runtime.controller import Delete, Patch, Plan
 
 T0 = 50_000 * PERIOD
 
@@ -41,11 +41,11 @@ def test_a_pod_is_marked_failed_and_deleted_without_grace(phase: str, patched: b
 @pytest.mark.parametrize(("found", "acts"), [(0, 40), (1, 60), (20, 60), (25, 80)])
 def test_pods_of_a_missing_node_wait_for_its_quarantine(found: int, acts: int) -> None:
     at = T0 + found * SECOND
-    plan = orphaned.decide(orphaned.Snapshot(True, [pod()], None), at)
+    plan = podgc.decide_orphaned(podgc.OrphanedSnapshot(True, [pod()], None), at)
     assert not plan.actions and plan.requeue_at == T0 + acts * SECOND
     waiting = plan.memory
-    assert isinstance(waiting, orphaned.PendingRemoval)
-    plan = orphaned.decide(orphaned.Snapshot(True, [pod()], waiting), T0 + acts * SECOND)
+    assert isinstance(waiting, podgc.PendingRemoval)
+    plan = podgc.decide_orphaned(podgc.OrphanedSnapshot(True, [pod()], waiting), T0 + acts * SECOND)
     assert names(plan) == ["p"]
     patch = plan.actions[0]
     assert isinstance(patch, Patch)
@@ -53,11 +53,11 @@ def test_pods_of_a_missing_node_wait_for_its_quarantine(found: int, acts: int) -
 
 
 def test_terminating_pods_of_an_out_of_service_node_are_deleted_by_the_next_sync() -> None:
-    plan = orphaned.decide(orphaned.Snapshot(False, [pod()], None), T0 + 3 * SECOND)
+    plan = podgc.decide_orphaned(podgc.OrphanedSnapshot(False, [pod()], None), T0 + 3 * SECOND)
     assert plan.requeue_at == T0 + PERIOD
     waiting = plan.memory
-    assert isinstance(waiting, orphaned.PendingRemoval)
-    plan = orphaned.decide(orphaned.Snapshot(False, [pod()], waiting), T0 + PERIOD)
+    assert isinstance(waiting, podgc.PendingRemoval)
+    plan = podgc.decide_orphaned(podgc.OrphanedSnapshot(False, [pod()], waiting), T0 + PERIOD)
     assert names(plan) == ["p"]
     patch = plan.actions[0]
     assert isinstance(patch, Patch) and "conditions" not in patch.body["status"]
@@ -97,18 +97,18 @@ def node(ready: str, *taints: str) -> dict[str, Any]:
 )
 def test_which_pods_of_a_node_are_deleted(found: Any, pods: list[Any], expected: bool) -> None:
     reader: Any = Reader(found, pods)
-    assert (orphaned.take_snapshot(reader, ("", "n"), None) is not None) == expected
+    assert (podgc.take_orphaned_snapshot(reader, ("", "n"), None) is not None) == expected
 
 
 def test_an_unscheduled_terminating_pod_is_deleted_by_the_next_sync() -> None:
     stranded = {**pod(deletionTimestamp="t"), "spec": {}}
-    plan = unbound.decide(unbound.Snapshot(stranded, None), T0)
+    plan = podgc.decide_unbound(podgc.UnboundSnapshot(stranded, None), T0)
     assert not plan.actions and plan.requeue_at == T0 + PERIOD
-    assert names(unbound.decide(unbound.Snapshot(stranded, T0 + PERIOD), T0 + PERIOD)) == ["p"]
+    assert names(podgc.decide_unbound(podgc.UnboundSnapshot(stranded, T0 + PERIOD), T0 + PERIOD)) == ["p"]
 
 
 def test_beyond_the_threshold_evicted_then_oldest_pods_are_deleted(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(finished, "THRESHOLD", 1)
+    monkeypatch.setattr(podgc, "THRESHOLD", 1)
     evicted = pod("evicted", "Failed", creationTimestamp="2026-01-03")
     evicted["status"]["reason"] = "Evicted"
     pods = (
@@ -116,12 +116,12 @@ def test_beyond_the_threshold_evicted_then_oldest_pods_are_deleted(monkeypatch: 
         pod("old", "Failed", creationTimestamp="2026-01-01"),
         evicted,
     )
-    plan = finished.decide(finished.Snapshot(pods, T0), T0)
+    plan = podgc.decide_finished(podgc.FinishedSnapshot(pods, T0), T0)
     assert names(plan) == ["evicted", "old"] and not [a for a in plan.actions if isinstance(a, Patch)]
 
 
 def test_the_view_counts_finished_pods() -> None:
-    view = finished.FinishedPods()
+    view = podgc.FinishedPods()
     view.apply("pods", None, pod())
     view.apply("pods", pod(), pod(phase="Failed"))
     assert list(view.pods) == ["u-p"]

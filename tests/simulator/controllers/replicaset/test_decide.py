@@ -5,7 +5,7 @@ import pytest
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
 from quorate.simulator.controllers.replicaset import CONTROLLERS, REPLICA_SET, of_pod
-from quorate.simulator.runtime.plan import NOTHING, Create, Delete, Patch
+from quorate.simulator.runtime.controller import NOTHING, Create, Delete, Patch
 
 STATUS = {
     "replicas": 3,

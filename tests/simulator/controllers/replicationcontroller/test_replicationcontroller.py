@@ -2,13 +2,13 @@ from typing import Any
 
 from quorate.kube.clock import EPOCH
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.replicationcontroller import CONTROLLERS
-from quorate.simulator.runtime.plan import Create
+from quorate.simulator.controllers.replicaset import REPLICATION_CONTROLLERS
+from quorate.simulator.runtime.controller import Create
 
 
 def sync(replicas: int, labels: dict[str, str]) -> Any:
     """Return the plan for a ReplicationController, given one orphan with these labels."""
-    (controller,) = CONTROLLERS
+    (controller,) = REPLICATION_CONTROLLERS
     cache = Indexer()
     for index in controller.indexes:
         cache.add_index(index.resource, index.name, index.values)

@@ -9,7 +9,7 @@ from quorate.kube.indexer import Indexer
 from quorate.kube.quota import QuotaUsage
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.resourcequota import CONTROLLERS, quota_keys
-from quorate.simulator.runtime.plan import Plan, Update
+from quorate.simulator.runtime.controller import Plan, Update
 
 Obj = dict[str, Any]
 (CONTROLLER,) = CONTROLLERS

@@ -4,9 +4,8 @@ from typing import Any
 
 from quorate.kube.clock import EPOCH
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.serviceaccounts import CONTROLLERS
-from quorate.simulator.controllers.serviceaccounts.decide import account_keys, root_ca_keys
-from quorate.simulator.runtime.plan import NOTHING, Create, IssueToken, Update
+from quorate.simulator.controllers.serviceaccounts import CONTROLLERS, account_keys, root_ca_keys
+from quorate.simulator.runtime.controller import NOTHING, Create, IssueToken, Update
 
 Obj = dict[str, Any]
 ACCOUNTS, CERTIFICATES, TOKENS = CONTROLLERS

@@ -12,9 +12,8 @@ from quorate.kube.indexer import Indexer
 from quorate.kube.ports import Subresource, Writer
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.statefulset import CONTROLLERS
-from quorate.simulator.runtime.executor import PlanExecutor
-from quorate.simulator.runtime.plan import Action, Create, Delete, Patch, Plan, RecordEvent, Ref, Update
-from quorate.simulator.runtime.recorder import EventRecorder
+from quorate.simulator.runtime.controller import Action, Create, Delete, Patch, Plan, RecordEvent, Ref, Update
+from quorate.simulator.runtime.executor import EventRecorder, PlanExecutor
 
 Obj = dict[str, Any]
 SETS, PODS, CLAIMS, REVISIONS = "statefulsets.apps", "pods", "persistentvolumeclaims", "controllerrevisions.apps"

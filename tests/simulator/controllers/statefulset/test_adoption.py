@@ -1,6 +1,6 @@
 from typing import Any
 
-from quorate.simulator.runtime.plan import Patch
+from quorate.simulator.runtime.controller import Patch
 
 BARE = {"spec": {"containers": []}, "status": {"phase": "Running"}}
 

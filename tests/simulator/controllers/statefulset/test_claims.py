@@ -2,9 +2,9 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.statefulset import claims
-from quorate.simulator.controllers.statefulset.claims import ClaimOwners
-from quorate.simulator.runtime.plan import Create, RecordEvent, Update
+from quorate.simulator.controllers.statefulset import pods
+from quorate.simulator.controllers.statefulset.pods import ClaimOwners
+from quorate.simulator.runtime.controller import Create, RecordEvent, Update
 
 SET = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "uid": "set-uid", "controller": True}
 POD = {"apiVersion": "v1", "kind": "Pod", "name": "web-1", "uid": "pod-uid", "controller": True}
@@ -29,19 +29,19 @@ def test_claim_owners_follow_the_retention_policy(
     """The owner is the condemned pod, else the StatefulSet; foreign owners stay."""
     claim_owners = owners(make, policy, wanted)
     held = {"data-web-1": claim(*before)}
-    for action in claims.update_claim_owners(claim_owners, held):
+    for action in pods.update_claim_owners(claim_owners, held):
         assert isinstance(action, Update)
         held["data-web-1"] = action.obj
     uids = {ref["uid"] for ref in held["data-web-1"]["metadata"].get("ownerReferences", [])}
     by_pod = policy[0] == "Delete" and not wanted
     expected = ({"pod-uid"} if by_pod else set()) | ({"set-uid"} if policy[1] == "Delete" and not by_pod else set())
     assert uids == expected | ({"x-uid"} if OTHER in before else set())
-    assert claims.claim_owners_match(claim_owners, held)
-    assert claims.update_claim_owners(claim_owners, held) == []
+    assert pods.claim_owners_match(claim_owners, held)
+    assert pods.update_claim_owners(claim_owners, held) == []
 
 
 def test_owner_references_must_be_controllers(make: Any) -> None:
-    (action,) = claims.update_claim_owners(owners(make, ("Delete", "Retain"), wanted=False), {"data-web-1": claim()})
+    (action,) = pods.update_claim_owners(owners(make, ("Delete", "Retain"), wanted=False), {"data-web-1": claim()})
     assert isinstance(action, Update)
     assert action.obj["metadata"]["ownerReferences"] == [{**POD, "blockOwnerDeletion": True}]
 
@@ -50,27 +50,27 @@ def test_owner_references_must_be_controllers(make: Any) -> None:
 @pytest.mark.parametrize("stale", [{**SET, "uid": "gone"}, {**POD, "uid": "gone"}])
 def test_claims_of_earlier_owners_are_left_alone(make: Any, policy: tuple[str, str], stale: Any) -> None:
     claim_owners = owners(make, policy)
-    assert claims.claim_owners_match(claim_owners, {"data-web-1": claim(stale)})
+    assert pods.claim_owners_match(claim_owners, {"data-web-1": claim(stale)})
     assert not [
-        a for a in claims.update_claim_owners(claim_owners, {"data-web-1": claim(stale)}) if isinstance(a, Update)
+        a for a in pods.update_claim_owners(claim_owners, {"data-web-1": claim(stale)}) if isinstance(a, Update)
     ]
 
 
 def test_a_foreign_controller_is_reported_and_kept(make: Any) -> None:
     foreign = {**OTHER, "controller": True}
     claim_owners = owners(make, ("Retain", "Delete"))
-    (event,) = claims.update_claim_owners(claim_owners, {"data-web-1": claim(foreign)})
+    (event,) = pods.update_claim_owners(claim_owners, {"data-web-1": claim(foreign)})
     assert isinstance(event, RecordEvent)
     assert (event.type, event.reason) == ("Warning", "ConflictingController")
     assert event.message.startswith("PersistentVolumeClaim data-web-1 has a conflicting OwnerReference")
-    _, update = claims.update_claim_owners(claim_owners, {"data-web-1": claim(foreign, SET)})
+    _, update = pods.update_claim_owners(claim_owners, {"data-web-1": claim(foreign, SET)})
     assert isinstance(update, Update)
     assert update.obj["metadata"]["ownerReferences"] == [foreign]
 
 
 def test_a_foreign_controller_is_irrelevant_with_retain(make: Any) -> None:
     assert (
-        claims.update_claim_owners(
+        pods.update_claim_owners(
             owners(make, ("Retain", "Retain")), {"data-web-1": claim({**OTHER, "controller": True})}
         )
         == []
@@ -87,7 +87,7 @@ def test_a_foreign_controller_is_irrelevant_with_retain(make: Any) -> None:
     ],
 )
 def test_a_claim_of_an_earlier_pod_is_stale(make: Any, policy: Any, ref: Any, stale: bool) -> None:
-    assert claims.has_stale_claim(owners(make, policy, pod_uid=""), {"data-web-1": claim(ref)}) is stale
+    assert pods.has_stale_claim(owners(make, policy, pod_uid=""), {"data-web-1": claim(ref)}) is stale
 
 
 def test_missing_claims_are_created_from_every_template(make: Any) -> None:
@@ -96,7 +96,7 @@ def test_missing_claims_are_created_from_every_template(make: Any) -> None:
         "labels": {"a": "1", "app": "x"},
         "annotations": {"n": "v"},
     }
-    actions, message = claims.create_missing_claims(found, "web-1", 1, {}, "Create")
+    actions, message = pods.create_missing_claims(found, "web-1", 1, {}, "Create")
     made = [action.obj for action in actions if isinstance(action, Create)]
     assert message == ""
     assert [m["metadata"] for m in made] == [
@@ -109,8 +109,8 @@ def test_missing_claims_are_created_from_every_template(make: Any) -> None:
 def test_existing_claims_are_used_and_terminating_ones_are_errors(make: Any) -> None:
     found = make(templates=["a", "b", "c"])
     going = {"metadata": {"name": "a-web-1", "deletionTimestamp": "2026-01-01T00:00:00Z"}}
-    actions, message = claims.create_missing_claims(found, "web-1", 1, {"a-web-1": going, "b-web-1": claim()}, "Create")
+    actions, message = pods.create_missing_claims(found, "web-1", 1, {"a-web-1": going, "b-web-1": claim()}, "Create")
     assert [a.obj["metadata"]["name"] for a in actions if isinstance(a, Create)] == ["c-web-1"]
     assert message == "pvc a-web-1 is being deleted"
-    _, message = claims.create_missing_claims(found, "web-1", 1, {"a-web-1": going, "b-web-1": going}, "Create")
+    _, message = pods.create_missing_claims(found, "web-1", 1, {"a-web-1": going, "b-web-1": going}, "Create")
     assert message == "[pvc a-web-1 is being deleted, pvc b-web-1 is being deleted]"

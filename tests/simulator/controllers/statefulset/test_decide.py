@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import SECOND
-from quorate.simulator.runtime.plan import NOTHING, Create, Delete, Update
+from quorate.simulator.runtime.controller import NOTHING, Create, Delete, Update
 
 BOTH = pytest.mark.parametrize("policy", ["OrderedReady", "Parallel"])
 

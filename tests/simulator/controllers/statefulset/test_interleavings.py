@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.clock import SECOND
 from quorate.kube.stateful_sets import parse_pod_name
-from quorate.simulator.runtime.plan import Create, Delete
+from quorate.simulator.runtime.controller import Create, Delete
 
 ORDINALS = st.integers(0, 4)
 MOVES = st.one_of(

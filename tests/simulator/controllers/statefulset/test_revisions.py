@@ -3,9 +3,9 @@ from typing import Any
 import pytest
 
 from quorate.simulator.controllers.history import sort_revisions, template_of, template_patch
-from quorate.simulator.controllers.statefulset import revisions
-from quorate.simulator.controllers.statefulset.revisions import HASH_LABEL
-from quorate.simulator.runtime.plan import Create, Delete, Update
+from quorate.simulator.controllers.statefulset import snapshot
+from quorate.simulator.controllers.statefulset.snapshot import HASH_LABEL
+from quorate.simulator.runtime.controller import Create, Delete, Update
 
 REAL = {
     "spec": {
@@ -36,22 +36,22 @@ REAL = {
 
 def held(make: Any, image: str, number: int, **meta: Any) -> dict[str, Any]:
     found = make(image=image)
-    made = revisions.new_revision(found, number, revisions.new_revision_name(found, lambda _: None).name)
+    made = snapshot.new_revision(found, number, snapshot.new_revision_name(found, lambda _: None).name)
     return {**made, "metadata": {**made["metadata"], **meta}}
 
 
 def test_the_hash_equals_that_of_kubernetes() -> None:
-    assert revisions.hash_of(REAL, 0) == "776999688b"
+    assert snapshot.hash_of(REAL, 0) == "776999688b"
 
 
 def test_go_escapes_some_characters_before_it_hashes() -> None:
-    assert revisions._bytes({"b": "<&>", "a": "\u2028"}) == b'{"a":"\\u2028","b":"\\u003c\\u0026\\u003e"}'
+    assert snapshot._bytes({"b": "<&>", "a": "\u2028"}) == b'{"a":"\\u2028","b":"\\u003c\\u0026\\u003e"}'
 
 
 def test_a_new_revision_carries_template_labels_and_set_annotations(make: Any) -> None:
     found = make()
     found["metadata"]["annotations"] = {"who": "me"}
-    history = revisions.get_revisions(found, [], None, 0)
+    history = snapshot.get_revisions(found, [], None, 0)
     assert isinstance(history.write, Create)
     made = history.write.obj
     hashed = made["metadata"]["labels"].pop(HASH_LABEL)
@@ -65,12 +65,12 @@ def test_a_new_revision_carries_template_labels_and_set_annotations(make: Any) -
 
 
 def test_long_set_names_are_truncated() -> None:
-    assert revisions.revision_name("x" * 300, "abc") == "x" * 223 + "-abc"
+    assert snapshot.revision_name("x" * 300, "abc") == "x" * 223 + "-abc"
 
 
 def test_the_newest_equal_revision_is_used_as_it_is(make: Any) -> None:
     one, two = held(make, "app:1", 1), held(make, "app:2", 2)
-    history = revisions.get_revisions(
+    history = snapshot.get_revisions(
         {**make(image="app:2"), "status": {"currentRevision": one["metadata"]["name"]}}, [one, two], None, 0
     )
     assert (history.current, history.update, history.write) == (one, two, None)
@@ -78,7 +78,7 @@ def test_the_newest_equal_revision_is_used_as_it_is(make: Any) -> None:
 
 def test_a_rollback_renumbers_the_old_revision(make: Any) -> None:
     one, two = held(make, "app:1", 1), held(make, "app:2", 2)
-    history = revisions.get_revisions(
+    history = snapshot.get_revisions(
         {**make(image="app:1"), "status": {"currentRevision": one["metadata"]["name"]}}, [one, two], None, 0
     )
     assert history.write == Update("controllerrevisions.apps", {**one, "revision": 3})
@@ -86,7 +86,7 @@ def test_a_rollback_renumbers_the_old_revision(make: Any) -> None:
 
 def test_the_last_of_several_equal_revisions_counts(make: Any) -> None:
     one, two = held(make, "app:1", 1), held(make, "app:1", 2, name="web-again")
-    assert revisions.get_revisions(make(image="app:1"), [one, two], None, 0).update is two
+    assert snapshot.get_revisions(make(image="app:1"), [one, two], None, 0).update is two
 
 
 @pytest.mark.parametrize(("label", "equal"), [("123", False), ("99999999999", True), ("x1", True), (None, True)])
@@ -94,18 +94,18 @@ def test_hash_labels_are_compared_only_as_numbers(make: Any, monkeypatch: Any, l
     one = held(make, "app:1", 1)
     labels = {k: v for k, v in one["metadata"]["labels"].items() if k != HASH_LABEL}
     one = {**one, "metadata": {**one["metadata"], "labels": {**labels, **({HASH_LABEL: label} if label else {})}}}
-    monkeypatch.setattr(revisions, "hash_of", lambda data, collisions: "456")
-    assert revisions.has_template(make(image="app:1"), [one]) is equal
+    monkeypatch.setattr(snapshot, "hash_of", lambda data, collisions: "456")
+    assert snapshot.has_template(make(image="app:1"), [one]) is equal
 
 
 def test_a_name_taken_by_other_data_is_a_collision(make: Any) -> None:
     found = make(image="app:1")
-    free = revisions.new_revision_name(found, lambda _: None)
+    free = snapshot.new_revision_name(found, lambda _: None)
     other = held(make, "app:9", 1, name=free.name)
-    where = revisions.new_revision_name(found, {free.name: other}.get)
+    where = snapshot.new_revision_name(found, {free.name: other}.get)
     assert where.collisions == 1
-    assert where.name == f"web-{revisions.hash_of(template_patch(found['spec']['template']), 1)}"
-    history = revisions.get_revisions(found, [other], where, 0)
+    assert where.name == f"web-{snapshot.hash_of(template_patch(found['spec']['template']), 1)}"
+    history = snapshot.get_revisions(found, [other], where, 0)
     assert history.collisions == 1
     assert isinstance(history.write, Create)
     # Only the name changes: the label keeps the first hash.
@@ -115,9 +115,9 @@ def test_a_name_taken_by_other_data_is_a_collision(make: Any) -> None:
 def test_an_existing_revision_with_the_same_data_is_reused(make: Any) -> None:
     one = held(make, "app:1", 1)
     found = make(image="app:1")
-    where = revisions.new_revision_name(found, {one["metadata"]["name"]: one}.get)
+    where = snapshot.new_revision_name(found, {one["metadata"]["name"]: one}.get)
     assert (where.collisions, where.existing) == (0, one)
-    history = revisions.get_revisions(found, [], where, 0)
+    history = snapshot.get_revisions(found, [], where, 0)
     assert (history.update, history.write) == (one, None)
 
 
@@ -145,8 +145,8 @@ def test_revisions_are_ordered_by_number_then_age_then_name(make: Any) -> None:
 def test_only_the_oldest_idle_revisions_are_pruned(make: Any, limit: int, running: set[str], gone: list[str]) -> None:
     made = [held(make, f"app:{n}", n, name=f"r{n}") for n in range(1, 6)]
     found = {**make(image="app:5", revisionHistoryLimit=limit), "status": {"currentRevision": "r4"}}
-    history = revisions.get_revisions(found, made, None, 0)
-    deletes = revisions.truncate_history(found, made, history, running)
+    history = snapshot.get_revisions(found, made, None, 0)
+    deletes = snapshot.truncate_history(found, made, history, running)
     assert [d.ref.name for d in deletes if isinstance(d, Delete)] == gone
 
 

@@ -1,6 +1,6 @@
 """A deleted VolumeAttributesClass is removed when no object refers to it any more."""
 
-from quorate.simulator.controllers.volumes.class_protection import CLASSES
+from quorate.simulator.controllers.volumes import CLASSES
 from quorate.simulator.world import WorldConfig, create_world
 
 VERSIONED = {"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttributesClass", "metadata": {"name": "fast"}}

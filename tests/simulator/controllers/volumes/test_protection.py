@@ -5,10 +5,9 @@ from typing import Any
 import pytest
 
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.volumes import expansion
-from quorate.simulator.controllers.volumes.protection import CLAIMS, VOLUMES
-from quorate.simulator.runtime.controller import Controller
-from quorate.simulator.runtime.plan import Plan, Update
+from quorate.simulator.controllers import volumes
+from quorate.simulator.controllers.volumes import CLAIM_PROTECTION_CONTROLLER, VOLUME_PROTECTION_CONTROLLER
+from quorate.simulator.runtime.controller import Controller, Plan, Update
 
 Obj = dict[str, Any]
 
@@ -67,24 +66,37 @@ CASES = [
 @pytest.mark.parametrize(("held", "user", "want"), [c[1:] for c in CASES], ids=[c[0] for c in CASES])
 def test_claims(held: Obj, user: Obj | None, want: list[str] | None) -> None:
     others = {"pods": user} if user else {}
-    assert left(sync(CLAIMS, ("n", "data"), persistentvolumeclaims=held, **others)) == want
+    assert left(sync(CLAIM_PROTECTION_CONTROLLER, ("n", "data"), persistentvolumeclaims=held, **others)) == want
 
 
 def test_an_ephemeral_claim_is_released_when_the_pod_is_shut_down() -> None:
     owned = claim([PROTECTION], True, name="p-v", ownerReferences=[{"uid": "p"}])
     stopping = pod(volume=EPHEMERAL, deletionTimestamp="x", deletionGracePeriodSeconds=5)
-    assert left(sync(CLAIMS, ("n", "p-v"), persistentvolumeclaims=owned, pods=stopping)) is None
+    assert left(sync(CLAIM_PROTECTION_CONTROLLER, ("n", "p-v"), persistentvolumeclaims=owned, pods=stopping)) is None
     shut = pod(volume=EPHEMERAL, deletionTimestamp="x", deletionGracePeriodSeconds=0)
-    assert left(sync(CLAIMS, ("n", "p-v"), persistentvolumeclaims=owned, pods=shut)) == []
+    assert left(sync(CLAIM_PROTECTION_CONTROLLER, ("n", "p-v"), persistentvolumeclaims=owned, pods=shut)) == []
     strangers = claim([PROTECTION], True, name="p-v")
-    assert left(sync(CLAIMS, ("n", "p-v"), persistentvolumeclaims=strangers, pods=pod(volume=EPHEMERAL))) == []
+    assert (
+        left(
+            sync(
+                CLAIM_PROTECTION_CONTROLLER, ("n", "p-v"), persistentvolumeclaims=strangers, pods=pod(volume=EPHEMERAL)
+            )
+        )
+        == []
+    )
 
 
 @pytest.mark.parametrize(("phase", "want"), [("Bound", None), ("Released", []), ("Available", []), ("Failed", [])])
 def test_volumes(phase: str, want: list[str] | None) -> None:
     meta = {"name": "v", "uid": "v", "finalizers": ["kubernetes.io/pv-protection"], "deletionTimestamp": "x"}
     assert (
-        left(sync(VOLUMES, ("", "v"), persistentvolumes={"metadata": meta, "spec": {}, "status": {"phase": phase}}))
+        left(
+            sync(
+                VOLUME_PROTECTION_CONTROLLER,
+                ("", "v"),
+                persistentvolumes={"metadata": meta, "spec": {}, "status": {"phase": phase}},
+            )
+        )
         == want
     )
 
@@ -92,7 +104,7 @@ def test_volumes(phase: str, want: list[str] | None) -> None:
 def test_only_pods_that_may_have_released_a_claim_enqueue_it() -> None:
     cache = Indexer()
     cache.apply("persistentvolumeclaims", None, claim([PROTECTION], True), 1)
-    keys = CLAIMS.watches[1].keys
+    keys = CLAIM_PROTECTION_CONTROLLER.watches[1].keys
     assert list(keys(cache, None, pod())) == []
     assert list(keys(cache, pod(), None)) == [("n", "data")]
     assert list(keys(cache, pod(), pod(phase="Failed"))) == [("n", "data")]
@@ -109,14 +121,14 @@ def test_a_grown_claim_is_left_to_the_driver() -> None:
             "status": {"phase": phase, "capacity": {"storage": "1Gi"}},
         }
 
-    keys = expansion.CONTROLLER.watches[0].keys
+    keys = volumes.EXPANSION_CONTROLLER.watches[0].keys
     assert list(keys(Indexer(), grown("1Gi"), grown("1024Mi"))) == []
     assert list(keys(Indexer(), grown("1Gi"), grown("2Gi"))) == [("n", "data")]
-    plan = sync(expansion.CONTROLLER, ("n", "data"), persistentvolumeclaims=grown("2Gi"))
+    plan = sync(volumes.EXPANSION_CONTROLLER, ("n", "data"), persistentvolumeclaims=grown("2Gi"))
     (event,) = plan.actions
     assert (event.reason, event.message, event.component) == (
         "ExternalExpanding",
         "waiting for an external controller to expand this PVC",
         "volume_expand",
     )
-    assert sync(expansion.CONTROLLER, ("n", "data"), persistentvolumeclaims=grown("1Gi")).actions == ()
+    assert sync(volumes.EXPANSION_CONTROLLER, ("n", "data"), persistentvolumeclaims=grown("1Gi")).actions == ()

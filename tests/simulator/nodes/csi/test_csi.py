@@ -11,7 +11,7 @@ from quorate.simulator.nodes.csi import csi_driver, storage_classes
 from quorate.simulator.nodes.csi.driver import DRIVER, stable_uid
 from quorate.simulator.nodes.csi.provisioner import CONTROLLER as PROVISIONER
 from quorate.simulator.nodes.csi.resizer import CONTROLLER as RESIZER
-from quorate.simulator.runtime.plan import Create, Delete, Patch, Plan, RecordEvent
+from quorate.simulator.runtime.controller import Create, Delete, Patch, Plan, RecordEvent
 from quorate.simulator.world import create_world
 
 Obj = dict[str, Any]

@@ -12,9 +12,9 @@ from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.nodes.simulated import controllers
 from quorate.simulator.nodes.simulated.node import node
 from quorate.simulator.runtime.controller import Controller
+from quorate.simulator.runtime.executor import EventRecorder
 from quorate.simulator.runtime.informer import SharedInformer
-from quorate.simulator.runtime.manager import Manager
-from quorate.simulator.runtime.recorder import EventRecorder
+from quorate.simulator.runtime.runner import Manager
 
 Obj = dict[str, Any]
 LEASES = "leases.coordination.k8s.io"

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.simulator.nodes.simulated.allocations import SLOTS, NodeAllocations
+from quorate.simulator.nodes.simulated.admission import SLOTS, NodeAllocations
 
 
 def pod(uid: str, node: str = "node-0", status: dict[str, Any] | None = None, cpu: str = "100m") -> dict[str, Any]:

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from quorate.kube.claims import CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.indexer import Indexer
-from quorate.simulator.nodes.simulated.drivers import VolumeDrivers
+from quorate.simulator.nodes.simulated.volumes import VolumeDrivers
 
 NAMES = st.sampled_from("ab")
 VOLUME_SPECS = st.sampled_from([None, {"nfs": {}}, {"csi": {"driver": "a"}}, {"csi": {"driver": "b"}}])

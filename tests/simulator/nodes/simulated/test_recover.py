@@ -4,8 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.nodes.simulated.decide import decide
-from quorate.simulator.nodes.simulated.snapshot import take_snapshot
+from quorate.simulator.nodes.simulated.kubelet import decide, take_snapshot
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any
 
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 
 _STEP = lazy_regex(
     r"""\.(?P<field>[A-Za-z0-9_\-/\\.]*?(?<!\\)(?=[.\[]|$))"""

@@ -2,7 +2,7 @@
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,

@@ -8,8 +8,8 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
-from quorate.kube.conditions import set_condition
 from quorate.kube.decode import Decoded, DecodeError
+from quorate.kube.objects import set_condition
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.custom.internal_form import decode_schemas
 from quorate.simulator.apiserver.custom.version import CLEANUP_FINALIZER, storage_version

@@ -9,7 +9,7 @@ from typing import Any, Literal
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.go_regexp import compile_regexp
+from quorate.kube.regexes import compile_regexp
 from quorate.simulator.apiserver.custom import decoding, value_validation
 from quorate.simulator.apiserver.custom import value_validation as lists
 from quorate.simulator.apiserver.custom.internal_form import internal_rule

@@ -10,8 +10,8 @@ from typing import Any
 import orjson
 
 from quorate.kube import Obj, string_formats
-from quorate.kube.go_regexp import compile_regexp
 from quorate.kube.names import dns1035_label_errors
+from quorate.kube.regexes import compile_regexp
 from quorate.simulator.apiserver.custom.decoding import validate_embedded
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,

@@ -9,7 +9,7 @@ from functools import lru_cache
 
 from quorate.kube import Obj, quantity
 from quorate.kube.caches import skipping_unchanged
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.simulator.apiserver.defaults.copy_on_write import (
     ZERO,
     defaulter,

@@ -14,8 +14,8 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.budgets import budgets_selecting, is_observed, lets_unready_go
 from quorate.kube.clock import Instant
-from quorate.kube.conditions import set_condition
 from quorate.kube.errors import StatusError, bad_request, forbidden, not_found
+from quorate.kube.objects import set_condition
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.deletion import precondition_error

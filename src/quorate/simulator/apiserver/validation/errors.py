@@ -11,8 +11,8 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
+from quorate.kube.regexes import lazy_regex
 
 Cause = Literal[
     "FieldValueRequired",

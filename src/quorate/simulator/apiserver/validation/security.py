@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     duplicate,

@@ -4,8 +4,8 @@ import re
 from collections.abc import Callable, Sequence
 
 from quorate.kube import Obj, quantity
-from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
+from quorate.kube.regexes import lazy_regex
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.claim_specs import claim_spec
 from quorate.simulator.apiserver.validation.env import FILE_FIELDS, field_ref, resource_ref

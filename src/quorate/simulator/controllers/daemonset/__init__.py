@@ -10,8 +10,7 @@ from quorate.simulator.controllers.daemonset.snapshot import (
     DaemonSetSelectors,
     take_snapshot,
 )
-from quorate.simulator.runtime.controller import Controller
-from quorate.simulator.runtime.plan import Plan
+from quorate.simulator.runtime.controller import Controller, Plan
 
 
 def _decide(snapshot: Any, now: Instant) -> Plan:

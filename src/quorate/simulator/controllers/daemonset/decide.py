@@ -9,25 +9,30 @@ from typing import Any, NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.kube.objects import labels_of, name_of, status_of
 from quorate.kube.pod import is_available, is_ready, is_terminating, next_available, phase
 from quorate.kube.quantity import scaled_value
+from quorate.kube.stateful_sets import REVISIONS
 from quorate.simulator.controllers import pod_control as slowstart
 from quorate.simulator.controllers.adoption import adopt, claim_objects, release
-from quorate.simulator.controllers.daemonset import pods as revisions
-from quorate.simulator.controllers.daemonset.pods import (
+from quorate.simulator.controllers.daemonset import snapshot as revisions
+from quorate.simulator.controllers.daemonset.snapshot import (
     DAEMONSETS,
     HASH_LABEL,
     PODS,
+    DaemonSetNodes,
+    FailedNode,
+    Memory,
+    NodePods,
     PodFactory,
+    Snapshot,
     is_updated,
     template_generation,
     template_labels,
 )
-from quorate.simulator.controllers.daemonset.snapshot import DaemonSetNodes, FailedNode, Memory, NodePods, Snapshot
-from quorate.simulator.controllers.history import REVISIONS
 from quorate.simulator.controllers.pod_control import delete_pod
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.plan import Action, Chain, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import Action, Chain, Plan, RecordEvent, Update
 
 # Create missing and delete surplus pods of a DaemonSet, node by node (Kubernetes: podsShouldBeOnNode).
 
@@ -40,7 +45,7 @@ class PodChanges:
     def __init__(self, daemon_set: Obj, revision_hash: str, surges: bool, memory: Memory, now: Instant) -> None:
         self._daemon_set, self._revision_hash, self._surges, self._now = daemon_set, revision_hash, surges, now
         self._min_ready: int = daemon_set["spec"].get("minReadySeconds") or 0
-        self.generation = (daemon_set.get("status") or {}).get("observedGeneration", 0)
+        self.generation = status_of(daemon_set).get("observedGeneration", 0)
         self.create: list[str] = []
         self.delete: list[str] = []
         self.events: list[RecordEvent] = []
@@ -123,7 +128,7 @@ class PodChanges:
 
 
 def _name(pod: Obj) -> Any:
-    return pod["metadata"]["name"]
+    return name_of(pod)
 
 
 # Rolling update of a DaemonSet: replace old pods, or surge new ones beside them (Kubernetes: daemon/update.go).
@@ -308,7 +313,7 @@ def counts(context: SyncContext) -> dict[str, int]:
 
 def write(daemon_set: Obj, counts: dict[str, int]) -> Update | None:
     """Return the status update, None if nothing changes. Optional fields that are 0 are left out."""
-    old_status, generation = daemon_set.get("status") or {}, daemon_set["metadata"].get("generation", 0)
+    old_status, generation = status_of(daemon_set), daemon_set["metadata"].get("generation", 0)
     if (
         all((old_status.get(field) or 0) == value for field, value in counts.items())
         and old_status.get("observedGeneration", 0) >= generation
@@ -376,5 +381,5 @@ def _live_hashes(snapshot: Snapshot) -> set[str]:
     """Return the revision hashes in the labels of the pods."""
     live = {labels[0] for labels in snapshot.nodes.in_sync}
     for node_pods in snapshot.nodes.out_of_sync.values():
-        live |= {(pod["metadata"].get("labels") or {}).get(HASH_LABEL, "") for pod in node_pods.pods}
+        live |= {labels_of(pod).get(HASH_LABEL, "") for pod in node_pods.pods}
     return live - {""}

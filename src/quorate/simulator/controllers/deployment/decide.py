@@ -13,9 +13,8 @@ from typing import Any
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
-from quorate.kube.conditions import find_condition
 from quorate.kube.indexer import key_of
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of, find_condition, name_of, status_of, uid_of
 from quorate.kube.pod import condition, is_finished, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
@@ -46,19 +45,21 @@ from quorate.simulator.controllers.deployment.replicasets import (
     set_condition,
     total_replicas,
 )
-from quorate.simulator.runtime.controller import Index, Watch, own_key
-from quorate.simulator.runtime.plan import (
+from quorate.simulator.runtime.controller import (
     IGNORE_NOT_FOUND,
     NOTHING,
     Action,
     ActionEvents,
     Create,
     Delete,
+    Index,
     Key,
     Plan,
     RecordEvent,
     Ref,
     Update,
+    Watch,
+    own_key,
 )
 
 # A Deployment's status, summed up from its ReplicaSets (Kubernetes: pkg/controller/deployment/sync.go, progress.go).
@@ -77,7 +78,7 @@ def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: I
     unavailableReplicas is relative to spec.replicas of the ReplicaSets, not of the Deployment: during Recreate, when all
     are scaled to 0, it is 0.
     """
-    old_status = deployment.get("status") or {}
+    old_status = status_of(deployment)
     replicas = ready = available = desired = 0
     for replica_set in replica_sets:
         reported = _status(replica_set)
@@ -103,7 +104,7 @@ def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: I
 
 
 def _status(replica_set: Obj) -> Obj:
-    return replica_set.get("status") or {}
+    return status_of(replica_set)
 
 
 def _terminating(replica_sets: Sequence[Obj]) -> int | None:
@@ -120,7 +121,7 @@ def _terminating(replica_sets: Sequence[Obj]) -> int | None:
 
 def write(deployment: Obj, status: Obj) -> Update | None:
     """Return the status update; None if nothing changes."""
-    old_status = {**(deployment.get("status") or {})}
+    old_status = {**status_of(deployment)}
     if not old_status.get("conditions"):
         old_status["conditions"] = []
     if old_status == status:
@@ -157,14 +158,11 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     deployment = reader.get(DEPLOYMENTS, namespace, name)
     if deployment is None:
         return None
-    uid = deployment["metadata"]["uid"]
+    uid = uid_of(deployment)
     replica_sets = [*reader.indexed(REPLICA_SETS, "owner", uid), *reader.indexed(REPLICA_SETS, ORPHANS, namespace)]
     pods: dict[str, Sequence[Obj]] = {}
     if not is_rolling(deployment):
-        pods = {
-            replica_set["metadata"]["uid"]: reader.indexed(PODS, "owner", replica_set["metadata"]["uid"])
-            for replica_set in replica_sets
-        }
+        pods = {uid_of(replica_set): reader.indexed(PODS, "owner", uid_of(replica_set)) for replica_set in replica_sets}
     name_conflict = reader.get(REPLICA_SETS, namespace, new_replica_set_name(deployment)[0])
     return Snapshot(deployment, replica_sets, pods, name_conflict)
 
@@ -235,13 +233,13 @@ def with_rollout_conditions(
 
 def _progressing_conditions(deployment: Obj, status: Obj, new: Obj | None, now: Instant) -> list[Obj]:
     """Update the Progressing condition. After a complete rollout, changes of pods no longer affect it."""
-    old_status = deployment.get("status") or {}
+    old_status = status_of(deployment)
     old_condition = condition(deployment, PROGRESSING)
     current: list[Obj] = status["conditions"]
     all_updated = status.get("replicas", 0) == status.get("updatedReplicas", 0)
     if all_updated and old_condition is not None and old_condition.get("reason") == AVAILABLE_REASON:
         return current
-    name = deployment["metadata"]["name"] if new is None else new["metadata"]["name"]
+    name = name_of(deployment) if new is None else name_of(new)
     subject = f'{"Deployment" if new is None else "ReplicaSet"} "{name}"'
     if is_complete(deployment, status):
         complete = Condition(PROGRESSING, "True", AVAILABLE_REASON, f"{subject} has successfully progressed.")
@@ -332,7 +330,7 @@ def scale(deployment: Obj, new: Obj | None, old: Sequence[Obj]) -> list[Action]:
     return [
         action
         for replica_set in replica_sets
-        for action in scale_replica_set(deployment, replica_set, sizes[replica_set["metadata"]["name"]], direction)
+        for action in scale_replica_set(deployment, replica_set, sizes[name_of(replica_set)], direction)
     ]
 
 
@@ -351,10 +349,10 @@ def _proportional_sizes(
     sizes, added_so_far = {}, 0
     for replica_set in ordered:
         change = proportion(deployment, replica_set, to_add, added_so_far)
-        sizes[replica_set["metadata"]["name"]] = replicas_of(replica_set) + change
+        sizes[name_of(replica_set)] = replicas_of(replica_set) + change
         added_so_far += change
     if to_add and ordered:
-        first = ordered[0]["metadata"]["name"]
+        first = name_of(ordered[0])
         sizes[first] = max(0, sizes[first] + to_add - added_so_far)
     return sizes, ordered
 
@@ -368,9 +366,9 @@ def scale_down_old(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
 
 def old_pods_running(new: Obj | None, old: Sequence[Obj], pods: Mapping[str, Sequence[Obj]]) -> bool:
     """Whether an old pod still exists. Terminating pods count, finished ones do not."""
-    if any((replica_set.get("status") or {}).get("replicas", 0) > 0 for replica_set in old):
+    if any(status_of(replica_set).get("replicas", 0) > 0 for replica_set in old):
         return True
-    new_uid = new["metadata"]["uid"] if new is not None else None
+    new_uid = uid_of(new) if new is not None else None
     return any(not is_finished(pod) for uid, owned in pods.items() if uid != new_uid for pod in owned)
 
 
@@ -463,7 +461,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 def _reject_empty_selector(deployment: Obj) -> Plan:
     message = "This deployment is selecting all pods. A non-empty selector is required."
-    old_status, generation = deployment.get("status") or {}, deployment["metadata"].get("generation", 0)
+    old_status, generation = status_of(deployment), deployment["metadata"].get("generation", 0)
     status_update = None
     if old_status.get("observedGeneration", 0) < generation:
         status_update = Update(
@@ -476,7 +474,7 @@ def _update_paused_condition(deployment: Obj, now: Instant) -> Plan | None:
     """Record a pause or resume in the Progressing condition first, so that the pause does not count as a lack of progress."""
     if not has_progress_deadline(deployment):
         return None
-    old_status = deployment.get("status") or {}
+    old_status = status_of(deployment)
     old_conditions = old_status.get("conditions") or []
     progressing = condition(deployment, PROGRESSING)
     reason = progressing.get("reason") if progressing is not None else None
@@ -503,7 +501,7 @@ def _update_new_replica_set(deployment: Obj, old: Sequence[Obj], new: Obj, now: 
         return Plan((Update(REPLICA_SETS, updated),))
     progressing = None
     if has_progress_deadline(deployment) and condition(deployment, PROGRESSING) is None:
-        message = f'Found new replica set "{new["metadata"]["name"]}"'
+        message = f'Found new replica set "{name_of(new)}"'
         progressing = Condition(PROGRESSING, "True", FOUND_REASON, message)
     status_update = _status_with_revision(deployment, desired.get(annotations.REVISION, ""), progressing, now)
     return None if status_update is None else _plan([], status_update)
@@ -511,7 +509,7 @@ def _update_new_replica_set(deployment: Obj, old: Sequence[Obj], new: Obj, now: 
 
 def _status_with_revision(deployment: Obj, revision: str, progressing: Condition | None, now: Instant) -> Update | None:
     """Return the status update that also sets the Deployment's revision annotation; None if nothing changes."""
-    meta, new_status = deployment["metadata"], deployment.get("status") or {}
+    meta, new_status = deployment["metadata"], status_of(deployment)
     if progressing is None and annotations.annotations_of(deployment).get(annotations.REVISION, "") == revision:
         return None
     if progressing is not None:
@@ -526,9 +524,9 @@ def _status_with_revision(deployment: Obj, revision: str, progressing: Condition
 def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant) -> Plan:
     """Create the new ReplicaSet. If its name is taken by another template, increase collisionCount, which changes the name."""
     deployment, name_conflict = snapshot.deployment, snapshot.name_conflict
-    old_status = deployment.get("status") or {}
+    old_status = status_of(deployment)
     new = new_replica_set(deployment, old)
-    name, replicas = new["metadata"]["name"], replicas_of(new)
+    name, replicas = name_of(new), replicas_of(new)
     if name_conflict is not None and not _is_own(deployment, name_conflict):
         new_status = {**old_status, "collisionCount": old_status.get("collisionCount", 0) + 1}
         return _plan([], Update(DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
@@ -556,7 +554,7 @@ def _is_own(deployment: Obj, existing: Obj) -> bool:
     owner = controller_of(existing)
     return (
         owner is not None
-        and owner["uid"] == deployment["metadata"]["uid"]
+        and owner["uid"] == uid_of(deployment)
         and equal_ignoring_hash(deployment["spec"]["template"], existing["spec"]["template"])
     )
 
@@ -600,7 +598,7 @@ def _sync_rollout_status(
 
 
 def _cleanup_if_complete(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
-    complete = is_complete(deployment, deployment.get("status") or {})
+    complete = is_complete(deployment, status_of(deployment))
     return _cleanup(deployment, old) if complete else []
 
 
@@ -612,7 +610,7 @@ def _cleanup(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
     candidates = sorted((replica_set for replica_set in old if not is_terminating(replica_set)), key=_by_revision)
     actions: list[Action] = []
     for replica_set in candidates[: max(0, len(candidates) - limit)]:
-        meta, replica_status = replica_set["metadata"], replica_set.get("status") or {}
+        meta, replica_status = replica_set["metadata"], status_of(replica_set)
         empty = not replica_status.get("replicas") and replicas_of(replica_set) == 0
         if empty and meta.get("generation", 0) <= replica_status.get("observedGeneration", 0):
             actions.append(Delete(Ref.of(REPLICA_SETS, replica_set), events=IGNORE_NOT_FOUND))
@@ -651,8 +649,8 @@ def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     owner = owner_of(reader, replica_set, DEPLOYMENTS, "Deployment") if replica_set is not None else None
     if owner is None or is_rolling(owner):
         return ()
-    replica_sets = reader.indexed(REPLICA_SETS, "owner", owner["metadata"]["uid"])
-    left = any(reader.indexed(PODS, "owner", other["metadata"]["uid"]) for other in replica_sets)
+    replica_sets = reader.indexed(REPLICA_SETS, "owner", uid_of(owner))
+    left = any(reader.indexed(PODS, "owner", uid_of(other)) for other in replica_sets)
     return () if left else (key_of(owner),)
 
 

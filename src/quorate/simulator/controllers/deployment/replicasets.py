@@ -9,8 +9,7 @@ from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.conditions import find_condition, new_condition
-from quorate.kube.owners import controller_reference
+from quorate.kube.objects import controller_reference, find_condition, metadata_of, name_of, new_condition, status_of
 from quorate.kube.quantity import scaled_value
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.history import template_hash
@@ -113,7 +112,7 @@ def replicas_of(workload: Obj) -> int:
 
 
 def available_replicas_of(replica_set: Obj) -> int:
-    return (replica_set.get("status") or {}).get("availableReplicas", 0)
+    return status_of(replica_set).get("availableReplicas", 0)
 
 
 def is_rolling(deployment: Obj) -> bool:
@@ -168,7 +167,7 @@ def _fraction(deployment: Obj, replica_set: Obj) -> int:
     size = replicas_of(replica_set)
     if replicas_of(deployment) == 0:
         return -size
-    old_max = max_replicas_of(replica_set) or (deployment.get("status") or {}).get("replicas", 0)
+    old_max = max_replicas_of(replica_set) or status_of(deployment).get("replicas", 0)
     if old_max == 0:
         return 0
     target = size * (replicas_of(deployment) + max_surge(deployment)) / old_max
@@ -191,7 +190,7 @@ def equal_ignoring_hash(left: Obj, right: Obj) -> bool:
     """Whether two pod templates are equal, ignoring the pod-template-hash label."""
     if left.get("spec") != right.get("spec"):
         return False
-    return _without_hash(left.get("metadata") or {}) == _without_hash(right.get("metadata") or {})
+    return _without_hash(metadata_of(left)) == _without_hash(metadata_of(right))
 
 
 def _without_hash(meta: Obj) -> Obj:
@@ -216,9 +215,9 @@ def find_new_replica_set(deployment: Obj, replica_sets: Iterable[Obj]) -> Obj | 
 
 def new_replica_set_name(deployment: Obj) -> tuple[str, str]:
     """Return (name, hash) of the ReplicaSet for the Deployment's template."""
-    collisions = (deployment.get("status") or {}).get("collisionCount")
+    collisions = status_of(deployment).get("collisionCount")
     pod_template_hash = template_hash(deployment["spec"]["template"], collisions)
-    return f"{deployment['metadata']['name']}-{pod_template_hash}", pod_template_hash
+    return f"{name_of(deployment)}-{pod_template_hash}", pod_template_hash
 
 
 def new_replica_set(deployment: Obj, old: Sequence[Obj]) -> Obj:
@@ -226,7 +225,7 @@ def new_replica_set(deployment: Obj, old: Sequence[Obj]) -> Obj:
     spec, meta = deployment["spec"], deployment["metadata"]
     name, pod_template_hash = new_replica_set_name(deployment)
     template = spec["template"]
-    template_meta = template.get("metadata") or {}
+    template_meta = metadata_of(template)
     labels = {**(template_meta.get("labels") or {}), HASH_LABEL: pod_template_hash}
     selector = spec["selector"]
     body = {
@@ -273,7 +272,7 @@ def is_saturated(deployment: Obj, new: Obj | None) -> bool:
     if new is None:
         return False
     desired = replicas_of(deployment)
-    available = (new.get("status") or {}).get("availableReplicas", 0)
+    available = status_of(new).get("availableReplicas", 0)
     return replicas_of(new) == desired == desired_replicas_of(new) == available
 
 

@@ -1,32 +1,23 @@
 """The Job controller (Kubernetes: pkg/controller/job)."""
 
-from typing import Any
-
-from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.kube.clock import MINUTE, SECOND
 from quorate.simulator.controllers.adoption import ORPHAN_PODS
-from quorate.simulator.controllers.job import orphans
+from quorate.simulator.controllers.job import snapshot as orphans
+from quorate.simulator.controllers.job.decide import decide
 from quorate.simulator.controllers.job.snapshot import WATCHES, JobSelectors, take_snapshot
 from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.controller import Controller
-from quorate.simulator.runtime.plan import Plan
-
-
-def _decide(snapshot: Any, now: Instant) -> Plan:
-    from quorate.simulator.controllers.job.decide import decide  # many worlds never need it
-
-    return decide(snapshot, now)
-
 
 CONTROLLERS = (
     Controller(
         name="job-controller",
         watches=WATCHES,
         take_snapshot=take_snapshot,
-        decide=_decide,
+        decide=decide,
         indexes=(ORPHAN_PODS,),
         views=(JobSelectors,),
         backoff=Backoff(SECOND, MINUTE),
         user="system:serviceaccount:kube-system:job-controller",
     ),
-    orphans.CONTROLLER,
+    orphans.ORPHAN_CONTROLLER,
 )

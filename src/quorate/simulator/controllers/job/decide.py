@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.objects import conditions_of, name_of, status_of, uid_of
 from quorate.kube.pod import is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.controllers import pod_control as slowstart
@@ -50,7 +51,7 @@ from quorate.simulator.controllers.job.pods import (
 )
 from quorate.simulator.controllers.job.snapshot import Memory, Snapshot
 from quorate.simulator.controllers.pod_control import delete_pod
-from quorate.simulator.runtime.plan import Action, ActionEvents, Create, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import Action, ActionEvents, Create, Plan, RecordEvent, Update
 
 # The pods of a Job and their counts in one sync (Kubernetes: syncJobCtx).
 
@@ -66,7 +67,7 @@ class SyncContext:
 
     def __init__(self, job: Obj, pods: Sequence[Obj], record: BackoffRecord) -> None:
         self.job, self.pods = job, pods
-        status = job.get("status") or {}
+        status = status_of(job)
         uncounted = status.get("uncountedTerminatedPods") or {}
         self.uncounted_succeeded: list[str] = list(uncounted.get("succeeded") or ())
         self.uncounted_failed: list[str] = list(uncounted.get("failed") or ())
@@ -105,7 +106,7 @@ class SyncContext:
             pod
             for pod in self.pods
             if is_tracked(pod)
-            and pod["metadata"]["uid"] not in known
+            and uid_of(pod) not in known
             and (not indexed or self.is_valid_index(index_of(pod)))
             and predicate(pod)
         ]
@@ -154,7 +155,7 @@ def deadline(job: Obj, started: str | None) -> Instant | None:
 def finished_condition(context: SyncContext, started: str | None, now: Instant) -> Obj | None:
     """Return the condition that ends the Job, None while it runs. An existing condition goes before new reasons."""
     job = context.job
-    conditions = (job.get("status") or {}).get("conditions") or []
+    conditions = conditions_of(job)
     met = find_true_condition(conditions, MET)
     if met is not None:
         return met
@@ -331,7 +332,7 @@ def track_job_status(
     `changed`: whether `status` differs from the stored one already. `finished_condition`: None while the Job runs.
     """
     job = context.job
-    tracked = {pod["metadata"]["uid"] for pod in context.pods if is_tracked(pod)}
+    tracked = {uid_of(pod) for pod in context.pods if is_tracked(pod)}
     succeeded, failed = list(context.uncounted_succeeded), list(context.uncounted_failed)
     status, succeeded, failed, counted = _count_untracked(status, succeeded, failed, tracked)
     changed = changed or counted
@@ -340,7 +341,7 @@ def track_job_status(
     status = {**status, "uncountedTerminatedPods": _uids(succeeded, failed)}
     if is_indexed(job):
         status = _with_indexes(status, context, new_indexes)
-        old_status = job.get("status") or {}
+        old_status = status_of(job)
         changed = changed or any(old_status.get(f) != status.get(f) for f in ("completedIndexes", "failedIndexes"))
     conditions = status.get("conditions") or []
     final_condition = finished_condition
@@ -357,7 +358,7 @@ def track_job_status(
         )
     if conditions:
         status = {**status, "conditions": conditions}
-    untracked_uids = {pod["metadata"]["uid"] for pod in finished_pods}
+    untracked_uids = {uid_of(pod) for pod in finished_pods}
     final_status, succeeded, failed, counted_more = _count_untracked(
         status, succeeded, failed, tracked - untracked_uids
     )
@@ -404,7 +405,7 @@ def _count_finished(
         if not _can_remove_finalizer(context, pod, is_failed, finished_condition):
             continue
         finished_pods.append(pod)
-        uid, index = pod["metadata"]["uid"], index_of(pod)
+        uid, index = uid_of(pod), index_of(pod)
         if phase(pod) == "Succeeded" and uid not in recorded_failed:
             if indexed:
                 if (
@@ -488,7 +489,7 @@ def _after_sync(memory: Memory, generation: int) -> Memory:
 
 
 def _sync_job(job: Obj, owned: Sequence[Obj], memory: Memory, now: Instant) -> Plan:
-    old_status = job.get("status") or {}
+    old_status = status_of(job)
     context = SyncContext(job, owned, memory.record)
     status = {**old_status}
     if not old_status.get("startTime") and not is_suspended(job):
@@ -521,7 +522,7 @@ def _sync_job(job: Obj, owned: Sequence[Obj], memory: Memory, now: Instant) -> P
 
 def _delete_active_pods(context: SyncContext) -> PodChanges:
     """Delete the active pods of a finished Job. They still count as succeeded or failed."""
-    deletions: list[Action] = [delete_pod(context.job, pod["metadata"]["name"]) for pod in context.active]
+    deletions: list[Action] = [delete_pod(context.job, name_of(pod)) for pod in context.active]
     return PodChanges((), deletions, len(deletions), sum(is_ready(pod) for pod in context.active))
 
 
@@ -548,7 +549,7 @@ def _update_suspended(job: Obj, status: Obj, now: Instant) -> tuple[Obj, list[Ac
 
 def _with_pod_counts(job: Obj, status: Obj, context: SyncContext, changes: PodChanges) -> tuple[Obj, bool]:
     """Return the status with the counts of active, ready and terminating pods, and whether it differs from the stored one."""
-    old_status = job.get("status") or {}
+    old_status = status_of(job)
     out = {k: v for k, v in status.items() if k != "active"}
     active = len(context.active) + len(changes.creations) - changes.deleted
     if active:

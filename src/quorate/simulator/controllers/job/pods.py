@@ -4,14 +4,22 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from quorate.kube import Obj, conditions
+from quorate.kube import Obj, objects
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.kube.owners import controller_references
+from quorate.kube.objects import (
+    annotations_of,
+    conditions_of,
+    controller_references,
+    finalizers_of,
+    metadata_of,
+    name_of,
+    status_of,
+)
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.controllers.pod_control import create_pod, delete_pod
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Patch, Ref
+from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Action, Create, Patch, Ref
 
 # Names, labels and annotations of a Job's pods, and properties of a Job's spec.
 
@@ -40,19 +48,19 @@ def pod_prefix(job: str, index: int | None) -> str:
 
 def is_tracked(pod: Obj) -> bool:
     """Whether the pod has the tracking finalizer, so it has not been counted yet."""
-    return TRACKING in (pod["metadata"].get("finalizers") or ())
+    return TRACKING in finalizers_of(pod)
 
 
 def index_of(pod: Obj) -> int | None:
     """Return the completion index of an Indexed Job's pod; None if missing or invalid."""
-    text = (pod["metadata"].get("annotations") or {}).get(INDEX, "")
+    text = annotations_of(pod).get(INDEX, "")
     digits = text.removeprefix("+")
     return int(digits) if digits.isascii() and digits.isdigit() else None
 
 
 def failure_count(pod: Obj, annotation: str) -> int:
     """Return the failure count in a pod's annotation; 0 if missing or invalid."""
-    text = (pod["metadata"].get("annotations") or {}).get(annotation, "")
+    text = annotations_of(pod).get(annotation, "")
     return int(text) if text.isascii() and text.isdigit() and int(text) < _INT32 else 0
 
 
@@ -76,7 +84,7 @@ def is_managed_externally(job: Obj) -> bool:
 
 def finished(job: Obj) -> Obj | None:
     """Return the Complete or Failed condition if its status is True."""
-    for entry in (job.get("status") or {}).get("conditions") or ():
+    for entry in conditions_of(job):
         if entry["type"] in ("Complete", "Failed") and entry["status"] == "True":
             return entry
     return None
@@ -137,7 +145,7 @@ def match_pod_failure_policy(job: Obj, pod: Obj) -> PolicyMatch:
 
 def _matching_container(pod: Obj, requirement: Obj) -> Obj | None:
     """Return the first failed container whose exit code matches."""
-    status = pod.get("status") or {}
+    status = status_of(pod)
     values, name = requirement.get("values") or (), requirement.get("containerName")
     for field in ("containerStatuses", "initContainerStatuses"):
         for container in status.get(field) or ():
@@ -153,7 +161,7 @@ def _matching_container(pod: Obj, requirement: Obj) -> Obj | None:
 
 def _matching_condition(pod: Obj, patterns: Iterable[Obj]) -> Obj | None:
     matching = {(p.get("type"), p.get("status")) for p in patterns}
-    for entry in (pod.get("status") or {}).get("conditions") or ():
+    for entry in conditions_of(pod):
         if (entry["type"], entry["status"]) in matching:
             return entry
     return None
@@ -197,7 +205,7 @@ _PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
 def create(job: Obj, index: int | None, replaced: Obj | None) -> Create:
     """Create a pod from the template. `index`: for Indexed Jobs. `replaced`: the failed pod before it; None for none."""
     meta, template = job["metadata"], job["spec"]["template"]
-    template_meta = template.get("metadata") or {}
+    template_meta = metadata_of(template)
     metadata: Obj = {"generateName": pod_prefix(meta["name"], index), "namespace": meta["namespace"]}
     labels, annotations = dict(template_meta.get("labels") or {}), dict(template_meta.get("annotations") or {})
     spec = template["spec"]
@@ -250,7 +258,7 @@ def delete_uncounted(job: Obj, pods: Sequence[Obj]) -> list[Action]:
     for pod in pods:
         if is_tracked(pod):
             actions.append(remove_tracking_finalizer(pod))
-        actions.append(delete_pod(job, pod["metadata"]["name"]))
+        actions.append(delete_pod(job, name_of(pod)))
     return actions
 
 
@@ -262,7 +270,7 @@ def sort_for_deletion(pods: Sequence[Obj]) -> list[Obj]:
 def _deletion_rank(pod: Obj) -> tuple[bool, int, bool, tuple[int, ...], int]:
     ready = condition(pod, "Ready") if is_ready(pod) else None
     ready_since = (ready or {}).get("lastTransitionTime") or ""
-    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    statuses = status_of(pod).get("containerStatuses") or ()
     restarts = max((c.get("restartCount", 0) for c in statuses), default=0)
     # RFC 3339 texts sort like their times; this reverses the order.
     newest_first = tuple(-ord(letter) for letter in ready_since)
@@ -316,7 +324,7 @@ def index_failures(pod: Obj) -> int:
 
 def finish_time(pod: Obj) -> Instant:
     """Return when the last container finished; if unknown, when the pod became unready, was deleted or was created."""
-    status, meta = pod.get("status") or {}, pod["metadata"]
+    status, meta = status_of(pod), pod["metadata"]
     finished = _finish_times(status.get("containerStatuses") or ())
     if finished:
         sidecar_names = {
@@ -465,7 +473,7 @@ FAILED, COMPLETE, SUSPENDED = "Failed", "Complete", "Suspended"
 
 def new_condition(type: str, status: str, reason: str, message: str, now: Instant) -> Obj:
     texts = {field: text for field, text in (("reason", reason), ("message", message)) if text}
-    return conditions.new_condition(type, status, now, lastProbeTime=time_text(now), **texts)
+    return objects.new_condition(type, status, now, lastProbeTime=time_text(now), **texts)
 
 
 def find_true_condition(conditions: Sequence[Obj], type: str) -> Obj | None:

@@ -1,17 +1,18 @@
-"""The snapshot of one Job. Its pods are read only if the sync needs them."""
+"""The snapshot of a Job, and what is left to do after its end: orphaned pods, ttlSecondsAfterFinished."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj, selectors
-from quorate.kube.clock import Instant
+from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector
+from quorate.kube.times import parse_time
 from quorate.simulator.controllers.adoption import Selectors, concerned_keys, orphan_pods, owner_of, selecting_keys
 from quorate.simulator.controllers.job.pods import (
     JOBS,
@@ -20,9 +21,20 @@ from quorate.simulator.controllers.job.pods import (
     finished,
     is_managed_externally,
     is_tracked,
+    remove_tracking_finalizer,
 )
-from quorate.simulator.runtime.controller import Watch, own_key
-from quorate.simulator.runtime.plan import Key
+from quorate.simulator.runtime.controller import (
+    IGNORE_MISSING_OR_CHANGED,
+    Controller,
+    Delete,
+    Key,
+    Plan,
+    Ref,
+    Watch,
+    own_key,
+)
+
+# The snapshot of one Job. Its pods are read only if the sync needs them.
 
 
 class Memory(NamedTuple):
@@ -57,7 +69,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
     job = reader.get(JOBS, *key)
     if job is None or finished(job) is not None or is_managed_externally(job):
         return None
-    kept = memory if memory is not None and memory.uid == job["metadata"]["uid"] else Memory(job["metadata"]["uid"])
+    kept = memory if memory is not None and memory.uid == uid_of(job) else Memory(uid_of(job))
     return Snapshot(job, partial(_pods, reader, job), kept)
 
 
@@ -103,9 +115,84 @@ def uncounted_pods(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     job = new or old
     if job is None or (new is not None and finished(new) is None):
         return ()
-    pods = reader.indexed(PODS, "owner", job["metadata"]["uid"])
+    pods = reader.indexed(PODS, "owner", uid_of(job))
     return [key_of(p) for p in pods if is_tracked(p)]
 
 
 WATCHES = (Watch(JOBS, own_key), Watch(PODS, of_pod))
 ORPHAN_WATCHES = (Watch(PODS, orphan_pod), Watch(JOBS, uncounted_pods))
+
+
+# Remove the tracking finalizer from pods that no Job will count (Kubernetes: syncOrphanPod). The key is the pod.
+
+
+@dataclass(frozen=True, slots=True)
+class OrphanSnapshot:
+    pod: Obj
+
+
+def take_orphan_snapshot(reader: Reader, key: Key, memory: Any) -> OrphanSnapshot | None:
+    pod = reader.get(PODS, *key)
+    if pod is None or not is_tracked(pod):
+        return None
+    ref = controller_of(pod)
+    if ref is not None:
+        if (ref["kind"], ref.get("apiVersion")) != ("Job", "batch/v1"):
+            return None
+        job = owner_of(reader, pod, JOBS, "Job")
+        if job is not None and (is_managed_externally(job) or finished(job) is None):
+            return None
+    return OrphanSnapshot(pod)
+
+
+def decide_orphan(snapshot: OrphanSnapshot, now: Instant) -> Plan:
+    return Plan((remove_tracking_finalizer(snapshot.pod),))
+
+
+ORPHAN_CONTROLLER = Controller(
+    name="job-controller-orphans",
+    watches=ORPHAN_WATCHES,
+    take_snapshot=take_orphan_snapshot,
+    decide=decide_orphan,
+    user="system:serviceaccount:kube-system:job-controller",
+)
+
+
+# Delete finished Jobs after ttlSecondsAfterFinished (Kubernetes: pkg/controller/ttlafterfinished).
+
+
+@dataclass(frozen=True, slots=True)
+class TtlSnapshot:
+    """A finished Job. `due`: when to delete it."""
+
+    job: Obj
+    due: Instant
+
+
+def take_ttl_snapshot(reader: Reader, key: Key, memory: Any) -> TtlSnapshot | None:
+    job = reader.get(JOBS, *key)
+    if job is None or is_terminating(job):
+        return None
+    seconds, condition = job["spec"].get("ttlSecondsAfterFinished"), finished(job)
+    if seconds is None or condition is None or not condition.get("lastTransitionTime"):
+        return None
+    return TtlSnapshot(job, parse_time(condition["lastTransitionTime"]) + int(seconds) * SECOND)
+
+
+def decide_ttl(snapshot: TtlSnapshot, now: Instant) -> Plan:
+    """Delete the Job with foreground propagation: its pods are deleted first."""
+    if now < snapshot.due:
+        return Plan(requeue_at=snapshot.due)
+    ref, uid = Ref.of(JOBS, snapshot.job), uid_of(snapshot.job)
+    return Plan((Delete(ref, uid, propagation="Foreground", events=IGNORE_MISSING_OR_CHANGED),))
+
+
+TTL_CONTROLLERS = (
+    Controller(
+        name="ttl-after-finished-controller",
+        watches=(Watch(JOBS, own_key),),
+        take_snapshot=take_ttl_snapshot,
+        decide=decide_ttl,
+        user="system:serviceaccount:kube-system:ttl-after-finished-controller",
+    ),
+)

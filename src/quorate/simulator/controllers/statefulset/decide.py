@@ -13,17 +13,18 @@ from typing import NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of, name_of, uid_of
 from quorate.kube.pod import is_available, is_terminating, next_available
 from quorate.kube.quantity import scaled_value
 from quorate.kube.stateful_sets import PODS, REVISIONS, STATEFULSETS, pod_name
 from quorate.simulator.controllers import pod_control as slowstart
 from quorate.simulator.controllers.adoption import adopt, claim_objects
 from quorate.simulator.controllers.history import template_of
-from quorate.simulator.controllers.statefulset import claims, revisions
+from quorate.simulator.controllers.statefulset import pods as claims
 from quorate.simulator.controllers.statefulset import pods as events
-from quorate.simulator.controllers.statefulset.claims import ClaimOwners
+from quorate.simulator.controllers.statefulset import snapshot as revisions
 from quorate.simulator.controllers.statefulset.pods import (
+    ClaimOwners,
     Replica,
     desired_ordinals,
     identity_matches,
@@ -31,9 +32,8 @@ from quorate.simulator.controllers.statefulset.pods import (
     storage_matches,
     updated_pod,
 )
-from quorate.simulator.controllers.statefulset.revisions import History
-from quorate.simulator.controllers.statefulset.snapshot import Snapshot, belongs_to
-from quorate.simulator.runtime.plan import NOTHING, Action, Batch, Create, Delete, Plan, Ref, Update
+from quorate.simulator.controllers.statefulset.snapshot import History, Snapshot, belongs_to
+from quorate.simulator.runtime.controller import NOTHING, Action, Batch, Create, Delete, Plan, Ref, Update
 
 # The pods that a rolling update deletes, once all replicas exist and none is condemned.
 
@@ -143,7 +143,7 @@ class SyncContext(NamedTuple):
     ordered: bool
 
     def claim_owners(self, replica: Replica) -> ClaimOwners:
-        uid = replica.pod["metadata"]["uid"] if replica.pod is not None else ""
+        uid = uid_of(replica.pod) if replica.pod is not None else ""
         return ClaimOwners(self.stateful_set, replica.name, uid, replica.ordinal, replica.ordinal in self.ordinals)
 
 
@@ -457,13 +457,11 @@ def _missing_replica(context: SyncContext, ordinal: int, history: History) -> Re
     revision = (
         history.current if keeps_current(context.stateful_set, ordinal - context.ordinals.start) else history.update
     )
-    return Replica(
-        None, pod_name(context.stateful_set["metadata"]["name"], ordinal), ordinal, revision["metadata"]["name"]
-    )
+    return Replica(None, pod_name(name_of(context.stateful_set), ordinal), ordinal, name_of(revision))
 
 
 def _build_pod(stateful_set: Obj, history: History, replica: Replica) -> Obj:
-    revision = history.current if replica.revision == history.current["metadata"]["name"] else history.update
+    revision = history.current if replica.revision == name_of(history.current) else history.update
     template = template_of(revision, stateful_set["spec"]["template"])
     return new_pod(stateful_set, template, replica.ordinal, replica.revision)
 
@@ -482,12 +480,12 @@ def _process(
             batches += changes
             if last is not None:
                 return batches, last.failed, []
-    return batches, False, pods_to_delete(context.stateful_set, desired, history.update["metadata"]["name"])
+    return batches, False, pods_to_delete(context.stateful_set, desired, name_of(history.update))
 
 
 def _new_status(stateful_set: Obj, history: History, replicas: Sequence[Replica], deleted: int) -> Obj:
     """`deleted`: pods deleted in this sync, which no longer count as current."""
-    current, update = history.current["metadata"]["name"], history.update["metadata"]["name"]
+    current, update = name_of(history.current), name_of(history.update)
     counts = count(replicas, current, update)
     if deleted:
         counts = Counts(counts.replicas, counts.ready, counts.available, counts.current - deleted, counts.updated)

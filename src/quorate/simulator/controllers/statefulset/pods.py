@@ -1,13 +1,18 @@
-"""Pods of a StatefulSet: creation, state and identity (Kubernetes: stateful_set_utils.go)."""
+"""Pods of a StatefulSet and their claims: creation, state, identity, owners (Kubernetes: stateful_set_utils.go)."""
 
+from collections.abc import Mapping
+from functools import lru_cache
 from typing import Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import is_terminating, labels_of, name_of, owners_of, status_of, uid_of
 from quorate.kube.pod import is_available, is_ready
-from quorate.kube.stateful_sets import claim_name, parse_pod_name, pod_name
+from quorate.kube.stateful_sets import CLAIMS, claim_name, parse_pod_name, pod_name
 from quorate.simulator.controllers.pod_control import pod_metadata
-from quorate.simulator.runtime.plan import ActionEvents, RecordEvent
+from quorate.simulator.runtime.controller import Action, ActionEvents, Create, RecordEvent, Update
+
+# Pods of a StatefulSet: creation, state and identity (Kubernetes: stateful_set_utils.go).
 
 POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
 POD_INDEX_LABEL = "apps.kubernetes.io/pod-index"
@@ -45,7 +50,7 @@ class Replica(NamedTuple):
 
 
 def replica_from_pod(pod: Obj, min_ready: int, now: Instant) -> Replica:
-    meta, status = pod["metadata"], pod.get("status") or {}
+    meta, status = pod["metadata"], status_of(pod)
     name, phase = meta["name"], status.get("phase") or ""
     revision = (meta.get("labels") or {}).get(REVISION_LABEL, "")
     ready = is_ready(pod)
@@ -82,8 +87,8 @@ def new_pod(stateful_set: Obj, template: Obj, ordinal: int, revision: str) -> Ob
 def identity_matches(stateful_set: Obj, replica: Replica) -> bool:
     """Whether name and pod-name label are correct. As in Kubernetes, the pod-index label is not checked."""
     assert replica.pod is not None
-    labels = replica.pod["metadata"].get("labels") or {}
-    return labels.get(POD_NAME_LABEL) == replica.name == pod_name(stateful_set["metadata"]["name"], replica.ordinal)
+    labels = labels_of(replica.pod)
+    return labels.get(POD_NAME_LABEL) == replica.name == pod_name(name_of(stateful_set), replica.ordinal)
 
 
 def storage_matches(stateful_set: Obj, replica: Replica) -> bool:
@@ -95,7 +100,7 @@ def storage_matches(stateful_set: Obj, replica: Replica) -> bool:
     for template in templates:
         name = template["metadata"].get("name", "")
         source = volumes.get(name, {}).get("persistentVolumeClaim") or {}
-        if source.get("claimName") != claim_name(name, stateful_set["metadata"]["name"], replica.ordinal):
+        if source.get("claimName") != claim_name(name, name_of(stateful_set), replica.ordinal):
             return False
     return True
 
@@ -104,7 +109,7 @@ def updated_pod(stateful_set: Obj, replica: Replica) -> Obj:
     """Return the pod with correct identity labels and claims."""
     assert replica.pod is not None
     meta, spec = replica.pod["metadata"], replica.pod["spec"]
-    name = pod_name(stateful_set["metadata"]["name"], replica.ordinal)
+    name = pod_name(name_of(stateful_set), replica.ordinal)
     labels = {**(meta.get("labels") or {}), **_identity(name, replica.ordinal)}
     if not storage_matches(stateful_set, replica):
         spec = {**spec, "volumes": _volumes(stateful_set, spec, replica.ordinal)}
@@ -120,7 +125,7 @@ def _volumes(stateful_set: Obj, spec: Obj, ordinal: int) -> list[Obj]:
     claimed: dict[str, Obj] = {}
     for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
         name = template["metadata"].get("name", "")
-        claim = claim_name(name, stateful_set["metadata"]["name"], ordinal)
+        claim = claim_name(name, name_of(stateful_set), ordinal)
         claimed[name] = {"name": name, "persistentVolumeClaim": {"claimName": claim}}
     return [*claimed.values(), *[volume for volume in spec.get("volumes") or () if volume["name"] not in claimed]]
 
@@ -133,13 +138,13 @@ _ALREADY_EXISTS = frozenset({"AlreadyExists"})
 
 
 def success_event(stateful_set: Obj, verb: Verb, pod: str) -> RecordEvent:
-    message = f"{verb} Pod {pod} in StatefulSet {stateful_set['metadata']['name']} successful"
+    message = f"{verb} Pod {pod} in StatefulSet {name_of(stateful_set)} successful"
     return RecordEvent(stateful_set, "Normal", f"Successful{verb}", message)
 
 
 def failure_event(stateful_set: Obj, verb: Verb, pod: str, error: str = "{error}") -> RecordEvent:
     """`error`: by default a placeholder for the error of the request."""
-    message = f"{verb} Pod {pod} in StatefulSet {stateful_set['metadata']['name']} failed error: {error}"
+    message = f"{verb} Pod {pod} in StatefulSet {name_of(stateful_set)} failed error: {error}"
     return RecordEvent(stateful_set, "Warning", f"Failed{verb}", message)
 
 
@@ -152,7 +157,7 @@ def claim_events(stateful_set: Obj, claim: str, pod: str, verb: Verb | None) -> 
 
     If it fails while the pod is created or updated (`verb`), there is a second event for the pod.
     """
-    name = stateful_set["metadata"]["name"]
+    name = name_of(stateful_set)
     success = RecordEvent(
         stateful_set, "Normal", "SuccessfulCreate", f"Create Claim {claim} Pod {pod} in StatefulSet {name} success"
     )
@@ -170,3 +175,205 @@ def conflicting_controller_event(stateful_set: Obj, claim: str) -> RecordEvent:
         "the retention policy is ignored for this claim"
     )
     return RecordEvent(stateful_set, "Warning", "ConflictingController", message)
+
+
+# Create a pod's claims, and set their owners by the retention policy (Kubernetes: stateful_pod_control.go).
+#
+# The controller never deletes claims: after scaling down or deleting the set, the garbage collector does, by their owners.
+
+
+class Policy(NamedTuple):
+    """persistentVolumeClaimRetentionPolicy: True for Delete, False for Retain."""
+
+    when_scaled: bool
+    when_deleted: bool
+
+
+_RETAIN = Policy(when_scaled=False, when_deleted=False)
+
+
+class ClaimOwners(NamedTuple):
+    """The possible owners of a pod's claims: its set and the pod itself.
+
+    `pod_uid`: "" before the pod exists. `desired`: False for a pod that is scaled down.
+    """
+
+    stateful_set: Obj
+    pod: str
+    pod_uid: str
+    ordinal: int
+    desired: bool
+
+
+def policy_of(stateful_set: Obj) -> Policy:
+    policy = stateful_set["spec"].get("persistentVolumeClaimRetentionPolicy") or {}
+    when_scaled, when_deleted = policy.get("whenScaled") == "Delete", policy.get("whenDeleted") == "Delete"
+    return Policy(when_scaled, when_deleted) if when_scaled or when_deleted else _RETAIN
+
+
+def claim_templates(stateful_set: Obj, ordinal: int) -> dict[str, Obj]:
+    """Return the claim templates by the names of this ordinal's claims. Of two templates with one name the last counts."""
+    templates = {}
+    for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
+        templates[claim_name(template["metadata"].get("name", ""), name_of(stateful_set), ordinal)] = template
+    return templates
+
+
+def create_missing_claims(
+    stateful_set: Obj, pod: str, ordinal: int, existing: Mapping[str, Obj], verb: Verb | None
+) -> tuple[list[Action], str]:
+    """Return actions that create missing claims, and an error if an existing claim is being deleted; "" for none.
+
+    `verb`: the operation on the pod, for the events; None for none.
+    """
+    actions: list[Action] = []
+    errors = []
+    for name, template in claim_templates(stateful_set, ordinal).items():
+        claim = existing.get(name)
+        if claim is None:
+            actions.append(
+                Create(CLAIMS, _new_claim(stateful_set, template, name), claim_events(stateful_set, name, pod, verb))
+            )
+        elif is_terminating(claim):
+            errors.append(f"pvc {name} is being deleted")
+    return actions, errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]" if errors else ""
+
+
+def _new_claim(stateful_set: Obj, template: Obj, name: str) -> Obj:
+    """Return a claim with its template's metadata and the matchLabels of the set."""
+    template_meta, meta = template["metadata"], stateful_set["metadata"]
+    labels = {
+        **(template_meta.get("labels") or {}),
+        **((stateful_set["spec"].get("selector") or {}).get("matchLabels") or {}),
+    }
+    metadata = {**template_meta, "name": name, "namespace": meta["namespace"]}
+    if labels:
+        metadata["labels"] = _shared_labels(tuple(labels.items()))
+    return {**template, "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata}
+
+
+@lru_cache(maxsize=4096)
+def _shared_labels(labels: tuple[tuple[str, str], ...]) -> dict[str, str]:
+    """Return one map for all claims with these labels."""
+    return dict(labels)
+
+
+def has_stale_claim(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
+    """Whether a claim is owned by an earlier pod of the same name. The new pod waits for its deletion (PodClaimIsStale)."""
+    if not policy_of(owners.stateful_set).when_scaled:
+        return False
+    claims = (existing.get(name) for name in claim_templates(owners.stateful_set, owners.ordinal))
+    return any(claim is not None and _stale_pod(claim, owners) for claim in claims)
+
+
+def claim_owners_match(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
+    """Whether the existing claims have the owners that the retention policy requires."""
+    for name in claim_templates(owners.stateful_set, owners.ordinal):
+        claim = existing.get(name)
+        if claim is not None and not _owners_match(claim, owners):
+            return False
+    return True
+
+
+def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> list[Action]:
+    """Return the actions that give the existing claims the owners that the retention policy requires."""
+    actions: list[Action] = []
+    for name in claim_templates(owners.stateful_set, owners.ordinal):
+        claim = existing.get(name)
+        if claim is None:
+            continue
+        if _refs(claim) and _foreign_controller(claim, owners):
+            actions.append(conflicting_controller_event(owners.stateful_set, name))
+        if not _owners_match(claim, owners):
+            meta = {k: v for k, v in claim["metadata"].items() if k != "ownerReferences"}
+            references = _desired_references(claim, owners)
+            if references:
+                meta["ownerReferences"] = references
+            actions.append(Update(CLAIMS, {**claim, "metadata": meta}))
+    return actions
+
+
+def _refs(claim: Obj) -> list[Obj]:
+    return owners_of(claim)
+
+
+def _is_set(ref: Obj, owners: ClaimOwners) -> bool:
+    name = name_of(owners.stateful_set)
+    return ref["apiVersion"] == "apps/v1" and ref["kind"] == "StatefulSet" and ref["name"] == name
+
+
+def _is_pod(ref: Obj, owners: ClaimOwners) -> bool:
+    return ref["apiVersion"] == "v1" and ref["kind"] == "Pod" and ref["name"] == owners.pod
+
+
+def _stale_pod(claim: Obj, owners: ClaimOwners) -> bool:
+    ref = next((r for r in _refs(claim) if _is_pod(r, owners)), None)
+    return ref is not None and ref["uid"] != owners.pod_uid
+
+
+def _stale_set(claim: Obj, owners: ClaimOwners) -> bool:
+    ref = next((r for r in _refs(claim) if _is_set(r, owners)), None)
+    return ref is not None and ref["uid"] != uid_of(owners.stateful_set)
+
+
+def _foreign_controller(claim: Obj, owners: ClaimOwners) -> bool:
+    """Whether the claim has another controller, although the policy requires the set or the pod to own it."""
+    if policy_of(owners.stateful_set) == _RETAIN:
+        return False
+    for ref in _refs(claim):
+        if _is_set(ref, owners):
+            if ref["uid"] != uid_of(owners.stateful_set):
+                return True
+        elif _is_pod(ref, owners):
+            if ref["uid"] != owners.pod_uid:
+                return True
+        elif ref.get("controller"):
+            return True
+    return False
+
+
+def _owners_match(claim: Obj, owners: ClaimOwners) -> bool:
+    """Whether a claim needs no update. One owned by an earlier set or pod is left to the garbage collector."""
+    references = _refs(claim)
+    by_set, by_pod = _desired_owners(policy_of(owners.stateful_set), owners)
+    if not references:
+        return not (by_set or by_pod)
+    if _stale_set(claim, owners) or _stale_pod(claim, owners):
+        return True
+    own = [ref for ref in references if ref["uid"] in (uid_of(owners.stateful_set), owners.pod_uid)]
+    if _foreign_controller(claim, owners):
+        return not own
+    if any(not ref.get("controller") for ref in own):
+        return False
+    uids = {ref["uid"] for ref in references}
+    return (uid_of(owners.stateful_set) in uids) is by_set and (owners.pod_uid in uids) is by_pod
+
+
+def _desired_owners(policy: Policy, owners: ClaimOwners) -> tuple[bool, bool]:
+    """Return whether the (set, pod) should own the claim. The pod does when it is scaled down, so both are deleted."""
+    by_pod = policy.when_scaled and not owners.desired
+    return policy.when_deleted and not by_pod, by_pod
+
+
+def _desired_references(claim: Obj, owners: ClaimOwners) -> list[Obj]:
+    kept = [ref for ref in _refs(claim) if not _is_set(ref, owners) and not _is_pod(ref, owners)]
+    if _foreign_controller(claim, owners):
+        return kept
+    by_set, by_pod = _desired_owners(policy_of(owners.stateful_set), owners)
+    meta = owners.stateful_set["metadata"]
+    if by_pod and all(ref["uid"] != owners.pod_uid for ref in kept):
+        kept.append(_controller_reference("v1", "Pod", owners.pod, owners.pod_uid))
+    if by_set and all(ref["uid"] != meta["uid"] for ref in kept):
+        kept.append(_controller_reference("apps/v1", "StatefulSet", meta["name"], meta["uid"]))
+    return kept
+
+
+def _controller_reference(version: str, kind: str, name: str, uid: str) -> Obj:
+    return {
+        "apiVersion": version,
+        "kind": kind,
+        "name": name,
+        "uid": uid,
+        "controller": True,
+        "blockOwnerDeletion": True,
+    }

@@ -19,11 +19,21 @@ from quorate.kube.claims import (
     volume_of,
 )
 from quorate.kube.clock import Instant
+from quorate.kube.objects import finalizers_of, is_terminating, name_of, uid_of
 from quorate.kube.ports import Reader, Subresource
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.csi.driver import FAULT, RETRY_BACKOFF, duration
-from quorate.simulator.runtime.controller import Controller, Index, Watch
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, NOTHING, Key, Patch, Plan, Ref
+from quorate.simulator.runtime.controller import (
+    IGNORE_NOT_FOUND,
+    NOTHING,
+    Controller,
+    Index,
+    Key,
+    Patch,
+    Plan,
+    Ref,
+    Watch,
+)
 
 ATTACH_AFTER, DETACH_AFTER = "sim.quorate.dev/attach-after", "sim.quorate.dev/detach-after"
 NODE_ID = "csi.alpha.kubernetes.io/node-id"
@@ -52,13 +62,13 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     attachment = reader.get(VOLUME_ATTACHMENTS, "", key[1])
     if attachment is None:
         return None
-    detach = bool(attachment["metadata"].get("deletionTimestamp"))
+    detach = is_terminating(attachment)
     if not detach and is_attached(attachment):
         return None
     volume = reader.get("persistentvolumes", "", volume_of(attachment))
     ref = (volume or {}).get("spec", {}).get("claimRef") or {}
     claim = reader.get("persistentvolumeclaims", ref.get("namespace", ""), ref.get("name", "")) if ref else None
-    same = isinstance(memory, Operation) and (memory.uid, memory.detach) == (attachment["metadata"]["uid"], detach)
+    same = isinstance(memory, Operation) and (memory.uid, memory.detach) == (uid_of(attachment), detach)
     annotated_objects = tuple(obj for obj in (volume, claim) if obj is not None)
     return Snapshot(attachment, annotated_objects, memory if same else None)
 
@@ -97,7 +107,7 @@ def finalizer(attachment: Obj) -> str:
 
 def _add_finalizer(attachment: Obj) -> Patch:
     """The finalizer keeps the object until the volume is detached."""
-    finalizers = [*(attachment["metadata"].get("finalizers") or ()), finalizer(attachment)]
+    finalizers = [*finalizers_of(attachment), finalizer(attachment)]
     meta = {"finalizers": finalizers, "annotations": {NODE_ID: node_of(attachment)}}
     return _patch(attachment, {"metadata": meta})
 
@@ -111,17 +121,17 @@ def _patch(attachment: Obj, body: Obj, subresource: Subresource = "") -> Patch:
 
 
 def attachment_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (("", new["metadata"]["name"]),) if new is not None else ()
+    return (("", name_of(new)),) if new is not None else ()
 
 
 def annotations_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the attachments of the volume if the annotations of it or its claim changed."""
     if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
         return ()
-    name = new["metadata"]["name"] if new["kind"] == "PersistentVolume" else new["spec"].get("volumeName")
+    name = name_of(new) if new["kind"] == "PersistentVolume" else new["spec"].get("volumeName")
     if not name:
         return ()
-    return [("", a["metadata"]["name"]) for a in reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, name)]
+    return [("", name_of(a)) for a in reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, name)]
 
 
 CONTROLLER = Controller(

@@ -24,6 +24,7 @@ from quorate.kube.claims import (
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.names import ZONE
+from quorate.kube.objects import annotations_of, is_terminating, name_of, uid_of
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
 from quorate.kube.volume_snapshots import (
@@ -50,19 +51,21 @@ from quorate.simulator.nodes.csi.driver import (
     provisioner,
     stable_uid,
 )
-from quorate.simulator.runtime.controller import Controller, Index, Watch
-from quorate.simulator.runtime.plan import (
+from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
     IGNORE_NOT_FOUND,
     NOTHING,
     ActionEvents,
+    Controller,
     Create,
     Delete,
+    Index,
     Key,
     Patch,
     Plan,
     RecordEvent,
     Ref,
+    Watch,
 )
 
 # Checks a claim's data source: a VolumeSnapshot or another claim (external-provisioner: getVolumeContentSource).
@@ -100,7 +103,7 @@ def _snapshot_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -
     found = reader.get(SNAPSHOTS, claim["metadata"]["namespace"], name)
     if found is None:
         return f'error getting snapshot {name} from api server: {SNAPSHOTS} "{name}" not found'
-    if found["metadata"].get("deletionTimestamp") and SOURCE_FINALIZER not in finalizers(found):
+    if is_terminating(found) and SOURCE_FINALIZER not in finalizers(found):
         return f"snapshot {name} is being deleted"
     content = reader.get(CONTENTS, "", bound_content(found))
     if (
@@ -126,7 +129,7 @@ def _mode_error(claim: Obj, content: Obj) -> str:
     if mode is None or mode == volume_mode(claim):
         return ""
     allowed, meta = annotation(content, MODE_CHANGE), claim["metadata"]
-    named, note = content["metadata"]["name"], ""
+    named, note = name_of(content), ""
     if allowed is None:
         note = f"{MODE_CHANGE} annotation is not present on snapshotcontent {named}"
     elif allowed in _FALSE:
@@ -151,7 +154,7 @@ def _claim_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> s
     if phase != "Bound":
         shown = f"{{{phase} [] map[] [] map[] map[] <nil> <nil>}}"
         return f"the PVC DataSource {name} must have a status of Bound.  Got {shown}"
-    if found["metadata"].get("deletionTimestamp"):
+    if is_terminating(found):
         return f"the PVC DataSource {name} is currently being deleted"
     requested, available = value(requested_storage(claim)), value(requested_storage(found))
     if requested < available:
@@ -162,7 +165,7 @@ def _claim_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> s
     if (
         volume is None
         or (volume["spec"].get("csi") or {}).get("driver") != storage_class["provisioner"]
-        or ref.get("uid") != found["metadata"]["uid"]
+        or ref.get("uid") != uid_of(found)
         or status_of(volume).get("phase") != "Bound"
     ):
         return "claim in dataSource not bound or invalid"
@@ -197,12 +200,12 @@ class ClaimSnapshot:
 
 
 def volume_name(claim: Obj) -> str:
-    return f"pvc-{claim['metadata']['uid']}"
+    return f"pvc-{uid_of(claim)}"
 
 
 def driver_for(claim: Obj) -> str:
     """Return the provisioner that the binder has asked for a volume; "" for none."""
-    annotations = claim["metadata"].get("annotations") or {}
+    annotations = annotations_of(claim)
     return annotations.get(STORAGE_PROVISIONER) or annotations.get(BETA_STORAGE_PROVISIONER) or ""
 
 
@@ -236,7 +239,7 @@ def _to_delete(volume: Obj) -> bool:
         (volume.get("status") or {}).get("phase") == "Released"
         and volume["spec"].get("persistentVolumeReclaimPolicy") == "Delete"
         and annotation(volume, PROVISIONED_BY) in DRIVERS
-        and not volume["metadata"].get("deletionTimestamp")
+        and not is_terminating(volume)
     )
 
 
@@ -274,9 +277,7 @@ def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
         failed = ProvisionAttempt(attempt.uid, attempt.failures + 1, now + wait)
         return Plan((*first_actions, _failed(claim, error)), requeue_at=failed.due, memory=failed)
     volume = new_volume(claim, snapshot.storage_class, snapshot.node)
-    event = _event(
-        claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {volume['metadata']['name']}"
-    )
+    event = _event(claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {name_of(volume)}")
     create = Create("persistentvolumes", volume, ActionEvents(on_success=event, ignore=IGNORE_EXISTING.ignore))
     return Plan((*first_actions, create), memory=attempt)
 
@@ -368,7 +369,7 @@ def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
     if not zones:
         return None
     # The claims of one StatefulSet are spread over the zones by their ordinal.
-    ordinal = claim["metadata"]["name"].rpartition("-")[2]
+    ordinal = name_of(claim).rpartition("-")[2]
     return zones[int(ordinal) % len(zones) if ordinal.isdigit() else 0]
 
 
@@ -382,13 +383,13 @@ def class_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[
     """Return the unbound claims of a class whose annotations changed."""
     if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
         return ()
-    name = new["metadata"]["name"]
+    name = name_of(new)
     claims = reader.list("persistentvolumeclaims")
     return [k for c in claims if storage_class_name(c) == name for k in claim_changed(reader, None, c)]
 
 
 def volume_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (("", new["metadata"]["name"]),) if new is not None and _to_delete(new) else ()
+    return (("", name_of(new)),) if new is not None and _to_delete(new) else ()
 
 
 def detached(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -396,7 +397,7 @@ def detached(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     if new is not None or old is None:
         return ()
     volume = reader.get("persistentvolumes", "", volume_of(old))
-    return (("", volume["metadata"]["name"]),) if volume is not None and _to_delete(volume) else ()
+    return (("", name_of(volume)),) if volume is not None and _to_delete(volume) else ()
 
 
 CONTROLLER = Controller(

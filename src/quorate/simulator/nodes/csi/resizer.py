@@ -14,6 +14,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import annotation, capacity, requested_storage, storage_class_name, volume_mode
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import conditions_of, is_terminating, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
@@ -28,8 +29,7 @@ from quorate.simulator.nodes.csi.driver import (
     duration,
     resizer,
 )
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Key, Patch, Plan, RecordEvent, Ref
+from quorate.simulator.runtime.controller import Action, Controller, Key, Patch, Plan, RecordEvent, Ref, Watch
 
 CLASSES = "storageclasses.storage.k8s.io"
 PENDING = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
@@ -52,7 +52,7 @@ class Snapshot:
 
 def shown_capacity(claim: Obj) -> str | None:
     """Return the capacity in the claim's status; None before it is bound."""
-    shown = ((claim.get("status") or {}).get("capacity") or {}).get("storage")
+    shown = (status_of(claim).get("capacity") or {}).get("storage")
     return None if shown is None else str(shown)
 
 
@@ -66,14 +66,14 @@ def needs_resize(claim: Obj) -> bool:
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     claim = reader.get("persistentvolumeclaims", *key)
-    if claim is None or not needs_resize(claim) or claim["metadata"].get("deletionTimestamp"):
+    if claim is None or not needs_resize(claim) or is_terminating(claim):
         return None
     volume = reader.get("persistentvolumes", "", claim["spec"]["volumeName"])
     if volume is None or (volume["spec"].get("csi") or {}).get("driver") not in DRIVERS:
         return None
     using = reader.indexed("pods", "claim", f"{key[0]}/{key[1]}")
     pod = next((p for p in using if phase(p) == "Running" and p["spec"].get("nodeName")), None)
-    _, since, delay = memory if memory and memory[0] == claim["metadata"]["uid"] else ("", None, 0)
+    _, since, delay = memory if memory and memory[0] == uid_of(claim) else ("", None, 0)
     storage_class = reader.get(CLASSES, "", storage_class_name(claim))
     fails = any(o is not None and annotation(o, FAULT) == "ExpansionFailed" for o in (claim, storage_class))
     return Snapshot(claim, volume, pod, since, fails, delay)
@@ -82,7 +82,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     claim, volume = snapshot.claim, snapshot.volume
     since = now if snapshot.since is None else snapshot.since
-    known = (claim["metadata"]["uid"], since, 0)
+    known = (uid_of(claim), since, 0)
     if compare(capacity(volume), requested_storage(claim)) < 0:
         due = since + duration(claim, EXPAND_AFTER, EXPAND_DEFAULT)
         if now < due:
@@ -99,7 +99,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 
 def _pending(claim: Obj) -> bool:
-    conditions = (claim.get("status") or {}).get("conditions") or ()
+    conditions = conditions_of(claim)
     return any(c["type"] == "FileSystemResizePending" and c["status"] == "True" for c in conditions)
 
 
@@ -109,7 +109,7 @@ def _status(claim: Obj, status: Obj) -> Patch:
 
 def _conditions(claim: Obj, new: Obj | None) -> list[Obj] | None:
     """Return the claim's conditions with those of resizing replaced by `new`; None if none is left."""
-    old = (claim.get("status") or {}).get("conditions") or ()
+    old = conditions_of(claim)
     kept = [c for c in old if c["type"] not in ("Resizing", "FileSystemResizePending", "ControllerResizeError")]
     return ([*kept, new] if new else kept) or None
 
@@ -126,14 +126,14 @@ def _event(claim: Obj, volume: Obj, reason: str, message: str) -> RecordEvent:
 
 def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
     """The driver returns an error. Only the first one changes the claim's status."""
-    name, driver = volume["metadata"]["name"], volume["spec"]["csi"]["driver"]
+    name, driver = name_of(volume), volume["spec"]["csi"]["driver"]
     error = "rpc error: code = Internal desc = simulated by sim.quorate.dev/fault"
     message = f'resize volume "{name}" by resizer "{driver}" failed: {error}'
     events = (
         _event(claim, volume, "Resizing", f"External resizer is resizing volume {name}"),
         RecordEvent(claim, "Warning", "VolumeResizeFailed", message, component=resizer(driver)),
     )
-    if any(c["type"] == "ControllerResizeError" for c in (claim.get("status") or {}).get("conditions") or ()):
+    if any(c["type"] == "ControllerResizeError" for c in conditions_of(claim)):
         return events
     failed = _condition("ControllerResizeError", now, f"failed to expand pvc with {error}")
     status = {
@@ -146,7 +146,7 @@ def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
 
 def _expand_disk(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
     """The controller's part: expand the disk and update the volume object."""
-    wanted, name = requested_storage(claim), volume["metadata"]["name"]
+    wanted, name = requested_storage(claim), name_of(volume)
     first_actions = {
         "allocatedResources": {"storage": wanted},
         "allocatedResourceStatuses": {"storage": "ControllerResizeInProgress"},
@@ -186,7 +186,7 @@ def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Act
     }
     if pod is None or volume_mode(claim) == "Block":
         return (_status(claim, status), _event(claim, volume, "VolumeResizeSuccessful", "Resize volume succeeded"))
-    node, name = pod["spec"]["nodeName"], volume["metadata"]["name"]
+    node, name = pod["spec"]["nodeName"], name_of(volume)
     message = f'MountVolume.NodeExpandVolume succeeded for volume "{name}" {node}'
     return (
         _status(claim, status),

@@ -7,14 +7,13 @@ from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, node_of, volume
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
-from quorate.simulator.nodes.simulated import heartbeat, volumes_in_use
-from quorate.simulator.nodes.simulated.allocations import NodeAllocations
+from quorate.simulator.nodes.simulated import node as heartbeat
+from quorate.simulator.nodes.simulated import volumes as volumes_in_use
+from quorate.simulator.nodes.simulated.admission import NodeAllocations
 from quorate.simulator.nodes.simulated.annotations import has_reachability_changed
-from quorate.simulator.nodes.simulated.decide import decide
-from quorate.simulator.nodes.simulated.drivers import VolumeDrivers
-from quorate.simulator.nodes.simulated.snapshot import take_snapshot
-from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Key
+from quorate.simulator.nodes.simulated.kubelet import decide, take_snapshot
+from quorate.simulator.nodes.simulated.volumes import VolumeDrivers
+from quorate.simulator.runtime.controller import Controller, Key, Watch
 
 
 def _pod_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

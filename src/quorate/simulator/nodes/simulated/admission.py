@@ -1,19 +1,192 @@
-"""Pods that their node cannot run, for example because a client bypassed the scheduler (kubelet: lifecycle/predicate).
+"""The resources of a node: what its pods use, which pods it rejects, and resizes in place."""
 
-Such a pod fails with one of these reasons: OutOfpods, OutOfcpu, OutOfmemory and those of other resources, NodeAffinity, NodePorts,
-TaintToleration, UnexpectedAdmissionError.
-"""
+import json
+from collections import defaultdict
+from dataclasses import replace
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
+from quorate.kube.clock import SECOND, Duration
+from quorate.kube.names import full_name
+from quorate.kube.objects import (
+    conditions_of,
+    find_condition,
+    is_terminating,
+    labels_of,
+    name_of,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import host_ports, is_finished, pod_requests
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import milli, value
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import tolerated
-from quorate.simulator.nodes.simulated.allocations import NodeAllocations
+from quorate.kube.times import time_text
 from quorate.simulator.nodes.simulated.annotations import behaviour
-from quorate.simulator.nodes.simulated.mounts import needs_of
+from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Resize, SyncContext, handle_exit
+from quorate.simulator.nodes.simulated.node import ORDINAL
+from quorate.simulator.nodes.simulated.volumes import needs_of
+
+# What the pods of each node use: addresses, images, requested resources. Derived from the cache.
+
+FIRST_SUBNET = 244 * 256
+"""10.244.0.0/24, the default of most network plugins."""
+SPARE_SUBNETS = 4096
+"""Subnets from here on are for nodes without a number in their name, or whose first subnet is full."""
+SLOTS = 253
+"""Pod addresses of a /24: .1 is the node's bridge, .0 and .255 are not used."""
+NO_IMAGES: frozenset[str] = frozenset()
+
+
+class NodeAllocations:
+    """A view (see contract.controller.View).
+
+    A pod gets its address when it first appears on a node, in round-robin order as in the host-local plugin, so that an address
+    is not reused at once.
+    """
+
+    resources: tuple[str, ...] = ("nodes", "pods")
+
+    def __init__(self) -> None:
+        self._subnets: dict[str, list[int]] = {}
+        self._used_subnets: set[int] = set()
+        self._taken: dict[str, set[int]] = {}
+        self._next: dict[str, int] = {}
+        self._pods: dict[str, tuple[str, int, int, int]] = {}
+        self._asked: dict[str, list[int]] = {}
+        self._images: defaultdict[str, set[str]] = defaultdict(set)
+
+    def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if resource == "nodes":
+            if old is None and new is not None:
+                self._subnets_of(name_of(new))
+        elif new is None:
+            if old is not None:
+                self._remove_pod(uid_of(old))
+        elif new["spec"].get("nodeName"):
+            self._update_pod(old, new)
+
+    def address(self, node: str, uid: str) -> str:
+        """Return the pod's address; "" if the pod is not on the node or is finished."""
+        known = self._pods.get(uid)
+        if known is None or known[0] != node:
+            return ""
+        subnets, slot = self._subnets[node], known[1]
+        subnet = (FIRST_SUBNET + subnets[slot // SLOTS]) % 65536
+        return f"10.{subnet // 256}.{subnet % 256}.{slot % SLOTS + 2}"
+
+    def present_images(self, node: str, images: frozenset[str]) -> frozenset[str]:
+        """Return those of the images that the node has."""
+        on_node = self._images.get(node)
+        if on_node is None:
+            return NO_IMAGES
+        for image in images:
+            if full_name(image) not in on_node:
+                return frozenset(other for other in images if full_name(other) in on_node)
+        return images
+
+    def requested(self, node: str) -> tuple[int, int, int]:
+        """Return (millicores, bytes, pods): the sums over the unfinished pods of the node."""
+        cpu, memory, pods = self._asked.get(node, (0, 0, 0))
+        return cpu, memory, pods
+
+    def _update_pod(self, old: Obj | None, new: Obj) -> None:
+        meta, node = new["metadata"], new["spec"]["nodeName"]
+        uid = meta["uid"]
+        if is_finished(new):
+            self._remove_pod(uid)
+        elif uid not in self._pods:
+            self._add_pod(node, uid, new)
+        elif old and old["metadata"].get("generation") != meta.get("generation") and not meta.get("deletionTimestamp"):
+            self._resize_pod(uid, new)
+        for found in status_of(new).get("containerStatuses") or ():
+            if found.get("imageID"):
+                self._images[node].add(found["image"])
+
+    def _add_pod(self, node: str, uid: str, pod: Obj) -> None:
+        taken = self._taken.get(node)
+        if taken is None:
+            self._subnets_of(node)
+            taken = self._taken[node] = set()
+            self._asked[node] = [0, 0, 0]
+        address = status_of(pod).get("podIP")
+        slot = self._slot_of(node, address) if address else None
+        if slot is None or slot in taken:
+            slot = self._free_slot(node, taken)
+        taken.add(slot)
+        requested = pod_requests(pod["spec"])
+        cpu, memory = requested.get("cpu", 0), requested.get("memory", 0)
+        self._pods[uid] = (node, slot, cpu, memory)
+        sums = self._asked[node]
+        sums[0] += cpu
+        sums[1] += memory
+        sums[2] += 1
+
+    def _resize_pod(self, uid: str, pod: Obj) -> None:
+        node, slot, cpu, memory = self._pods[uid]
+        requested, sums = pod_requests(pod["spec"]), self._asked[node]
+        self._pods[uid] = (node, slot, requested.get("cpu", 0), requested.get("memory", 0))
+        sums[0] += requested.get("cpu", 0) - cpu
+        sums[1] += requested.get("memory", 0) - memory
+
+    def _remove_pod(self, uid: str) -> None:
+        known = self._pods.pop(uid, None)
+        if known is None:
+            return
+        node, slot, cpu, memory = known
+        self._taken[node].discard(slot)
+        sums = self._asked[node]
+        sums[0] -= cpu
+        sums[1] -= memory
+        sums[2] -= 1
+
+    def _free_slot(self, node: str, taken: set[int]) -> int:
+        subnets = self._subnets[node]
+        room = len(subnets) * SLOTS
+        if len(taken) >= room:
+            subnets.append(self._new_subnet(SPARE_SUBNETS))
+            self._next[node], room = room, room + SLOTS
+        slot = self._next.get(node, 0)
+        while slot % room in taken:
+            slot += 1
+        self._next[node] = (slot + 1) % room
+        return slot % room
+
+    def _slot_of(self, node: str, address: str) -> int | None:
+        """Return the slot of an address that a pod already has: it keeps the address after a restart."""
+        parts = address.split(".")
+        if len(parts) != 4 or parts[0] != "10" or not all(p.isdecimal() for p in parts):
+            return None
+        subnet = (int(parts[1]) * 256 + int(parts[2]) - FIRST_SUBNET) % 65536
+        subnets = self._subnets[node]
+        host = int(parts[3]) - 2
+        return subnets.index(subnet) * SLOTS + host if subnet in subnets and 0 <= host < SLOTS else None
+
+    def _subnets_of(self, node: str) -> list[int]:
+        """A node's subnet follows from the number in its name, so that it is the same after a restart."""
+        subnets = self._subnets.get(node)
+        if subnets is None:
+            number = ORDINAL.search(node)
+            wanted = int(number[1]) % SPARE_SUBNETS if number else SPARE_SUBNETS
+            if wanted in self._used_subnets:
+                wanted = SPARE_SUBNETS
+            subnets = self._subnets[node] = [self._new_subnet(wanted)]
+        return subnets
+
+    def _new_subnet(self, wanted: int) -> int:
+        while wanted in self._used_subnets:
+            wanted += 1
+        self._used_subnets.add(wanted)
+        return wanted
+
+
+# Pods that their node cannot run, for example because a client bypassed the scheduler (kubelet: lifecycle/predicate).
+#
+# Such a pod fails with one of these reasons: OutOfpods, OutOfcpu, OutOfmemory and those of other resources, NodeAffinity,
+# NodePorts,
+# TaintToleration, UnexpectedAdmissionError.
 
 DEVICE_ERROR = "UnexpectedAdmissionError"
 DEVICE_UNAVAILABLE = (
@@ -25,7 +198,7 @@ _ANY_ADDRESS = "0.0.0.0"
 
 def rejection_of(reader: Reader, pod: Obj, node: Obj) -> tuple[str, str] | None:
     """Return (reason, message) if the node cannot accept the pod."""
-    name = node["metadata"]["name"]
+    name = name_of(node)
     if behaviour(pod).fault == DEVICE_ERROR:
         return DEVICE_ERROR, DEVICE_UNAVAILABLE
     try:
@@ -48,7 +221,7 @@ def rejection_of(reader: Reader, pod: Obj, node: Obj) -> tuple[str, str] | None:
 
 def capacity_of(node: Obj) -> dict[str, int]:
     """Return what the node has for pods. Raises ValueError if it reports an invalid quantity."""
-    return _capacity((node.get("status") or {}).get("allocatable") or {})
+    return _capacity(status_of(node).get("allocatable") or {})
 
 
 @by_identity
@@ -62,8 +235,8 @@ def insufficient_resources(reader: Reader, pod: Obj, node: str, capacity: dict[s
     own_requests = _requests(pod["spec"])
     used = dict.fromkeys(own_requests, 0)
     for other in reader.indexed("pods", "node", node):
-        start_time = (other.get("status") or {}).get("startTime")
-        if other["metadata"]["uid"] == pod["metadata"]["uid"] or not start_time or is_finished(other):
+        start_time = status_of(other).get("startTime")
+        if uid_of(other) == uid_of(pod) or not start_time or is_finished(other):
             continue
         theirs = _requests(_allocated_spec(other))
         used = {name: amount + theirs.get(name, 0) for name, amount in used.items()}
@@ -99,8 +272,8 @@ def _port_conflict(reader: Reader, pod: Obj, node: str) -> tuple[str, str] | Non
     if not wanted:
         return None
     for other in reader.indexed("pods", "node", node):
-        accepted = (other.get("status") or {}).get("startTime") and not is_finished(other)
-        if accepted and other["metadata"]["uid"] != pod["metadata"]["uid"]:
+        accepted = status_of(other).get("startTime") and not is_finished(other)
+        if accepted and uid_of(other) != uid_of(pod):
             for address, protocol, port in host_ports(other["spec"]):
                 same = (a for a, *rest in wanted if rest == [protocol, port])
                 if any(address == a or _ANY_ADDRESS in (address, a) for a in same):
@@ -110,7 +283,7 @@ def _port_conflict(reader: Reader, pod: Obj, node: str) -> tuple[str, str] | Non
 
 
 def _untolerated_taint(pod: Obj, node: Obj) -> tuple[str, str] | None:
-    for taint in (node.get("spec") or {}).get("taints") or ():
+    for taint in spec_of(node).get("taints") or ():
         if taint["effect"] == "NoExecute" and not tolerated(taint, pod["spec"].get("tolerations") or ()):
             detail = "node(s) had taints that the pod didn't tolerate"
             return "TaintToleration", f"Predicate TaintToleration failed: {detail}"
@@ -122,9 +295,148 @@ def _affinity_mismatch(pod: Obj, node: Obj) -> tuple[str, str] | None:
     wanted, affinity = spec.get("nodeSelector"), (spec.get("affinity") or {}).get("nodeAffinity") or {}
     if not wanted and not affinity:
         return None
-    labels = node["metadata"].get("labels") or {}
+    labels = labels_of(node)
     required = affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
     fits = all(labels.get(k) == v for k, v in (wanted or {}).items()) and node_selector_matches(required, node)
     if fits:
         return None
     return "NodeAffinity", "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector"
+
+
+# Resizes of running pods in place (Kubernetes: pkg/kubelet/allocation, pkg/kubelet/events).
+#
+# The spec has the desired resources. The container statuses have the allocated ones until the node has room and the resize is
+# done.
+
+RETRY_INTERVAL: Duration = 10 * SECOND
+"""While a resize waits for room. A kubelet also tries as soon as another pod leaves."""
+ACTUATION: Duration = SECOND
+"""From the allocation until the runtime has changed the containers' limits."""
+PENDING, IN_PROGRESS = "PodResizePending", "PodResizeInProgress"
+
+
+def requested_resize(reader: Reader, pod: Obj, node: Obj) -> Resize | None:
+    """Return what prevents the resize that the spec asks for; None if it asks for none."""
+    if not is_resized(pod):
+        return None
+    capacity, requested = capacity_of(node), pod_requests(pod["spec"])
+    for resource in ("memory", "cpu"):
+        if requested.get(resource, 0) > capacity[resource]:
+            detail = f"{resource}, requested: {requested[resource]}, capacity: {capacity[resource]}"
+            return Resize("Infeasible", f"Node didn't have enough capacity: {detail}")
+    rejection = insufficient_resources(reader, pod, name_of(node), capacity)
+    return Resize("Deferred", rejection[1]) if rejection is not None else Resize()
+
+
+def is_resized(pod: Obj) -> bool:
+    """Whether a running container has other resources than its spec says."""
+    if (pod["metadata"].get("generation") or 1) < 2 or is_terminating(pod):
+        return False
+    statuses = {c["name"]: c for c in status_of(pod).get("containerStatuses") or ()}
+    return any(
+        "running" in (statuses.get(c["name"], {}).get("state") or {})
+        and (statuses[c["name"]].get("resources") or {}) != (c.get("resources") or {})
+        for c in pod["spec"]["containers"]
+    )
+
+
+def advance_resize(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
+    """Report a resize that has to wait, begin one for which there is room, or end it."""
+    resize = sync.snapshot.resize
+    if resize is None or lifecycle.phase:
+        return replace(lifecycle, resize="", resized_at=None) if lifecycle.resize else lifecycle
+    if resize.reason:
+        if not _is_reported(sync.pod, resize):
+            message = _message(sync.pod, f"Pod resize {resize.reason}", resize.message)
+            sync.record_event("Warning", f"Resize{resize.reason}", message)
+        if resize.reason == "Deferred":
+            sync.requeue(sync.now + RETRY_INTERVAL)
+        return replace(lifecycle, resize=resize.reason, resized_at=None)
+    if lifecycle.resized_at is None:
+        sync.record_event("Normal", "ResizeStarted", _message(sync.pod, "Pod resize started"))
+        sync.requeue(sync.now + ACTUATION)
+        return replace(lifecycle, resize="InProgress", resized_at=sync.now + ACTUATION)
+    if sync.now < lifecycle.resized_at:
+        sync.requeue(lifecycle.resized_at)
+        return lifecycle
+    statuses = {c["name"]: c for c in sync.pod["status"]["containerStatuses"]}
+    specs = sync.pod["spec"]["containers"]
+    containers = tuple(
+        _restart(sync, spec, container) if _needs_restart(spec, statuses[spec["name"]]) else container
+        for spec, container in zip(specs, lifecycle.containers, strict=True)
+    )
+    sync.record_event("Normal", "ResizeCompleted", _message(sync.pod, "Pod resize completed"))
+    return replace(lifecycle, containers=containers, resize="", resized_at=None)
+
+
+def _needs_restart(spec: Obj, status: Obj) -> bool:
+    """Whether a resource has changed whose resizePolicy is RestartContainer."""
+    policies = {p["resourceName"] for p in spec.get("resizePolicy") or () if p["restartPolicy"] == "RestartContainer"}
+    old, new = status.get("resources") or {}, spec.get("resources") or {}
+    return any(
+        (old.get(part) or {}).get(name) != (new.get(part) or {}).get(name)
+        for name in policies
+        for part in ("requests", "limits")
+    )
+
+
+def _restart(sync: SyncContext, spec: Obj, container: Container) -> Container:
+    if container.state != "running":
+        return container
+    message = f"Container {container.name} resize requires restart"
+    sync.record_event("Normal", "Killing", message, container.name)
+    sync.requeue(sync.now)
+    return replace(handle_exit(sync, spec, replace(container, crash_backoff=0), "main", 0, "Completed"), due=sync.now)
+
+
+def _is_reported(pod: Obj, resize: Resize) -> bool:
+    old = find_condition(conditions_of(pod), PENDING) or {}
+    generation = pod["metadata"].get("generation")
+    return (old.get("reason"), old.get("observedGeneration")) == (resize.reason, generation)
+
+
+def _message(pod: Obj, prefix: str, error: str = "") -> str:
+    """Return the text of an event, with the desired resources as JSON."""
+    summary: Obj = {}
+    for field in ("initContainers", "containers"):
+        if pod["spec"].get(field):
+            summary[field] = [{"name": c["name"], "resources": _sorted(c)} for c in pod["spec"][field]]
+    summary["generation"] = pod["metadata"].get("generation")
+    if error:
+        summary["error"] = error
+    return f"{prefix}: {json.dumps(summary, separators=(',', ':'))}"
+
+
+def _sorted(container: Obj) -> Obj:
+    resources = container.get("resources") or {}
+    return {part: dict(sorted(resources[part].items())) for part in ("limits", "requests") if resources.get(part)}
+
+
+def allocated_containers(pod: Obj, in_progress: bool) -> list[Obj]:
+    """Return the containers of the spec with the resources that they have now.
+
+    While a resize is in progress, what the node has reserved (`allocatedResources`) is already the new amount.
+    """
+    statuses = {c["name"]: c for c in status_of(pod).get("containerStatuses") or ()}
+    out = []
+    for spec in pod["spec"]["containers"]:
+        resources = statuses.get(spec["name"], {}).get("resources")
+        reserved = (spec.get("resources") or {}).get("requests") if in_progress else None
+        out.append({**spec, "resources": resources, "allocated": reserved})
+    return out
+
+
+def with_resize_condition(sync: SyncContext, lifecycle: PodLifecycle, conditions: list[Obj]) -> list[Obj]:
+    """Return the pod's conditions with the one that tells about its resize."""
+    others = [c for c in conditions if c["type"] not in (PENDING, IN_PROGRESS)]
+    if not lifecycle.resize:
+        return others
+    resize, kind = sync.snapshot.resize, IN_PROGRESS if lifecycle.resize == "InProgress" else PENDING
+    fields = {"reason": resize.reason, "message": resize.message} if resize is not None and resize.reason else {}
+    generation, old = sync.pod["metadata"].get("generation"), find_condition(conditions, kind) or {}
+    if all(old.get(name) == value for name, value in {**fields, "observedGeneration": generation}.items()):
+        return [*others, old]
+    now = time_text(sync.now)
+    since = old["lastTransitionTime"] if old and old.get("reason") == fields.get("reason") else now
+    new = {"type": kind, "observedGeneration": generation, "status": "True", "lastProbeTime": now}
+    return [*others, {**new, "lastTransitionTime": since, **fields}]

@@ -10,14 +10,13 @@ from ipaddress import ip_address
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
-from quorate.kube.owners import controller_of
+from quorate.kube.objects import controller_of, labels_of, name_of, status_of, uid_of
 from quorate.kube.pod import is_finished, is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
 from quorate.simulator.nodes.simulated.clients import Call
-from quorate.simulator.nodes.simulated.lifecycle import Container, FailedCall
-from quorate.simulator.nodes.simulated.sync import SyncContext
+from quorate.simulator.nodes.simulated.lifecycle import Container, FailedCall, SyncContext
 from quorate.software.entry import CallFailure
 
 SLICES = "endpointslices.discovery.k8s.io"
@@ -90,9 +89,7 @@ def _is_address(host: str) -> bool:
 
 def _dns_answers(reader: Reader, pod: Obj) -> bool:
     """Whether the pod reaches a DNS server. In a world without pods for it, it runs elsewhere in kube-system."""
-    servers = [
-        p for p in reader.list("pods", "kube-system") if (p["metadata"].get("labels") or {}).items() >= DNS.items()
-    ]
+    servers = [p for p in reader.list("pods", "kube-system") if labels_of(p).items() >= DNS.items()]
     if not servers:
         servers = [{"metadata": {"namespace": "kube-system", "labels": DNS}, "spec": {}}]
     elif not any(is_ready(p) for p in servers):
@@ -117,8 +114,8 @@ def _serving_pods(reader: Reader, service: Obj) -> list[Obj]:
     return [
         pod
         for pod in reader.list("pods", service["metadata"]["namespace"])
-        if selector.matches(pod["metadata"].get("labels"))
-        and (pod.get("status") or {}).get("podIP")
+        if selector.matches(labels_of(pod))
+        and status_of(pod).get("podIP")
         and not is_finished(pod)
         and (spec.get("publishNotReadyAddresses") or (is_ready(pod) and not is_terminating(pod)))
     ]
@@ -143,7 +140,7 @@ def _connect_to_service(reader: Reader, pod: Obj, call: Call, service: Obj) -> F
 def _has_manual_endpoint(reader: Reader, service: Obj) -> bool:
     meta = service["metadata"]
     slices = reader.list(SLICES, meta["namespace"])
-    own = (s for s in slices if (s["metadata"].get("labels") or {}).get(SERVICE_NAME) == meta["name"])
+    own = (s for s in slices if labels_of(s).get(SERVICE_NAME) == meta["name"])
     return any((e.get("conditions") or {}).get("ready") is not False for s in own for e in s.get("endpoints") or ())
 
 
@@ -166,7 +163,7 @@ def _connect_to_address(reader: Reader, pod: Obj, call: Call, address: str) -> F
         if service["spec"].get("clusterIP") == address:
             return _connect_to_service(reader, pod, call, service)
     for target in reader.list("pods"):
-        if (target.get("status") or {}).get("podIP") == address and not is_finished(target):
+        if status_of(target).get("podIP") == address and not is_finished(target):
             return _connect_to_pod(reader, pod, call, target, call.port)
     return _through_policies(reader, pod, call, EXTERNAL_HOST, address)
 
@@ -279,18 +276,18 @@ def find_peers(reader: Reader, pod: Obj, client: str) -> tuple[int, str]:
         return 1, error
     unready_too, found = bool(service["spec"].get("publishNotReadyAddresses")), 1
     for other in reader.indexed("pods", "owner", owner["uid"]):
-        if other["metadata"]["uid"] == meta["uid"] or is_terminating(other):
+        if uid_of(other) == meta["uid"] or is_terminating(other):
             continue
         if not is_ready(other) and not (unready_too and _runs(other)):
             continue
         if can_reach(reader, pod, other):
             found += 1
         else:
-            host = f"{other['metadata']['name']}.{unresolved.host}"
+            host = f"{name_of(other)}.{unresolved.host}"
             error = Call("", host, port, client).error("timeout", other["status"]["podIP"], "")
     return found, error
 
 
 def _runs(pod: Obj) -> bool:
-    states = [c.get("state") or {} for c in (pod.get("status") or {}).get("containerStatuses") or ()]
+    states = [c.get("state") or {} for c in status_of(pod).get("containerStatuses") or ()]
     return bool(states) and all("running" in state for state in states)

@@ -1,12 +1,21 @@
-"""The kubelet's memory of a pod between syncs: instants more precise than the API's seconds, backoffs, probe results.
+"""The kubelet's memory of a pod, the context of one sync, and what follows the exit of a container."""
 
-All of it is frozen and hashable, as `Plan.memory` must be. `status.py` derives the API's status from it.
-"""
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from typing import Any, Literal
 
-from dataclasses import dataclass, field
-from typing import Literal
+from quorate.kube import Obj
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import is_terminating, name_of
+from quorate.kube.regexes import lazy_regex
+from quorate.kube.times import duration_text
+from quorate.simulator.loop import Backoff
+from quorate.simulator.nodes.simulated.annotations import Behaviour, behaviour
+from quorate.simulator.runtime.controller import RecordEvent
 
-from quorate.kube.clock import Duration, Instant
+# The kubelet's memory of a pod between syncs: instants more precise than the API's seconds, backoffs, probe results.
+#
+# All of it is frozen and hashable, as `Plan.memory` must be. `status.py` derives the API's status from it.
 
 State = Literal["waiting", "running", "terminated"]
 
@@ -120,3 +129,184 @@ class PodLifecycle:
         if self.phase:
             return True
         return bool(self.address) and "waiting" not in [c.state for c in self.init_containers + self.containers]
+
+
+# The context of one sync of a pod: its snapshot, and the actions and requeue time collected on the way.
+
+Role = Literal["main", "init", "sidecar"]
+
+COMPONENT = "kubelet"
+
+
+@dataclass(frozen=True, slots=True)
+class Resize:
+    """A resize in place. `reason`: "Deferred" or "Infeasible"; "" if the node has room for it."""
+
+    reason: str = ""
+    message: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """The kubelet's view of one of its pods.
+
+    lifecycle            its memory of the pod; None if it has none
+    address              for the pod's sandbox
+    rejection            (reason, message) if the node cannot run the pod
+    mount_error          why its volumes cannot be mounted; "" if they can
+    config_errors        (container, error) for each container whose environment cannot be created
+    present_images       images of the pod that the node has
+    unattached_volumes   names of its volumes that are not attached to the node yet
+    peers                the number of pods of its workload, itself included, that it finds by name; 0 if it needs none
+    call_errors          (URL, what the client logs) of the calls that fail; calls.PEERS stands for those to its peers
+    resize               None: its containers have the resources of its spec
+    """
+
+    pod: Obj
+    node: Obj
+    lifecycle: PodLifecycle | None
+    address: str = ""
+    rejection: tuple[str, str] | None = None
+    mount_error: str = ""
+    config_errors: tuple[tuple[str, str], ...] = ()
+    present_images: frozenset[str] = frozenset()
+    unattached_volumes: tuple[str, ...] = ()
+    peers: int = 0
+    call_errors: tuple[tuple[str, str], ...] = ()
+    resize: Resize | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Idle:
+    """In place of a snapshot while nothing happens to a pod: its kubelet is stopped."""
+
+    lifecycle: PodLifecycle | None
+
+
+class SyncContext:
+    """What all steps of one sync share."""
+
+    __slots__ = ("actions", "behaviour", "node", "now", "pod", "requeue_at", "snapshot", "stopping")
+
+    def __init__(self, snapshot: Snapshot, now: Instant) -> None:
+        self.snapshot, self.pod, self.now = snapshot, snapshot.pod, now
+        self.node: str = name_of(snapshot.node)
+        self.behaviour: Behaviour = behaviour(snapshot.pod)
+        self.stopping = is_terminating(snapshot.pod)
+        self.actions: list[Any] = []
+        self.requeue_at: Instant | None = None
+
+    def requeue(self, at: Instant) -> None:
+        """Sync again at `at`, unless an earlier time is already set."""
+        if self.requeue_at is None or at < self.requeue_at:
+            self.requeue_at = at
+
+    def record_event(
+        self, type: Literal["Normal", "Warning"], reason: str, message: str, container: str = "", role: Role = "main"
+    ) -> None:
+        """Record an event of the kubelet about the pod, or about one of its containers."""
+        path = ""
+        if container:
+            path = f"spec.containers{{{container}}}" if role == "main" else f"spec.initContainers{{{container}}}"
+        self.actions.append(RecordEvent(self.pod, type, reason, message, COMPONENT, self.node, path))
+
+
+# After a container exits: no restart, a restart, or the crash backoff (kubelet: kuberuntime doBackOff).
+
+BACKOFF = Backoff(10 * SECOND, 5 * MINUTE)
+"""For crashes and for image pulls."""
+BACKOFF_RESET_AFTER = 2 * BACKOFF.max
+"""The backoff is reset for a container that has run this long since its last restart."""
+EXIT_DETECTION_DELAY = SECOND
+"""The kubelet polls its container runtime once a second."""
+
+
+def exit_reason(code: int) -> str:
+    """SIGKILL that the kubelet did not send means that the container ran out of memory."""
+    return "Completed" if code == 0 else "OOMKilled" if code == 137 else "Error"
+
+
+def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, code: int, reason: str) -> Container:
+    """The container has exited with `code`: decide whether and when it restarts."""
+    now = sync.now
+    termination = Terminated(code, reason, container.since, now, container.attempt)
+    terminated = replace(
+        container,
+        state="terminated",
+        termination=termination,
+        since=now,
+        due=None,
+        startup_passed_at=None,
+        readiness=None,
+        liveness=None,
+        ready=role == "init" and code == 0,
+        reason="",
+        message="",
+        fault="",
+    )
+    if not _restarts(sync, spec, role, code):
+        return terminated
+    wait = container.crash_backoff
+    if now - container.crash_backoff_since > BACKOFF_RESET_AFTER:
+        wait = 0
+    if not wait:
+        # An exit in the instant of the start is noticed at once: both runs happen in one sync.
+        return replace(terminated, due=now if now == container.since else now + EXIT_DETECTION_DELAY, crash_backoff=0)
+    pod = sync.pod["metadata"]
+    where = f"{pod['name']}_{pod['namespace']}({pod['uid']})"
+    message = f"Back-off restarting failed container {container.name} in pod {where}"
+    sync.record_event("Warning", "BackOff", message, container.name, role)
+    return replace(
+        terminated,
+        state="waiting",
+        termination=None,
+        last_termination=termination,
+        due=now + wait,
+        reason="CrashLoopBackOff",
+        fault=sync.behaviour.fault if role == "main" else "",
+        message=f"back-off {duration_text(wait)} restarting failed container={container.name} pod={where}",
+    )
+
+
+def kill_after_probe(sync: SyncContext, spec: Obj, container: Container, role: Role, probe: str) -> Container:
+    """Kill the container because its `probe` ("liveness", "startup") failed too often; it restarts as after a failure."""
+    message = f"Container {container.name} failed {probe} probe, will be restarted"
+    sync.record_event("Normal", "Killing", message, container.name, role)
+    return handle_exit(sync, spec, container, role, 137, "Error")
+
+
+def _restarts(sync: SyncContext, spec: Obj, role: Role, code: int) -> bool:
+    if sync.stopping:
+        return False
+    if role == "sidecar":
+        return True
+    policy = spec.get("restartPolicy") or sync.pod["spec"].get("restartPolicy", "Always")
+    if role == "init":
+        return code != 0 and policy != "Never"
+    return policy == "Always" or (policy == "OnFailure" and code != 0)
+
+
+# The duration of lifecycle hooks: a sleep action, or the sleeps in a command; any other hook takes no time.
+
+FOREVER: Duration = 1000 * 24 * HOUR
+_SLEEP = lazy_regex(r"\bsleep\s+(?:(\d+(?:\.\d+)?)([smhd]?)|(inf(?:inity)?)\b)")
+_UNIT = {"": SECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": 24 * HOUR}
+
+
+def hook_duration(container: Obj, hook: str) -> Duration:
+    """Return the duration of the container's `hook` ("preStop" or "postStart")."""
+    handler = (container.get("lifecycle") or {}).get(hook)
+    if not handler:
+        return 0
+    if handler.get("sleep"):
+        return int(handler["sleep"].get("seconds") or 0) * SECOND
+    command = (handler.get("exec") or {}).get("command")
+    return _sleep_in_command(" ".join(map(str, command))) if command else 0
+
+
+@lru_cache(maxsize=512)
+def _sleep_in_command(command: str) -> Duration:
+    total = 0
+    for number, unit, forever in _SLEEP.findall(command):
+        total += FOREVER if forever else round(float(number) * _UNIT[unit])
+    return total

@@ -1,4 +1,4 @@
-"""The logs of a simulated container, computed from its status: repeated requests return the same lines."""
+"""What simulated containers and kubelets serve: logs and /metrics pages."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -6,11 +6,15 @@ from dataclasses import dataclass, replace
 from quorate.kube import Obj
 from quorate.kube.claims import annotation
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.errors import bad_request
+from quorate.kube.errors import StatusError, bad_request
+from quorate.kube.objects import annotations_of, name_of, status_of
+from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text, parse_time
-from quorate.simulator.nodes.simulated.annotations import PREFIX
+from quorate.simulator.nodes.simulated.annotations import PREFIX, is_unreachable
 from quorate.simulator.nodes.simulated.lifecycle import FailedCall, PodLifecycle
 from quorate.simulator.nodes.simulated.status import CANNOT_EXECUTE
+
+# The logs of a simulated container, computed from its status: repeated requests return the same lines.
 
 LOG, ARCHITECTURE = PREFIX + "log", PREFIX + "architecture"
 LOG_INTERVAL: Duration = 30 * SECOND
@@ -111,7 +115,7 @@ def _text(run: Run, index: int, count: int) -> str:
 
 
 def _run(pod: Obj, container: str, previous: bool) -> Run:
-    name, status = pod["metadata"]["name"], pod.get("status") or {}
+    name, status = name_of(pod), status_of(pod)
     if not pod["spec"].get("nodeName"):
         raise bad_request(f"pod {name} does not have a host assigned")
     found = next(
@@ -160,3 +164,81 @@ def _since(query: dict[str, str], now: Instant) -> Instant:
         except ValueError:
             raise bad_request(f"sinceTime: {query['sinceTime']!r} is no time") from None
     return 0
+
+
+# The /metrics pages of simulated pods and kubelets, for Prometheus.
+
+METRICS = PREFIX + "metrics"
+
+
+def page(reader: Reader, obj: Obj, port: str, path: str) -> str | None:
+    """Return the text of the page; None if the path is not served. `port` "" means the first declared container port.
+
+    Raises StatusError (400, 503) with the API server's message if the target is unreachable.
+    """
+    if path != "metrics":
+        return None
+    if obj["kind"] == "Node":
+        addresses = status_of(obj).get("addresses") or [{"address": name_of(obj)}]
+        _require_reachable(obj, addresses[0]["address"], port or "10250")
+        return _kubelet_metrics(obj, reader)
+    return _pod_metrics(obj, reader, port)
+
+
+def _pod_metrics(pod: Obj, reader: Reader, port: str) -> str:
+    name, spec, status = name_of(pod), pod["spec"], status_of(pod)
+    ports = [(str(p["containerPort"]), c["name"]) for c in spec["containers"] for p in c.get("ports") or ()]
+    port = port or (ports[0][0] if ports else "80")
+    address = status.get("podIP")
+    if not address:
+        raise bad_request("address not allowed")
+    node = reader.get("nodes", "", spec.get("nodeName") or "")
+    _require_reachable(node, address, port)
+    listening = dict(reversed(ports)).get(port)
+    running = {
+        c["name"]: c["state"]["running"]
+        for c in status.get("containerStatuses") or ()
+        if "running" in (c.get("state") or {})
+    }
+    if listening not in running:
+        raise _unreachable(address, port, "connect: connection refused")
+    started = parse_time(running[listening]["startedAt"]) / SECOND
+    own = str(annotations_of(pod).get(METRICS, ""))
+    return (
+        "# HELP process_start_time_seconds Start time of the process since unix epoch in seconds.\n"
+        f"# TYPE process_start_time_seconds gauge\nprocess_start_time_seconds {started:.0f}\n"
+        "# HELP quorate_simulated_container_info The container that this simulated process stands for.\n"
+        "# TYPE quorate_simulated_container_info gauge\n"
+        f'quorate_simulated_container_info{{pod="{name}",container="{listening}"}} 1\n'
+        + (own.strip() + "\n" if own.strip() else "")
+    )
+
+
+def _kubelet_metrics(node: Obj, reader: Reader) -> str:
+    """Return the kubelet metrics that common alerting rules use."""
+    pods = [p for p in reader.indexed("pods", "node", name_of(node)) if status_of(p).get("phase") == "Running"]
+    states = [
+        next(iter(c.get("state") or {"waiting": {}})) for p in pods for c in p["status"].get("containerStatuses") or ()
+    ]
+    containers = "".join(
+        f'kubelet_running_containers{{container_state="{shown}"}} {states.count(state)}\n'
+        for state, shown in (("waiting", "created"), ("terminated", "exited"), ("running", "running"))
+        if state in states
+    )
+    return (
+        "# HELP kubelet_node_name [STABLE] The node's name. The count is always 1.\n# TYPE kubelet_node_name gauge\n"
+        f'kubelet_node_name{{node="{name_of(node)}"}} 1\n'
+        "# HELP kubelet_running_containers [ALPHA] Number of containers currently running\n"
+        f"# TYPE kubelet_running_containers gauge\n{containers}"
+        "# HELP kubelet_running_pods [ALPHA] Number of pods that have a running pod sandbox\n"
+        f"# TYPE kubelet_running_pods gauge\nkubelet_running_pods {len(pods)}\n"
+    )
+
+
+def _require_reachable(node: Obj | None, address: str, port: str) -> None:
+    if node is None or is_unreachable(node):
+        raise _unreachable(address, port, "i/o timeout")
+
+
+def _unreachable(address: str, port: str, error: str) -> StatusError:
+    return StatusError("ServiceUnavailable", f"error trying to reach service: dial tcp {address}:{port}: {error}")

@@ -9,15 +9,28 @@ from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import SECOND
 from quorate.kube.names import full_name
+from quorate.kube.objects import conditions_of, status_of
 from quorate.kube.times import time_text
+from quorate.simulator.nodes.simulated.admission import allocated_containers, with_resize_condition
 from quorate.simulator.nodes.simulated.connections import check_calls, has_given_up
-from quorate.simulator.nodes.simulated.images import image_id
-from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
+from quorate.simulator.nodes.simulated.containers import (
+    image_id,
+    record_pull,
+    run_probes,
+    wait_for_config,
+    wait_for_image,
+)
+from quorate.simulator.nodes.simulated.lifecycle import (
+    BACKOFF,
+    Container,
+    PodLifecycle,
+    Role,
+    SyncContext,
+    Terminated,
+    exit_reason,
+    handle_exit,
+)
 from quorate.simulator.nodes.simulated.node import address_of, can_execute
-from quorate.simulator.nodes.simulated.probes import run_probes
-from quorate.simulator.nodes.simulated.pulling import record_pull, wait_for_config, wait_for_image
-from quorate.simulator.nodes.simulated.resize import allocated_containers, with_resize_condition
-from quorate.simulator.nodes.simulated.sync import BACKOFF, Role, SyncContext, exit_reason, handle_exit
 
 # The pod conditions that the kubelet sets (Kubernetes: pkg/kubelet/status/generate.go).
 
@@ -31,7 +44,7 @@ FALSE: State = ("False", "", "")
 
 def conditions(sync: SyncContext, lifecycle: PodLifecycle, phase: str, generation: int | None) -> list[Obj]:
     """Return other writers' conditions unchanged, then the kubelet's. A transition time changes only with its status."""
-    spec, old = sync.pod["spec"], (sync.pod.get("status") or {}).get("conditions") or ()
+    spec, old = sync.pod["spec"], conditions_of(sync.pod)
     others, before = {}, []
     for condition in old:
         kind = condition["type"]
@@ -139,7 +152,7 @@ def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
     Parts that are equal for many pods are shared between them.
     """
     pod = sync.pod
-    spec, old_status = pod["spec"], pod.get("status") or {}
+    spec, old_status = pod["spec"], status_of(pod)
     out = {**old_status, "phase": phase(lifecycle, spec), "startTime": time_text(lifecycle.start_time)}
     if lifecycle.reason or lifecycle.message or "reason" in out or "message" in out:
         for field, value in (("reason", lifecycle.reason), ("message", lifecycle.message)):

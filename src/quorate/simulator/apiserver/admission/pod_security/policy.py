@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.regexes import lazy_regex
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid
 
 PREFIX = "pod-security.kubernetes.io/"

@@ -1,1 +1,0 @@
-"""Volume binding: which nodes can satisfy a pod's claims, and the wait until they are bound."""
