@@ -11,15 +11,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import trimmed
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import controller_of, is_terminating, status_of
-from quorate.kube.pod import (
-    claim_names,
-    condition,
-    host_ports,
-    is_finished,
-    is_terminating,
-    pod_requests,
-    scoring_requests,
-)
+from quorate.kube.pod import claim_names, condition, host_ports, is_finished, pod_requests, scoring_requests
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import EVERYTHING, Requirement, Selector, selector
 from quorate.kube.taints import untolerated
