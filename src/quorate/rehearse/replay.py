@@ -43,9 +43,6 @@ class RecordedDrill:
     def pod(self, member: str, at: Duration) -> str:
         return next((state for since, state in reversed(self.pods[member]) if since <= at), "")
 
-    def is_outage(self, at: Duration) -> bool:
-        return any(start <= at < end for start, end in self.timeline.outages)
-
 
 def recorded_drills(lines: Iterable[Any]) -> list[RecordedDrill]:
     """Return the drills of a trace. Raises TraceError."""

@@ -12,8 +12,6 @@ SCHEDULED_RUNS = 3
 """How often a drill repeats a scheduled experiment."""
 WITHOUT_DURATION: Duration = 10 * MINUTE
 """An experiment without a duration runs until it is deleted. A drill ends it after this time."""
-OUT_OF_SPACE = 28
-"""ENOSPC."""
 
 
 def reads(document: Any) -> bool:

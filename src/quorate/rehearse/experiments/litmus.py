@@ -8,7 +8,6 @@ from quorate.kube.clock import SECOND
 from quorate.rehearse.experiments.faults import Experiment, Fault, PodSelector, seconds
 
 GROUP = "litmuschaos.io/"
-ON_NODES = ("node-drain", "node-taint", "node-poweroff", "node-restart", "docker-service-kill")
 REPEATED = ("pod-delete", "container-kill")
 
 

@@ -9,9 +9,10 @@ from typing import Any
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.model.wording import short_duration
+from quorate.rehearse.report.data import WORST_FIRST
 from quorate.rehearse.report.document import duration_cell
 from quorate.rehearse.sweep.grid import Combination, ReplayCommand
-from quorate.rehearse.sweep.summary import WORST_FIRST, CaseErrors, Distribution, Row, SweepReport
+from quorate.rehearse.sweep.summary import CaseErrors, Distribution, Row, SweepReport
 from quorate.report.document import Block, Document, Figure, Gap, Item, Paragraph, Section, code, status, table
 from quorate.report.formats import Formats
 

@@ -8,10 +8,10 @@ from math import ceil
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import Duration
 from quorate.kube.regexes import lazy_regex
+from quorate.rehearse.report.data import WORST_FIRST
 from quorate.rehearse.sweep.grid import Case, Combination
 from quorate.rehearse.sweep.sweeping import CaseResult
 
-WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 WORST_SEEDS = 3
 """How many seeds are named for each row."""
 
