@@ -57,6 +57,9 @@ def check_command(command: str) -> None:
     """
     assert not PLACEHOLDER.search("".join(re.findall(r"'[^']*'", command))), command
     words = shlex.split(PLACEHOLDER.sub("X", command))
+    if words[:2] == ["printf", "%s"]:  # a new object for kubectl create
+        assert json.loads(words[2])["metadata"]["name"] and words[3] == "|", command
+        words = words[4:]
     assert "#" not in words and "--watch" not in words, command
     assert words[1] in {"kubectl": VERBS, "quorate": ("resize", "rollout")}[words[0]], command
     assert not PROSE & set(words), command

@@ -53,14 +53,27 @@ phrases:
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("login-denied", "login-denid", ":3: no such kind: login-denid (did you mean login-denied?)"),
-        ("{user}", "{usr}", ":4: pattern: there is no {usr} (did you mean user?)"),
-        ("door stays shut for {user}", "door|", ":4: pattern matches every line"),
-        ("for {user}", "for ({user}", ":4: pattern is not a regular expression: missing ), unterminated subpattern"),
-        ("{user}", "{user}" + 1000 * "x", ":4: pattern is longer than 1000 characters"),
-        ("door stays", "gate stays", ":4: pattern does not match its example: E42 door stays shut for anna"),
-        ("    pattern", "    patern", ":4: a phrase has no patern (did you mean pattern?)"),
-        ("software: Ledger\n", "", ":1: a file of phrases needs software"),
+        ("login-denied", "login-denid", ":3: phrases[0].kind: no such kind: login-denid (did you mean login-denied?)"),
+        ("{user}", "{usr}", ":4: phrases[0].pattern: there is no {usr} (did you mean user?)"),
+        ("door stays shut for {user}", "door|", ":4: phrases[0].pattern: matches every line"),
+        (
+            "for {user}",
+            "for ({user}",
+            ":4: phrases[0].pattern: is not a regular expression: missing ), unterminated subpattern",
+        ),
+        ("{user}", "{user}" + 1000 * "x", ":4: phrases[0].pattern: is longer than 1000 characters"),
+        (
+            "door stays",
+            "gate stays",
+            ":4: phrases[0].pattern: does not match its example: E42 door stays shut for anna",
+        ),
+        ("    pattern", "    patern", ":4: phrases[0].patern: unknown field (did you mean pattern?)"),
+        ("software: Ledger\n", "", ":1: software: is missing"),
+        (
+            "    examples",
+            "    command: echo 'open\n    examples",
+            ":5: phrases[0].command: cannot be split into arguments",
+        ),
     ],
 )
 def test_a_wrong_phrase_of_a_user_is_refused_with_its_line(

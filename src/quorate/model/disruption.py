@@ -13,7 +13,7 @@ from quorate.model.discovery import application_of, can_lose
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Action, Delete, Evict, Manual, ObjectRef, Patch, Wait, changes_template, patched, value_at
 
-ROLLED_OUT = ("DaemonSet", "Deployment", "StatefulSet")
+ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 WITH_PODS = (*ROLLED_OUT, "Job", "ReplicaSet")
 
 
