@@ -16,7 +16,7 @@ from quorate.rehearse.report.advice import what_to_do
 from quorate.sources.manifests.reader import read_manifests, with_values
 
 pytestmark = pytest.mark.skipif(shutil.which("helm") is None, reason="no helm here")
-NO_BUDGET = Path(__file__).parents[2] / "examples" / "spoiled" / "etcd-no-budget.yaml"
+NO_BUDGET = Path(__file__).parents[3] / "examples" / "spoiled" / "etcd-no-budget.yaml"
 BUDGET = """
 ---
 {{- if .Values.pdb.create }}
