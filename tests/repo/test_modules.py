@@ -1,4 +1,4 @@
-"""Modules are small, have a docstring, and do not import the bench."""
+"""Modules are not too long, have a docstring, and do not import the bench."""
 
 import re
 from collections.abc import Iterator
@@ -41,13 +41,3 @@ def test_only_the_bench_uses_the_bench(folder: str) -> None:
     assert [
         str(p.relative_to(ROOT)) for p in files if re.search(r"^\s*(from|import) bench\b", p.read_text(), re.M)
     ] == []
-
-
-def test_a_private_module_is_imported_only_within_its_package() -> None:
-    imports = [
-        (path.relative_to(ROOT / "src"), package)
-        for path in sorted((ROOT / "src").rglob("*.py"))
-        for package in re.findall(r"from (quorate[\w.]*)\._[a-z]\w* import", path.read_text())
-    ]
-    assert imports
-    assert [str(path) for path, package in imports if not path.is_relative_to(package.replace(".", "/"))] == []

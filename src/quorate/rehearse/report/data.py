@@ -29,7 +29,7 @@ def report_data(report: Report) -> dict[str, Any]:
                 "name": w.name,
                 "replicas": w.replicas,
                 "quorum": w.needed,
-                "neededForWrites": w.needed_for_writes,
+                **({"neededForWrites": w.needed_for_writes} if w.needed_for_writes != w.needed else {}),
                 "judgedAs": w.judged_as,
                 "software": w.software.id,
                 "kind": w.workloads[0].kind,
