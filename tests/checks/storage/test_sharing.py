@@ -11,7 +11,7 @@ from quorate.model.evidence import Evidence
 SHARED, DEPLOYMENT = "shared-claim", "set-as-deployment"
 HOSTNAME, REQUIRED = "kubernetes.io/hostname", "requiredDuringSchedulingIgnoredDuringExecution"
 ONE_NODE = {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": ["a"]}]}
-STORIES = Path(__file__).parents[2] / "examples" / "stories"
+STORIES = Path(__file__).parents[3] / "examples" / "stories"
 
 
 def live(*objects: Obj) -> Evidence:
