@@ -17,7 +17,8 @@ from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
 from quorate.diagnose.telemetry import Alert
 from quorate.kube.clock import SECOND
 from quorate.monitoring.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml
-from quorate.monitoring.metrics import JOINED, all_metrics, render
+from quorate.monitoring.kinds import all_metrics
+from quorate.monitoring.metrics import JOINED, render
 from quorate.monitoring.slo.rules import ALERTS
 from quorate.simulator.world import create_world
 

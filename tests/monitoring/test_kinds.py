@@ -7,7 +7,8 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.monitoring.metrics import Exposition, all_metrics, render
+from quorate.monitoring.kinds import all_metrics
+from quorate.monitoring.metrics import Exposition, render
 
 Obj = dict[str, Any]
 START = EPOCH // SECOND

@@ -8,7 +8,8 @@ from tests.monitoring.documented import NAMES
 
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.monitoring.metrics import all_metrics, render
+from quorate.monitoring.kinds import all_metrics
+from quorate.monitoring.metrics import render
 from quorate.simulator.world import World, create_world
 
 Obj = dict[str, Any]

@@ -9,7 +9,8 @@ from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.monitoring.family import Family, ResourceMetrics
-from quorate.monitoring.metrics import all_metrics, format_labels
+from quorate.monitoring.kinds import all_metrics
+from quorate.monitoring.metrics import format_labels
 from quorate.simulator.nodes.simulated.logs import page
 from quorate.simulator.world import World
 

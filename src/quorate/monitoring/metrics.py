@@ -3,14 +3,13 @@
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
-from importlib import import_module, resources
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.monitoring.family import Labels, ResourceMetrics, Sample, seconds, text
-from quorate.monitoring.kinds import volumesnapshot
+from quorate.monitoring.kinds import all_metrics
 from quorate.monitoring.restore_drills import DRILL_PREFIX, drill_namespace
 from quorate.simulator.runtime.controller import Key
 
@@ -28,9 +27,13 @@ class JoinedFamily:
 
 def _last_volume_snapshots(reader: Reader) -> Iterator[Sample]:
     newest: dict[tuple[str, str], int] = {}
-    for obj in reader.list(volumesnapshot.METRICS.resource):
+    for obj in reader.list("volumesnapshots.snapshot.storage.k8s.io"):
         taken = text(obj, "status.creationTime") or text(obj, "metadata.creationTimestamp")
-        if volumesnapshot.is_ready(obj) and taken and (claim := text(obj, volumesnapshot.SOURCE)):
+        if (
+            text(obj, "status.readyToUse") == "true"
+            and taken
+            and (claim := text(obj, "spec.source.persistentVolumeClaimName"))
+        ):
             key = obj["metadata"]["namespace"], claim
             newest[key] = max(newest.get(key, 0), seconds(taken))
     for (namespace, claim), time in sorted(newest.items()):
@@ -61,17 +64,9 @@ JOINED = (
 # The exposition.
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
-FOLDER = "quorate.monitoring.kinds"
 
 Row = tuple[bytes, ...]
 """The lines of one object, for each family of its kind."""
-
-
-@lru_cache(maxsize=1)
-def all_metrics() -> tuple[ResourceMetrics, ...]:
-    """Return the metrics of all kinds, sorted by the file names in `kinds/`."""
-    files = [f.name for f in resources.files(FOLDER).iterdir() if f.name.endswith(".py") and f.name[0] != "_"]
-    return tuple(import_module(f"{FOLDER}.{name.removesuffix('.py')}").METRICS for name in sorted(files))
 
 
 class Exposition:

@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.drills.sampling import Sampler, Samples, Scrape
 from quorate.kube.clock import MINUTE
-from quorate.monitoring.kinds.configmap import CHANGE, RECORD
+from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.simulator.world import World
 from quorate.testing.cluster import in_memory_world
 from quorate.testing.world import apply
@@ -39,7 +39,7 @@ def play(metrics: frozenset[str]) -> Samples:
         world.run_for(start + int(minute * MINUTE) - world.now)
 
     at(17.1)
-    record = {"name": f"{RECORD}etcd", "namespace": "default", "labels": {CHANGE: "rollout"}}
+    record = {"name": f"{RECORD_PREFIX}etcd", "namespace": "default", "labels": {RECORD_LABEL: "rollout"}}
     client.create("configmaps", {"apiVersion": "v1", "kind": "ConfigMap", "metadata": record})
     template = {"metadata": {"annotations": {"version": "2"}}}
     _patch(world, SETS, "default", "etcd", template=template, updateStrategy={"rollingUpdate": {"partition": 1}})
