@@ -2,28 +2,18 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import pairwise
 
-from quorate.drills.sampling import (
-    FOLLOWS_CLOCK,
-    INTERVAL,
-    JOB,
-    KUBELET_JOB,
-    KUBELET_METRICS,
-    UP,
-    Samples,
-    Scrape,
-    Value,
-    is_time,
-    known_metrics,
-)
+from quorate.drills.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Samples, Scrape, known_metrics
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
-from quorate.monitoring.promql import Selector, duration, lookback, selector_text, selectors
-from quorate.monitoring.rule_engine import Engine, EngineTask
+from quorate.kube.clock import HOUR, SECOND, Duration
+from quorate.monitoring.promql import Selector, selector_text, selectors
+from quorate.monitoring.rule_engine import Engine
+from quorate.watch.alert_tests.evaluation import HEALTHY, AlertDrill, Inputs, PlayedDrill, evaluate
+from quorate.watch.alert_tests.rule import AlertRule, Definition, alert_rules, definitions_of
+from quorate.watch.alert_tests.series import SCRAPE, accepts, pieces_of
 
 # The alerts that fire in each drill, and the drills that nobody would hear of.
 
@@ -70,125 +60,70 @@ class AlertReport:
 
 MAX_HISTORY: Duration = 6 * HOUR
 """Healthy time before a drill to which rules can look back. More would take the engine too long."""
-SETTLING: Duration = 5 * MINUTE
 
 
 @dataclass(frozen=True, slots=True)
 class AlertRules:
-    """Alerting and recording rules.
+    """Alerting rules.
 
-    groups     groups as in a rule file, without annotations and without alerts that cannot be judged
+    alerts     those that can be judged
     unjudged   alert -> why it cannot be judged here
     scrape     the metrics that the rules name
-    history    alert -> the healthy time before a drill that it looks back to, or that could have made it fire
     """
 
-    groups: tuple[Obj, ...]
+    alerts: tuple[AlertRule, ...]
     unjudged: Mapping[str, str]
     scrape: Scrape
-    history: Mapping[str, Duration]
-
-    def alerts(self) -> list[Obj]:
-        return [rule for rule in _rules(self.groups) if "alert" in rule]
-
-    def reads_recorded(self, alert: Obj) -> bool:
-        """Whether its expression names a recording rule."""
-        recorded = {rule.get("record") for rule in _rules(self.groups)}
-        return any(s.metric in recorded for s in selectors(alert["expr"]))
-
-    def with_alerts(self, names: frozenset[str]) -> tuple[Obj, ...]:
-        """Return the groups with these alerts only, and the recording rules that they need."""
-        needed: set[str] = set()
-        waiting = [rule for rule in self.alerts() if rule["alert"] in names]
-        while waiting:
-            read = {s.metric for s in selectors(waiting.pop()["expr"])} - needed
-            needed |= read
-            waiting += [rule for rule in _rules(self.groups) if rule.get("record") in read]
-        return _filter_rules(self.groups, lambda rule: rule.get("alert") in names or rule.get("record") in needed)
 
 
 def sort_rules(groups: Sequence[Obj]) -> AlertRules:
     """Find out which rules can be judged, and what to sample for them. The rules must be valid."""
-    job = _state_metrics_job(groups)
-    feasibility = _Feasibility(job, groups)
-    reasons = {id(rule): feasibility.obstacle(rule) for rule in _rules(groups)}
-    kept = _filter_rules(groups, lambda rule: not reasons[id(rule)])
-    judged = list(_rules(kept))
-    history: dict[str, Duration] = {}
-    for rule in judged:
-        if "alert" in rule:  # several rules may have one name
-            needed = _history(feasibility.lookback(rule), duration(str(rule.get("for", ""))))
-            history[rule["alert"]] = max(needed, history.get(rule["alert"], 0))
-    return AlertRules(
-        tuple({**group, "name": f"{number} {group['name']}"} for number, group in enumerate(kept)),
-        {rule["alert"]: reasons[id(rule)] for rule in _rules(groups) if "alert" in rule and reasons[id(rule)]},
-        Scrape(frozenset(s.metric for r in judged for s in selectors(r["expr"])) & known_metrics(), job),
-        history,
-    )
+    definitions = definitions_of([("", groups)])
+    job, rules = _state_metrics_job(definitions), alert_rules(definitions)
+    obstacles = [(rule, _obstacle(rule, job)) for rule in rules]
+    judged = tuple(rule for rule, obstacle in obstacles if not obstacle)
+    metrics = frozenset(selector.metric for rule in judged for selector in rule.inputs) & known_metrics()
+    return AlertRules(judged, {rule.name: obstacle for rule, obstacle in obstacles if obstacle}, Scrape(metrics, job))
 
 
-def _history(back: Duration, hold: Duration) -> Duration:
-    """`hold`: the rule's "for". If it is longer than any drill, no condition of before can make the alert fire."""
-    return SETTLING + (back + hold if back + hold <= MAX_HISTORY else back)
+def _obstacle(rule: AlertRule, job: str) -> str:
+    """Return why the rule cannot be judged; "" if it can. `job` is the job label of kube-state-metrics."""
+    if (back := rule.lookback * SECOND) > MAX_HISTORY:
+        return f"it looks back {back / HOUR:.3g} hours"
+    missing = dict.fromkeys(_missing(rule.definition, rule.recordings, job, ()))
+    return f"the simulated cluster has no {', '.join(missing)}" if missing else ""
 
 
-@dataclass(slots=True)
-class _Feasibility:
-    """Whether the world has what a rule reads. `job` is the job label of kube-state-metrics."""
-
-    job: str
-    groups: Sequence[Obj]
-    _recorded: dict[str, list[Obj]] = field(init=False, default_factory=dict)
-
-    def __post_init__(self) -> None:
-        for rule in _rules(self.groups):
-            if "record" in rule:
-                self._recorded.setdefault(rule["record"], []).append(rule)
-
-    def obstacle(self, rule: Obj) -> str:
-        """Return why the rule cannot be judged; "" if it can."""
-        if (back := self.lookback(rule)) > MAX_HISTORY:
-            return f"it looks back {back / HOUR:.3g} hours"
-        missing = dict.fromkeys(self._missing(rule, ()))
-        return f"the simulated cluster has no {', '.join(missing)}" if missing else ""
-
-    def lookback(self, rule: Obj, within: tuple[str, ...] = ()) -> Duration:
-        """Return how far the rule looks back, also through recording rules."""
-        read = {s.metric for s in selectors(rule["expr"])} - {*within}
-        inner = [self.lookback(r, (*within, name)) for name in read for r in self._recorded.get(name, ())]
-        return lookback(rule["expr"]) + max(inner, default=0)
-
-    def _missing(self, rule: Obj, within: tuple[str, ...]) -> Iterator[str]:
-        for selector in selectors(rule["expr"]):
-            name = selector.metric
-            if name in self._recorded:
-                if name not in within:  # several rules may record one name: one that works is enough
-                    missing = [[*self._missing(r, (*within, name))] for r in self._recorded[name]]
-                    yield from () if not all(missing) else missing[0]
-            elif name not in known_metrics():
-                yield name or selector_text(selector)
-            elif not self._has_job(selector):
-                yield selector_text(selector)
-
-    def _has_job(self, selector: Selector) -> bool:
-        jobs = {self.job, KUBELET_JOB} if selector.metric == UP else {_job(selector.metric, self.job)}
-        return all(
-            any(job == value if operator == "=" else re.fullmatch(value, job) for job in jobs)
-            for label, operator, value in selector.matchers
-            if label == "job" and operator in ("=", "=~")
-        )
+def _missing(rule: Definition, recordings: Sequence[Definition], job: str, within: tuple[str, ...]) -> Iterator[str]:
+    for selector in selectors(rule.expr):
+        name = selector.metric
+        if recorders := [recording for recording in recordings if recording.body["record"] == name]:
+            if name not in within:  # several rules may record one name: one that works is enough
+                missing = [[*_missing(recorder, recordings, job, (*within, name))] for recorder in recorders]
+                yield from missing[0] if all(missing) else ()
+        elif name not in known_metrics():
+            yield name or selector_text(selector)
+        elif not any(has_job(selector, one) for one in _jobs(name, job)):
+            yield selector_text(selector)
 
 
-def _job(metric: str, state_metrics: str) -> str:
-    return KUBELET_JOB if metric in KUBELET_METRICS else state_metrics
+def _jobs(metric: str, state_metrics: str) -> tuple[str, ...]:
+    if metric == UP:
+        return state_metrics, KUBELET_JOB
+    return (KUBELET_JOB if metric in KUBELET_METRICS else state_metrics,)
 
 
-def _state_metrics_job(groups: Sequence[Obj]) -> str:
+def has_job(selector: Selector, job: str) -> bool:
+    """Whether it accepts series with this job label."""
+    return all(accepts(operator, wanted, job) for label, operator, wanted in selector.matchers if label == "job")
+
+
+def _state_metrics_job(definitions: Sequence[Definition]) -> str:
     """Return the job label by which most selectors find kube-state-metrics."""
     jobs = Counter(
         job
-        for rule in _rules(groups)
-        for selector in selectors(rule["expr"])
+        for rule in definitions
+        for selector in selectors(rule.expr)
         if selector.metric in known_metrics() - KUBELET_METRICS - {UP}
         for label, operator, value in selector.matchers
         if label == "job" and operator in ("=", "=~")
@@ -198,125 +133,27 @@ def _state_metrics_job(groups: Sequence[Obj]) -> str:
     return jobs.most_common(1)[0][0] if jobs else JOB
 
 
-def _rules(groups: Sequence[Obj]) -> Iterator[Obj]:
-    for group in groups:
-        yield from group.get("rules") or ()
-
-
-def _filter_rules(groups: Sequence[Obj], keep: Callable[[Obj], bool]) -> tuple[Obj, ...]:
-    """Return the groups with the rules to keep, without their annotations and without empty groups."""
-    out = []
-    for group in groups:
-        rules = [{k: v for k, v in r.items() if k != "annotations"} for r in group.get("rules") or () if keep(r)]
-        if rules:
-            out.append({**group, "rules": rules})
-    return tuple(out)
-
-
-# Finds out which alerts fire in each drill, with Prometheus' own rule engine.
-#
-# Evaluating every rule at every scrape would take the engine ten seconds. So it first tells which expressions hold long enough at
-# all, with one range query each, and then evaluates only these rules, with their "for" and the recording rules that they need.
-
-STEP = INTERVAL // SECOND
-AGE = 24 * HOUR // SECOND
-"""Added to the age of what is there at the start of a drill: it was deployed a minute before, and rules may ask for its age."""
-FIRED = f'min by (alertname, severity) (min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{STEP}s]))'
-"""A query for when each alert fired first. Drills take less than two days."""
-
-
 def judge_alerts(rules: AlertRules, drills: Mapping[DrillKey, Samples], engine: Engine) -> AlertReport:
-    """Evaluate the rules for all drills."""
-    candidates, errors = _candidates(rules, drills, engine)
-    unjudged = {**rules.unjudged, **errors}
-    firing: dict[DrillKey, tuple[Alert, ...]] = dict.fromkeys(drills, ())
-    always: set[str] = set()
-    while pending := {key: names for key in drills if (names := frozenset(candidates[key] - unjudged.keys()))}:
-        tasks = [
-            _task(rules.with_alerts(names), drills[key], _scrapes_before(rules, names), [FIRED])
-            for key, names in pending.items()
-        ]
-        for (key, names), result in zip(pending.items(), engine(tasks), strict=True):
-            if result.failed_rules:  # the engine stops at the first scrape with an error: again without these rules
-                unjudged.update(_failed_alerts(rules, names, result.failed_rules))
-                continue
-            candidates[key].clear()
-            (answer,) = result.answers
-            assert not isinstance(answer, str), answer
-            start = _scrapes_before(rules, names) * STEP
-            alerts = [Alert(round(at - start) * SECOND, x["alertname"], x.get("severity", "")) for x, at in answer]
-            firing[key] = tuple(sorted(alert for alert in alerts if alert.after > 0))
-            always.update(alert.name for alert in alerts if alert.after <= 0)
-    return AlertReport(firing, tuple(sorted(always)), dict(sorted(unjudged.items())))
-
-
-def _candidates(
-    rules: AlertRules, drills: Mapping[DrillKey, Samples], engine: Engine
-) -> tuple[dict[DrillKey, set[str]], dict[str, str]]:
-    """Return the alerts that may fire in each drill, and the errors of those that the engine cannot evaluate."""
-    # Range queries know no recording rules: what reads one remains a candidate.
-    direct = [alert for alert in rules.alerts() if not rules.reads_recorded(alert)]
-    candidates = {key: {alert["alert"] for alert in rules.alerts() if alert not in direct} for key in drills}
-    errors = {}
-    history = _scrapes_before(rules, frozenset(alert["alert"] for alert in direct))
-    tasks = [_task((), s, history, [_holds(alert, s.scrapes) for alert in direct]) for s in drills.values()]
-    for key, result in zip(drills, engine(tasks), strict=True):
-        for alert, answer in zip(direct, result.answers, strict=True):
-            if isinstance(answer, str):
-                errors[alert["alert"]] = answer
-            elif answer:
-                candidates[key].add(alert["alert"])
-    return candidates, errors
-
-
-def _scrapes_before(rules: AlertRules, names: frozenset[str]) -> int:
-    """Return how many scrapes of the healthy state these alerts need before a drill."""
-    return max((rules.history[name] for name in names), default=0) // INTERVAL + 1
-
-
-def _task(groups: tuple[Obj, ...], samples: Samples, history: int, queries: list[str]) -> EngineTask:
-    """A task with `history` scrapes of the healthy state before the drill, whose first scrape is number `history`."""
-    series = {name: _values(name, changes, samples.scrapes, history) for name, changes in samples.series.items()}
-    return EngineTask(groups, series, history + samples.scrapes, STEP, tuple(queries))
-
-
-def _failed_alerts(rules: AlertRules, names: frozenset[str], failed: Mapping[str, str]) -> dict[str, str]:
-    """Return the alerts that need a rule which the engine cannot evaluate, with the error. It is never empty."""
-    out = {}
-    for name in names:
-        needed = {r.get("alert") or r["record"] for g in rules.with_alerts(frozenset({name})) for r in g["rules"]}
-        if error := next((message for rule, message in failed.items() if rule in needed), ""):
-            out[name] = error
-    return out or dict.fromkeys(names, next(iter(failed.values())))
-
-
-def _holds(alert: Obj, scrapes: int) -> str:
-    """A query with a result if the alert's expression holds at enough scrapes for its "for" to end in the drill."""
-    enough = duration(str(alert.get("for", ""))) // INTERVAL + 1
-    return f"count(count_over_time((\n{alert['expr']}\n)[{(scrapes + enough) * STEP}s:{STEP}s]) >= {enough})"
-
-
-# -- the samples in promtool's notation
-
-
-def _values(series: str, changes: tuple[tuple[int, Value], ...], scrapes: int, history: int) -> str:
-    metric = series.partition("{")[0]
-    follows_clock = metric in FOLLOWS_CLOCK
-    parts = []
-    (first, value), begins = changes[0], 0
-    if first > 0:
-        parts.append(f"_x{history + first}")
-    elif follows_clock:
-        parts.append(f"{value}+{STEP}x{history - 1}")
-    else:
-        begins = history  # the first value is as old as the history
-    for (start, value), (end, _) in pairwise((*changes, (scrapes, None))):
-        more = end - start - 1 + begins
-        if value is None:
-            parts.append(f"stale _x{more}" if more else "stale")
-        else:
-            if is_time(metric):
-                value += history * STEP if value > 0 or follows_clock else -AGE
-            parts.append(f"{value}+0x{more}")
-        begins = 0
-    return " ".join(parts)
+    """Evaluate the rules for all drills. The state at the start of a workload's first drill stands for the healthy one."""
+    played, healthy = [], {}
+    for (workload, name), samples in drills.items():
+        series = {one: pieces_of(one, changes, renews_leases=True) for one, changes in samples.series.items()}
+        played.append(
+            PlayedDrill(AlertDrill(f"drill {name}", name, ()), workload, (samples.scrapes - 1) * SCRAPE, series)
+        )
+        if workload not in healthy:
+            steady = {one: pieces[:1] for one, pieces in series.items() if pieces[0].value is not None}
+            healthy[workload] = PlayedDrill(AlertDrill(HEALTHY, "", ()), workload, series=steady)
+    found = evaluate(rules.alerts, [*healthy.values(), *played], Inputs(), engine)
+    errors = {rule.name: found.errors[rule.position][0] for rule in rules.alerts if rule.position in found.errors}
+    firing: dict[DrillKey, dict[tuple[str, str], Alert]] = {key: {} for key in drills}
+    always = set()
+    for one in sorted((one for own in found.firings.values() for one in own), key=lambda one: one.after):
+        name, where = one.case.rule.name, one.case.played
+        if where.drill.name == HEALTHY:
+            always.add(name)
+        else:  # several rules may have one name
+            alert = Alert(one.after * SECOND, name, one.severity)
+            firing[where.workload, where.drill.about].setdefault((name, one.severity), alert)
+    alerts = {key: tuple(sorted(own.values())) for key, own in firing.items()}
+    return AlertReport(alerts, tuple(sorted(always)), dict(sorted({**rules.unjudged, **errors}.items())))

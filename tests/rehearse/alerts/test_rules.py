@@ -4,8 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.alert_rules import SETTLING, sort_rules
-from quorate.kube.clock import HOUR, MINUTE
+from quorate.drills.alert_rules import sort_rules
 from quorate.monitoring.alerting import rule_groups, rules
 
 
@@ -17,8 +16,9 @@ def group(*exprs: str, **recorded: str) -> dict[str, Any]:
 def test_our_rules_can_be_judged_unless_they_need_other_exporters() -> None:
     sorted_ = sort_rules(rule_groups(rules())["groups"])
     assert set(sorted_.unjudged) == {"QuorateLeaderChurn", "QuorateBackupOld", "QuorateVolumeFillsUp"}
-    assert len(sorted_.alerts()) == len(rules()) - 3
-    assert sorted_.history["KubeContainerWaiting"] == HOUR + 5 * MINUTE + SETTLING
+    assert len(sorted_.alerts) == len(rules()) - 3
+    (waiting,) = (rule for rule in sorted_.alerts if rule.name == "KubeContainerWaiting")
+    assert (waiting.hold, waiting.lookback) == (3600, 300)
 
 
 @pytest.mark.parametrize(
@@ -50,6 +50,5 @@ def test_the_job_label_is_the_one_that_the_rules_select_by() -> None:
 
 def test_an_alert_brings_its_recording_rules() -> None:
     sorted_ = sort_rules([group("b > 0", "up", a="avg_over_time(up[1h])", b="avg_over_time(a[30m])", c="up")])
-    ((found,),) = ([g["rules"] for g in sorted_.with_alerts(frozenset({"A0"}))],)
-    assert [rule.get("record") or rule["alert"] for rule in found] == ["a", "b", "A0"]
-    assert sorted_.history == {"A0": 90 * MINUTE + SETTLING, "A1": SETTLING}
+    assert [[d.body["record"] for d in rule.recordings] for rule in sorted_.alerts] == [["a", "b"], []]
+    assert [rule.lookback for rule in sorted_.alerts] == [90 * 60, 0]

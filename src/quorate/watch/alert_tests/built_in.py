@@ -35,6 +35,9 @@ class Names:
     container: str = ""
     cluster: str = ""
 
+    def __call__(self, series: str) -> str:
+        return renamed(series, self) if self != Names() else series
+
 
 def objects() -> list[Obj]:
     """Return a well-made set of three members with its Service and budget, and last a Deployment."""

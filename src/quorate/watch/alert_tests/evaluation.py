@@ -8,15 +8,57 @@ and those whose first recording rules give what they give in a healthy cluster.
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from quorate.drills.drill import Step
 from quorate.kube import Obj
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.rule_engine import Engine, EngineResult, EngineTask
-from quorate.watch.alert_tests.built_in import Names, renamed
-from quorate.watch.alert_tests.drills import HEALTHY, PlayedDrill
 from quorate.watch.alert_tests.rule import AlertRule, Definition, alert_rules, groups_of
 from quorate.watch.alert_tests.series import SCRAPE, Pieces, Series, last_change, metric_of, notation, selects
 
 # The series of a drill that a rule reads, and the task with which the engine plays rules on them.
+
+
+HEALTHY = "healthy"
+"""The drill in which nothing happens."""
+Names = Callable[[str], str]
+"""Returns a series under the names by which a rule sees it. Equal ones do the same."""
+
+
+@dataclass(frozen=True, slots=True)
+class AlertDrill:
+    """One drill.
+
+    is_good        whether it is a change that goes well, or nothing at all
+    before         steps before the first scrape
+    stops_serving  whether the workload is meant not to serve for a while
+    renews_leases  whether the Leases are really renewed, at a write per second; else their series follow the clock
+    make_up        changes the series of the world
+    """
+
+    name: str
+    about: str
+    steps: tuple[Step, ...]
+    is_good: bool = False
+    before: tuple[Step, ...] = ()
+    stops_serving: bool = False
+    renews_leases: bool = False
+    make_up: Callable[[Series], Series] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PlayedDrill:
+    """A drill against one workload. Times are seconds since its start.
+
+    outage     (start, end) of the longest time in which the workload took no writes, though it should have
+    skipped    why the drill does not apply to the workload, or is no good change for it
+    """
+
+    drill: AlertDrill
+    workload: str
+    length: int = 0
+    series: Series = field(default_factory=dict)
+    outage: tuple[int, int] = (0, 0)
+    skipped: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,9 +76,9 @@ class Case:
 
 @dataclass(slots=True)
 class Inputs:
-    """Makes the cases. `names`: position of a rule -> the names under which it sees the workload."""
+    """Makes the cases. `names`: position of a rule -> the names under which it sees the workload, if not its own."""
 
-    names: Mapping[int, Names]
+    names: Mapping[int, Names] = field(default_factory=dict)
     _by_metric: dict[tuple[str, str, Names], dict[str, dict[str, Pieces]]] = field(default_factory=dict)
 
     def case(self, rule: AlertRule, played: PlayedDrill) -> Case:
@@ -55,16 +97,18 @@ class Inputs:
             length = played.length
         else:  # after that nothing new can fire
             length = min(played.length, last_change(series) + rule.hold + history + step)
-        return Case(rule, played, self.names[rule.position], series, step, history, max(1, length // step) * step)
+        return Case(
+            rule, played, self.names.get(rule.position, str), series, step, history, max(1, length // step) * step
+        )
 
     def of_metric(self, metric: str, rule: AlertRule, played: PlayedDrill) -> Series:
         """Return all series of the metric, as the rule sees them."""
-        names = self.names[rule.position]
+        names = self.names.get(rule.position, str)
         key = played.workload, played.drill.name, names
         if key not in self._by_metric:
             self._by_metric[key] = {}
             for name, pieces in played.series.items():
-                own = name if names == Names() else renamed(name, names)
+                own = names(name)
                 self._by_metric[key].setdefault(metric_of(name), {})[own] = pieces
         return self._by_metric[key].get(metric, {})
 

@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
+from quorate.drills.alert_rules import has_job
 from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.monitoring.promql import Selector, selector_text
 from quorate.software.entry import catalogue
@@ -76,13 +77,9 @@ def missing(rule: AlertRule, jobs: Mapping[str, str]) -> dict[str, str]:
             out[selector_text(selector)] = "a pattern for metrics"
         elif selector.metric not in available():
             out[selector.metric] = exporter_of(selector.metric)
-        elif selector.metric == UP and not any(_has_job(selector, job) for job in (jobs[JOB], KUBELET_JOB)):
+        elif selector.metric == UP and not any(has_job(selector, job) for job in (jobs[JOB], KUBELET_JOB)):
             out[selector_text(selector)] = "another job"
     return out
-
-
-def _has_job(selector: Selector, job: str) -> bool:
-    return all(accepts(operator, wanted, job) for label, operator, wanted in selector.matchers if label == "job")
 
 
 def misspelling(metrics: Iterable[str], recorded: Iterable[str]) -> str:

@@ -21,8 +21,8 @@ from quorate.monitoring.slo.rules import all_groups
 from quorate.sources.rule_files import RuleFileError, read_rules
 from quorate.system.parallel import ParallelMap, WorkerError
 from quorate.watch.alert_tests import built_in, verdicts
-from quorate.watch.alert_tests.drills import HEALTHY, ONE_UNREADY, ROLLOUT, alert_drills
-from quorate.watch.alert_tests.evaluation import Case, engine_task
+from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT, alert_drills
+from quorate.watch.alert_tests.evaluation import HEALTHY, Case, engine_task
 from quorate.watch.alert_tests.rule import AlertRule, alert_rules, definitions_of, groups_of
 from quorate.watch.alert_tests.series import last_change, notation
 from quorate.watch.alert_tests.suite import Result, Suite, run_suite

@@ -3,17 +3,18 @@
 import re
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
-from quorate.drills.alert_rules import AGE
-from quorate.drills.sampling import INTERVAL, is_time
+from quorate.drills.sampling import FOLLOWS_CLOCK, INTERVAL, Value, is_time
 from quorate.kube.clock import SECOND
 from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import Selector
 
 SCRAPE = INTERVAL // SECOND
+AGE = 24 * 3600
+"""Added to the age of what is there at the start of a drill: it was deployed a minute before, and rules may ask for its age."""
 _LABEL = lazy_regex(r'(\w+)="((?:[^"\\]|\\.)*)"')
 
 
@@ -32,6 +33,15 @@ Pieces = tuple[Piece, ...]
 """The first one starts at 0, and also holds for all time before the drill."""
 Series = Mapping[str, Pieces]
 """By the name and labels as promtool writes them. Values that are times count from the start of the drill."""
+
+
+def pieces_of(series: str, changes: Iterable[tuple[int, Value]], renews_leases: bool) -> Pieces:
+    """Return a series that was sampled. Without `renews_leases`, those that are times of renewals follow the clock."""
+    pieces = tuple(Piece(scrape * SCRAPE, value) for scrape, value in changes)
+    if metric_of(series) in FOLLOWS_CLOCK and not (renews_leases and pieces[0].start):
+        # A Lease that is no longer renewed keeps its time.
+        return (Piece(0, 0, 1), *((pieces[1:] or (Piece(1, 0),)) if renews_leases else ()))
+    return pieces if pieces[0].start == 0 else (Piece(0, None), *pieces)
 
 
 def metric_of(series: str) -> str:

@@ -13,8 +13,8 @@ from quorate.kube.clock import SECOND
 from quorate.kube.config import Field, Texts, document, listed
 from quorate.watch.alert_tests import made_up, reasons
 from quorate.watch.alert_tests.built_in import NAMESPACE, Names
-from quorate.watch.alert_tests.drills import HEALTHY, PlayedDrill, alert_drills
-from quorate.watch.alert_tests.evaluation import Evaluation, Firing, Inputs
+from quorate.watch.alert_tests.drills import alert_drills
+from quorate.watch.alert_tests.evaluation import HEALTHY, Evaluation, Firing, Inputs, PlayedDrill
 from quorate.watch.alert_tests.rule import AlertRule, pages
 from quorate.watch.alert_tests.series import accepts
 
@@ -236,7 +236,7 @@ def _unmatched(rule: AlertRule, drills: Sequence[PlayedDrill], inputs: Inputs) -
 
 def outages(verdicts: Sequence[Verdict], drills: Sequence[PlayedDrill], inputs: Inputs) -> Iterator[Outage]:
     """Yield the long outages. If rules name sets, each of them has every outage, as a page for one says nothing of another."""
-    named = {(n.namespace, n.statefulset): n for n in inputs.names.values() if n.statefulset}
+    named = {(n.namespace, n.statefulset): n for n in inputs.names.values() if isinstance(n, Names) and n.statefulset}
     paging = [f for v in verdicts if v.status != "always" for f in v.firings if pages(f.severity)]
     for played in (p for p in drills if p.outage[1] - p.outage[0] > MAX_UNPAGED_OUTAGE):
         for names in named.values() or [Names()]:
