@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
-from quorate.drills.alert_rules import has_job
+from quorate.drills.alerts.judging import has_job
 from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.monitoring.promql import Selector, selector_text
 from quorate.software.entry import catalogue
