@@ -13,7 +13,7 @@ from pathlib import Path
 
 import yaml
 
-from quorate.drills.alert_rules import FIRED, STEP, AlertRules, DrillKey, judge_alerts, sort_rules
+from quorate.drills.alerts.report import FIRED, STEP, AlertRules, DrillKey, judge_alerts, sort_rules
 from quorate.drills.drill_file import drill_named
 from quorate.drills.sampling import Samples
 from quorate.drills.trial import Recording

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import orjson
 
-from quorate.drills.alert_rules import Alert
 from quorate.drills.alerts.judging import judge_alerts, sort_rules
+from quorate.drills.alerts.report import Alert
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError

@@ -28,7 +28,7 @@ from quorate.simulator.nodes.simulated.containers import name_error
 from quorate.simulator.world import World
 
 if TYPE_CHECKING:
-    from quorate.drills.alert_rules import Alert  # it loads all metrics, which few trials need
+    from quorate.drills.alerts.report import Alert  # it loads all metrics, which few trials need
 
 # Playing a finding: the objects of its application, with and without its fix, in simulated clusters.
 

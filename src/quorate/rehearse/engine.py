@@ -20,7 +20,7 @@ from quorate.rehearse.cautions import cautions, warning_text
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
 
 if TYPE_CHECKING:
-    from quorate.drills.alert_rules import AlertReport, DrillKey
+    from quorate.drills.alerts.report import AlertReport, DrillKey
     from quorate.drills.sampling import Samples
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from tests.browser import CHROMIUM, Tab, browser
 
-from quorate.drills.alert_rules import Alert, AlertReport
+from quorate.drills.alerts.report import Alert, AlertReport
 from quorate.kube.clock import SECOND
 from quorate.rehearse.engine import Report
 from quorate.rehearse.report.formats import rehearsal_formats

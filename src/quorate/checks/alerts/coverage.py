@@ -7,7 +7,7 @@ from quorate.checks.alerts.rules import RULES, AlertRule, covering_alerts, loade
 from quorate.checks.check import check
 from quorate.checks.scope import AuditedWorkload, Scope, rehearse_command
 from quorate.checks.trial import Trial, built_in_drill
-from quorate.drills.alert_rules import QUIET_SEVERITIES, Alert
+from quorate.drills.alerts.report import QUIET_SEVERITIES, Alert
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.model.command import TO_FILE, Command, Syntax, get, kubectl, quorate

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from quorate.checks.alerts.routing import Delivery, delivery, matcher_holds
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.drills.alert_rules import QUIET_SEVERITIES
+from quorate.drills.alerts.report import QUIET_SEVERITIES
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
 from quorate.model.finding import Finding, undecided

@@ -5,15 +5,15 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from quorate.drills.alert_rules import Alert, AlertReport, DrillKey
+from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Inputs, PlayedDrill, evaluate
+from quorate.drills.alerts.report import Alert, AlertReport, DrillKey
+from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, definitions_of
+from quorate.drills.alerts.series import SCRAPE, accepts, pieces_of
 from quorate.drills.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Samples, Scrape, known_metrics
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND, Duration
 from quorate.monitoring.promql import Selector, selector_text, selectors
 from quorate.monitoring.rule_engine import Engine
-from quorate.watch.alert_tests.evaluation import HEALTHY, AlertDrill, Inputs, PlayedDrill, evaluate
-from quorate.watch.alert_tests.rule import AlertRule, Definition, alert_rules, definitions_of
-from quorate.watch.alert_tests.series import SCRAPE, accepts, pieces_of
 
 MAX_HISTORY: Duration = 6 * HOUR
 """Healthy time before a drill to which rules can look back. More would take the engine too long."""

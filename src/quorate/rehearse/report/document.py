@@ -36,7 +36,7 @@ from quorate.report.document import (
 )
 
 if TYPE_CHECKING:
-    from quorate.drills.alert_rules import AlertReport  # few runs need all that it loads
+    from quorate.drills.alerts.report import AlertReport  # few runs need all that it loads
 
 HEADINGS = ("Drill", "Verdict", "No writes", "Outage", "Recovery", "At risk", "Why")
 MIN_REASON_WIDTH = 40

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from functools import lru_cache
 from importlib import resources
 
+from quorate.drills.alerts.rule import AlertRule
+from quorate.drills.alerts.series import accepts, metric_of
 from quorate.kube import Obj, go_yaml
-from quorate.watch.alert_tests.rule import AlertRule
-from quorate.watch.alert_tests.series import accepts, metric_of
 
 NAMESPACE, SET, DEPLOYMENT, CONTAINER = "shop", "db", "web", "main"
 _OF_SET = {

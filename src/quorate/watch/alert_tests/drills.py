@@ -7,6 +7,8 @@ from pathlib import Path
 from typing import Any
 
 from quorate.drills import steps
+from quorate.drills.alerts.evaluation import AlertDrill, PlayedDrill
+from quorate.drills.alerts.series import SCRAPE, Piece, metric_of, pieces_of
 from quorate.drills.deploy import Deployed
 from quorate.drills.drill import Step
 from quorate.drills.drill_file import drill_named
@@ -26,8 +28,6 @@ from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 from quorate.watch.alert_tests import built_in, made_up
-from quorate.watch.alert_tests.evaluation import AlertDrill, PlayedDrill
-from quorate.watch.alert_tests.series import SCRAPE, Piece, metric_of, pieces_of
 
 # What the drills for alerts do beyond the steps of a rehearsal. A step that does not apply raises NotApplicableError.
 

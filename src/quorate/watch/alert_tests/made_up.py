@@ -5,8 +5,8 @@ Their names and labels are those of the exporters, their values are invented: st
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from quorate.drills.alerts.series import Piece, Pieces, Series, metric_of, series_labels
 from quorate.drills.sampling import INSTANCE, JOB
-from quorate.watch.alert_tests.series import Piece, Pieces, Series, metric_of, series_labels
 
 HOUR, DAY, GI = 3600, 86400, 1 << 30
 ELECTIONS = "etcd_server_leader_changes_seen_total"

@@ -6,12 +6,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
 from quorate.drills.alerts.judging import has_job
+from quorate.drills.alerts.rule import AlertRule
+from quorate.drills.alerts.series import accepts, series_labels
 from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.monitoring.promql import Selector, selector_text
 from quorate.software.entry import catalogue
 from quorate.watch.alert_tests import made_up
-from quorate.watch.alert_tests.rule import AlertRule
-from quorate.watch.alert_tests.series import accepts, series_labels
 
 MAX_LOOKBACK_DAYS = 8
 EXPORTERS = {

@@ -5,12 +5,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
+from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Firing
 from quorate.kube import Obj
 from quorate.model.wording import plural
 from quorate.report.document import Document, Gap, Item, Paragraph, Section, table
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
-from quorate.watch.alert_tests.evaluation import HEALTHY, AlertDrill, Firing
 from quorate.watch.alert_tests.suite import Result
 from quorate.watch.alert_tests.verdicts import Outage, Verdict, seconds_text
 

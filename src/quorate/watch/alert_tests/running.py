@@ -8,6 +8,9 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from quorate.drills.alerts.evaluation import HEALTHY, Case, engine_task
+from quorate.drills.alerts.rule import AlertRule, alert_rules, definitions_of, groups_of
+from quorate.drills.alerts.series import last_change, notation
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import prepare
@@ -22,9 +25,6 @@ from quorate.sources.rule_files import RuleFileError, read_rules
 from quorate.system.parallel import ParallelMap, WorkerError
 from quorate.watch.alert_tests import built_in, verdicts
 from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT, alert_drills
-from quorate.watch.alert_tests.evaluation import HEALTHY, Case, engine_task
-from quorate.watch.alert_tests.rule import AlertRule, alert_rules, definitions_of, groups_of
-from quorate.watch.alert_tests.series import last_change, notation
 from quorate.watch.alert_tests.suite import Result, Suite, run_suite
 from quorate.watch.alert_tests.verdicts import AlertTestError, Expectation, seconds_text
 

@@ -3,14 +3,14 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from quorate.drills.alerts.evaluation import AlertDrill, Inputs, PlayedDrill, evaluate
+from quorate.drills.alerts.rule import AlertRule, Definition
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.trial import Mapper
 from quorate.monitoring.rule_engine import Engine
 from quorate.watch.alert_tests import reasons
 from quorate.watch.alert_tests.built_in import names_for
 from quorate.watch.alert_tests.drills import PlayTask, play, with_deployments
-from quorate.watch.alert_tests.evaluation import AlertDrill, Inputs, PlayedDrill, evaluate
-from quorate.watch.alert_tests.rule import AlertRule, Definition
 from quorate.watch.alert_tests.verdicts import Expectation, Outage, Verdict, judge, outages, unplayable
 
 

@@ -8,15 +8,15 @@ from typing import Annotated, Literal
 
 from msgspec import Meta
 
+from quorate.drills.alerts.evaluation import HEALTHY, Evaluation, Firing, Inputs, PlayedDrill
+from quorate.drills.alerts.rule import AlertRule, pages
+from quorate.drills.alerts.series import accepts
 from quorate.errors import ConfigError
 from quorate.kube.clock import SECOND
 from quorate.kube.config import Field, Texts, document, listed
 from quorate.watch.alert_tests import made_up, reasons
 from quorate.watch.alert_tests.built_in import NAMESPACE, Names
 from quorate.watch.alert_tests.drills import alert_drills
-from quorate.watch.alert_tests.evaluation import HEALTHY, Evaluation, Firing, Inputs, PlayedDrill
-from quorate.watch.alert_tests.rule import AlertRule, pages
-from quorate.watch.alert_tests.series import accepts
 
 # In which drills a rule must fire, and how soon: from its annotations, or from a file.
 

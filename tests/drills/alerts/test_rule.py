@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
+from quorate.drills.alerts.rule import AlertRule, alert_rules, definitions_of
+from quorate.drills.alerts.series import Piece, notation
 from quorate.monitoring.slo.rules import all_groups
 from quorate.watch.alert_tests import reasons
 from quorate.watch.alert_tests.built_in import Names, names_for, renamed
-from quorate.watch.alert_tests.rule import AlertRule, alert_rules, definitions_of
-from quorate.watch.alert_tests.series import Piece, notation
 from quorate.watch.alert_tests.verdicts import our_expectations
 
 

@@ -8,12 +8,12 @@ and those whose first recording rules give what they give in a healthy cluster.
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, groups_of
+from quorate.drills.alerts.series import SCRAPE, Pieces, Series, last_change, metric_of, notation, selects
 from quorate.drills.drill import Step
 from quorate.kube import Obj
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.rule_engine import Engine, EngineResult, EngineTask
-from quorate.watch.alert_tests.rule import AlertRule, Definition, alert_rules, groups_of
-from quorate.watch.alert_tests.series import SCRAPE, Pieces, Series, last_change, metric_of, notation, selects
 
 # The series of a drill that a rule reads, and the task with which the engine plays rules on them.
 

@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from quorate.drills.alerts.series import SCRAPE, accepts
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import Selector, duration, lookback, selectors, windows
-from quorate.watch.alert_tests.series import SCRAPE, accepts
 
 HOUR = 3600
 STEPS = (60, 120, 300)
