@@ -282,7 +282,7 @@ def pod_completed(obj: Obj) -> Iterable[Sample]:
 
 def pod_reasons(obj: Obj) -> Iterable[Sample]:
     """Compare the known reasons with those of the pod, its conditions and its terminated containers."""
-    found = {text(obj, "status.reason")}
+    found: set[str | None] = {text(obj, "status.reason")}
     found.update(c.get("reason") for c in conditions_of(obj))
     found.update(value_at(s, "state.terminated.reason") for s in value_at(obj, "status.containerStatuses") or ())
     return [((("reason", one),), int(one in found)) for one in POD_REASONS]
