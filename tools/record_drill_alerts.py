@@ -7,47 +7,44 @@ Run it when the rules have changed. It needs promtool.
 
 import json
 import re
-from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
 import yaml
 
-from quorate.drills.alerts.report import FIRED, STEP, AlertRules, DrillKey, judge_alerts, sort_rules
+from quorate.drills.alerts.evaluation import Inputs, engine_task
+from quorate.drills.alerts.judging import AlertRules, as_played, judge_alerts, sort_rules
+from quorate.drills.alerts.report import DrillKey
+from quorate.drills.alerts.rule import groups_of
+from quorate.drills.alerts.series import SCRAPE
 from quorate.drills.drill_file import drill_named
 from quorate.drills.sampling import Samples
 from quorate.drills.trial import Recording
 from quorate.kube import Obj
-from quorate.kube.clock import SECOND
 from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool
-from quorate.monitoring.rule_engine import EngineResult, EngineTask
 from quorate.monitoring.slo.rules import all_groups
 from quorate.rehearse.api import rehearse_manifests
 
 ROOT = Path(__file__).parents[1]
 FILE = ROOT / "tests" / "monitoring" / "drill_alerts.json"
 DRILLS = ("node-crash", "crash-during-drain", "disk-full")
-WITH_LABELS = f'min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{STEP}s])'
+WITH_LABELS = f'min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{SCRAPE}s])'
 
 
 def fired(rules: AlertRules, key: DrillKey, samples: Samples) -> list[Obj]:
     """Return the alerts of a drill, each with the seconds after which it first fires."""
-    found: list[tuple[dict[str, str], float]] = []
-
-    def engine(tasks: Sequence[EngineTask]) -> list[EngineResult]:
-        if tasks[0].queries != (FIRED,):
-            return Promtool()(tasks)
-        [result] = Promtool()([replace(tasks[0], queries=(FIRED, WITH_LABELS))])
-        assert not isinstance(result.answers[1], str), result.answers[1]
-        found[:] = result.answers[1]
-        return [replace(result, answers=result.answers[:1])]
-
-    report = judge_alerts(rules, {key: samples}, engine)
+    report, played = judge_alerts(rules, {key: samples}, Promtool()), as_played(key, samples)
     assert not report.always, report.always
-    if not found:
+    firing = [rule for rule in rules.alerts if any(alert.name == rule.name for alert in report.firing[key])]
+    if not firing:
         return []
-    start = min(at for _, at in found) - report.firing[key][0].after / SECOND
+    start = max(rule.history(SCRAPE) for rule in firing)
+    cases = [replace(Inputs().case(rule, played), step=SCRAPE, history=start, length=played.length) for rule in firing]
+    groups = groups_of([definition for rule in firing for definition in rule.definitions])
+    [result] = Promtool()([engine_task(cases, groups, [WITH_LABELS])])
+    [found] = result.answers
+    assert not isinstance(found, str), found
     return [
         {"after": round(at - start), "labels": {name: value for name, value in labels.items() if name != "alertstate"}}
         for labels, at in sorted(found, key=lambda sample: (sample[1], sorted(sample[0].items())))

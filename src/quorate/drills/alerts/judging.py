@@ -90,17 +90,19 @@ def _state_metrics_job(definitions: Sequence[Definition]) -> str:
     return jobs.most_common(1)[0][0] if jobs else JOB
 
 
+def as_played(key: DrillKey, samples: Samples) -> PlayedDrill:
+    """Return the drill with its name in `about`: one of the user may be named as the healthy one is."""
+    series = {name: pieces_of(name, changes, renews_leases=True) for name, changes in samples.series.items()}
+    return PlayedDrill(AlertDrill(f"drill {key[1]}", key[1], ()), key[0], (samples.scrapes - 1) * SCRAPE, series)
+
+
 def judge_alerts(rules: AlertRules, drills: Mapping[DrillKey, Samples], engine: Engine) -> AlertReport:
     """Evaluate the rules for all drills. The state at the start of a workload's first drill stands for the healthy one."""
     played, healthy = [], {}
     for (workload, name), samples in drills.items():
-        series = {one: pieces_of(one, changes, renews_leases=True) for one, changes in samples.series.items()}
-        # A drill of the user may be named as the healthy one is.
-        played.append(
-            PlayedDrill(AlertDrill(f"drill {name}", name, ()), workload, (samples.scrapes - 1) * SCRAPE, series)
-        )
+        played.append(as_played((workload, name), samples))
         if workload not in healthy:
-            steady = {one: pieces[:1] for one, pieces in series.items() if pieces[0].value is not None}
+            steady = {one: pieces[:1] for one, pieces in played[-1].series.items() if pieces[0].value is not None}
             healthy[workload] = PlayedDrill(AlertDrill(HEALTHY, "", ()), workload, series=steady)
     found = evaluate(rules.alerts, [*healthy.values(), *played], Inputs(), engine)
     errors = {rule.name: found.errors[rule.position][0] for rule in rules.alerts if rule.position in found.errors}
