@@ -1,40 +1,82 @@
 """The object of a diagnosis and the facts that follow from the evidence. Causes decide what they mean."""
 
-import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from dataclasses import replace
 from functools import cached_property
-from typing import Literal
-
+from quorate.diagnose.network.calls import Call
+from quorate.diagnose.network.calls import calls_of
+from quorate.diagnose.network.calls import servers_of
+from quorate.diagnose.network.calls import service_of_host
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import settings_of
 from quorate.diagnose.nodes.states import node_states
-from quorate.diagnose.pods.states import (
-    awaited_job,
-    crash_loop_start,
-    estimated_start,
-    fixed_since,
-    has_recovered,
-    is_at_work,
-    is_standby,
-    successful_retry,
-)
+from quorate.diagnose.pods.states import awaited_job
+from quorate.diagnose.pods.states import crash_loop_start
+from quorate.diagnose.pods.states import estimated_start
+from quorate.diagnose.pods.states import fixed_since
+from quorate.diagnose.pods.states import has_recovered
+from quorate.diagnose.pods.states import is_at_work
+from quorate.diagnose.pods.states import is_standby
+from quorate.diagnose.pods.states import successful_retry
 from quorate.diagnose.related import services_selecting
-from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
+from quorate.diagnose.workload import Revision
+from quorate.diagnose.workload import desired_pods
+from quorate.diagnose.workload import made_from
+from quorate.diagnose.workload import pods_of
+from quorate.diagnose.workload import revisions_of
 from quorate.kube import Obj
-from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
-from quorate.kube.claims import storage_class_name, waits_for_consumer
-from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import WORKLOADS, hash_label
-from quorate.kube.pod import claim_names, condition, is_finished
+from quorate.kube.budgets import BUDGETS
+from quorate.kube.budgets import Budget
+from quorate.kube.budgets import budgets_selecting
+from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import waits_for_consumer
+from quorate.kube.clock import Duration
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import hash_label
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import condition
+from quorate.kube.pod import is_finished
 from quorate.kube.regexes import lazy_regex
+from quorate.kube.times import human_duration
 from quorate.model.application import Application
+from quorate.model.command import Command
+from quorate.model.command import Option
+from quorate.model.command import describe
+from quorate.model.command import get
+from quorate.model.command import logs
 from quorate.model.discovery import application_of
-from quorate.model.events import Event, instant
+from quorate.model.events import Event
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Delete
 from quorate.model.fix import ObjectRef
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of
 from quorate.model.logs.messages import messages_of
-from quorate.model.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
-from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
-from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.model.managed_fields import ManagedFieldsEntry
+from quorate.model.managed_fields import managed_fields_of
+from quorate.model.managed_fields import spec_writes
+from quorate.model.objects import created_at
+from quorate.model.objects import labels_of
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import spec_of
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
+from quorate.model.objects import uid_of
+from quorate.model.pod_state import PodState
+from quorate.model.pod_state import Stage
+from quorate.model.pod_state import as_failed
+from quorate.model.pod_state import held_up_by_other
+from quorate.model.pod_state import state_of
+from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unseen import is_from_text
+from quorate.model.wording import verb
+from typing import Literal
+import re
 
 # The diagnosed object alone: its generation, revisions and update strategy.
 
@@ -48,10 +90,10 @@ class DiagnosedObject:
     def __init__(self, evidence: Evidence, obj: Obj) -> None:
         self.evidence, self.obj, self.now = evidence, obj, evidence.now
         self.kind: str = obj["kind"]
-        self.name: str = obj["metadata"]["name"]
-        self.namespace: str = obj["metadata"].get("namespace", "")
-        self.spec: Obj = obj.get("spec") or {}
-        self.status: Obj = obj.get("status") or {}
+        self.name: str = name_of(obj)
+        self.namespace: str = own_namespace(obj)
+        self.spec: Obj = spec_of(obj)
+        self.status: Obj = status_of(obj)
 
     @property
     def label(self) -> str:
@@ -73,7 +115,68 @@ class DiagnosedObject:
     @property
     def is_asked_for(self) -> bool:
         """Whether somebody has named it: then it is not one of the leftovers that each cluster has."""
-        return self.obj["metadata"]["uid"] in self.evidence.cache.get(ASKED_FOR, ())
+        return uid_of(self.obj) in self.evidence.cache.get(ASKED_FOR, ())
+
+    def age(self, since: Instant) -> str:
+        """Return the time from then until now: "5m"."""
+        return human_duration(self.now - since)
+
+    def lasting(self, since: Instant | None) -> str:
+        """Return " for 5m"; "" if the beginning is not known."""
+        return f" for {self.age(since)}" if since is not None else ""
+
+    # Other objects. Those that belong to a namespace are looked for in its own.
+
+    def listed(self, resource: str) -> Sequence[Obj]:
+        return self.evidence.list(resource, self.namespace)
+
+    def find(self, resource: str, name: str) -> Obj | None:
+        return self.evidence.get(resource, self.namespace, name)
+
+    def was_read(self, resource: str) -> bool:
+        return self.evidence.was_read(resource, self.namespace)
+
+    def claim_named(self, name: str) -> Obj | None:
+        return self.find("persistentvolumeclaims", name)
+
+    def config_map_named(self, name: str) -> Obj | None:
+        return self.find("configmaps", name)
+
+    def service_named(self, name: str) -> Obj | None:
+        return self.find("services", name)
+
+    def node_named(self, name: str) -> Obj | None:
+        return self.evidence.get("nodes", "", name)
+
+    def volume_named(self, name: str) -> Obj | None:
+        return self.evidence.get("persistentvolumes", "", name)
+
+    @property
+    def all_nodes(self) -> Sequence[Obj]:
+        return self.evidence.list("nodes")
+
+    @property
+    def all_volumes(self) -> Sequence[Obj]:
+        return self.evidence.list("persistentvolumes")
+
+    # Steps of advice, in its namespace
+
+    def show(self, *arguments: str, **options: Option) -> Command:
+        """Return `kubectl get`."""
+        return get(*arguments, n=self.namespace, **options)
+
+    def show_yaml(self) -> Command:
+        """Return the command that prints the object itself."""
+        return self.show(self.resource, o="yaml")
+
+    def describe(self, *arguments: str) -> Command:
+        return describe(*arguments, n=self.namespace)
+
+    def show_logs(self, of: str, container: str = "", *, tail: int | None = 50, **options: Option) -> Command:
+        return logs(of, self.namespace, container, tail=tail, **options)
+
+    def delete_pod(self, name: str) -> Delete:
+        return Delete(self.ref_to("Pod", name))
 
     # Generation and revisions
 
@@ -118,7 +221,7 @@ class DiagnosedObject:
         template = self.spec.get("template") or {}
         # In a table all pods look alike, and one that has ended may be of any revision.
         same = sorted((p for p in pods_of(self.evidence, self.obj) if made_from(p, template)), key=is_finished)
-        return str((same[0]["metadata"].get("labels") or {}).get("pod-template-hash") or "") if same else ""
+        return str(labels_of(same[0]).get("pod-template-hash") or "") if same else ""
 
     @cached_property
     def new_replica_set(self) -> Revision | None:
@@ -135,7 +238,7 @@ class DiagnosedObject:
         return self.revisions[-1]
 
     def hash_of(self, pod: PodState) -> str:
-        return str((pod.pod["metadata"].get("labels") or {}).get(hash_label(self.kind)) or "")
+        return str(labels_of(pod.pod).get(hash_label(self.kind)) or "")
 
     def updated(self, pod: PodState) -> bool:
         return bool(self.update_hash) and self.hash_of(pod) == self.update_hash
@@ -236,20 +339,14 @@ def _conditions(case: "Case") -> list[CreationFailure]:
     for obj in holders:
         failure = condition(obj, "ReplicaFailure")
         if failure is not None and failure.get("status") == "True" and failure.get("reason") == "FailedCreate":
-            where = (
-                f"{obj['kind'] if obj.get('kind') else 'ReplicaSet'}/{obj['metadata']['name']} condition ReplicaFailure"
-            )
-            out.append(
-                CreationFailure(
-                    "pod", "", failure.get("message") or "", where, instant(failure.get("lastTransitionTime"))
-                )
-            )
+            where = f"{obj['kind'] if obj.get('kind') else 'ReplicaSet'}/{name_of(obj)} condition ReplicaFailure"
+            out.append(CreationFailure("pod", "", failure.get("message") or "", where, transition_at(failure)))
     progressing = condition(case.obj, "Progressing")
     if progressing is not None and progressing.get("reason") == "ReplicaSetCreateError":
         match = _REPLICA_SET.match(progressing.get("message") or "")
         name, message = (match[1], match[2]) if match else ("", progressing.get("message") or "")
         where = f"{case.label} condition Progressing"
-        out.append(CreationFailure("replicaset", name, message, where, instant(progressing.get("lastTransitionTime"))))
+        out.append(CreationFailure("replicaset", name, message, where, transition_at(progressing)))
     return out
 
 
@@ -258,10 +355,10 @@ def _matters(case: "Case", refusal: CreationFailure) -> bool:
     if refusal.what == "replicaset":
         return case.unobserved or not case.revisions
     if refusal.what == "job":
-        made = (instant(j["metadata"].get("creationTimestamp")) for j in case.evidence.owned("jobs.batch", case.obj))
+        made = (created_at(j) for j in case.evidence.owned("jobs.batch", case.obj))
         return (refusal.last or 0) >= max((at for at in made if at is not None), default=0)
     if refusal.what == "claim":
-        return case.evidence.get("persistentvolumeclaims", case.namespace, refusal.name) is None
+        return case.claim_named(refusal.name) is None
     if case.kind == "StatefulSet" and refusal.name:
         return refusal.name in case.missing or (not case.pods_read and _may_be_missing(case, refusal.name))
     return (
@@ -342,7 +439,7 @@ class Case(DiagnosedObject):
 
     def _is_only_a_row(self, pod: PodState) -> bool:
         logs = (self.evidence.timed_log(pod.pod, UNNAMED_CONTAINER, previous) for previous in (False, True))
-        is_described = any(c.get("image") for c in pod.pod["spec"].get("containers") or ())
+        is_described = any(c.get("image") for c in pod.containers)
         return not (is_described or any(logs) or self.events_of(pod.pod))
 
     @cached_property
@@ -475,7 +572,7 @@ class Case(DiagnosedObject):
         """The median time from creation to ready of its ready pods; None if there are none."""
         times = []
         for pod in self.in_stage("ready"):
-            created = instant(pod.pod["metadata"].get("creationTimestamp"))
+            created = created_at(pod.pod)
             if created is not None and pod.since is not None and pod.restarts == 0:
                 times.append(max(0, pod.since - created))
         return sorted(times)[len(times) // 2] if times else None
@@ -486,13 +583,21 @@ class Case(DiagnosedObject):
         if pod.was_ready and not _is_too_soon(pod, usual):
             return UNREADY_TOLERANCE
         probes = 0
-        for container in pod.pod["spec"].get("containers") or ():
+        for container in pod.containers:
             startup, ready = container.get("startupProbe"), container.get("readinessProbe")
             probes = max(
                 probes, time_to_failure(startup) + (int((ready or {}).get("initialDelaySeconds") or 0)) * SECOND
             )
         min_ = MINUTE if usual is None else max(30 * SECOND, 3 * usual)
         return max(min_, probes)
+
+    def is_late(self, pod: PodState) -> bool:
+        """Whether the pod has been in its stage for longer than its start may take."""
+        return pod.in_stage_for(self.now, self.startup_limit(pod))
+
+    def log_of(self, pod: PodState, container: str | None = None) -> Sequence[LogLine]:
+        """Return the log of a container that tells most, by default of the one that blocks the pod."""
+        return log_of(self.evidence, pod.pod, pod.container if container is None else container)
 
     # Claims
 
@@ -504,13 +609,13 @@ class Case(DiagnosedObject):
         names = {n for p in self.pods for n in claim_names(p.pod)}
         for template in self.spec.get("volumeClaimTemplates") or ():
             for i in range(self.desired):
-                names.add(f"{template['metadata']['name']}-{self.name}-{self.start + i}")
+                names.add(f"{name_of(template)}-{self.name}-{self.start + i}")
         found = (self.evidence.get("persistentvolumeclaims", self.namespace, n) for n in sorted(names))
         return [c for c in found if c is not None]
 
     @cached_property
     def pending_claims(self) -> list[Obj]:
-        return [c for c in self.claims if (c.get("status") or {}).get("phase", "Pending") == "Pending"]
+        return [c for c in self.claims if status_of(c).get("phase", "Pending") == "Pending"]
 
     @cached_property
     def is_unused_claim(self) -> bool:
@@ -522,7 +627,7 @@ class Case(DiagnosedObject):
         return waits_for_consumer(found) or bool(self.events_of(self.obj, "WaitForFirstConsumer"))
 
     def pods_using(self, claim: Obj) -> list[PodState]:
-        return [p for p in self.pods if claim["metadata"]["name"] in claim_names(p.pod)]
+        return [p for p in self.pods if name_of(claim) in claim_names(p.pod)]
 
     # Events and writes
 
@@ -562,7 +667,34 @@ class Case(DiagnosedObject):
         ]
         return max(times, default=None)
 
+    # Its settings, and the servers that it calls
+
+    @property
+    def settings(self) -> tuple[Setting, ...]:
+        return settings_of(self.evidence, self.obj)
+
+    @property
+    def calls(self) -> tuple[Call, ...]:
+        return calls_of(self.evidence, self.obj)
+
+    @property
+    def service_calls(self) -> list[Call]:
+        """Its calls of Services that exist."""
+        return [call for call in self.calls if call.service is not None]
+
+    def service_of_host(self, host: str) -> Obj | None:
+        """Return the Service that its pods reach by this name or address."""
+        return service_of_host(self.evidence, host, self.namespace)
+
+    def servers_of(self, service: Obj) -> list[Obj]:
+        """Return the workloads behind a Service."""
+        return servers_of(self.evidence, service)
+
     # Related objects
+
+    def other(self, obj: Obj) -> "Case":
+        """Return the case of another object in the same evidence."""
+        return Case(self.evidence, obj)
 
     @cached_property
     def template(self) -> Obj:
@@ -570,6 +702,10 @@ class Case(DiagnosedObject):
         if self.kind == "Pod":
             return self.obj
         return self.spec.get("template") or {} if self.kind in WORKLOADS else {}
+
+    @property
+    def pod_spec(self) -> Obj:
+        return spec_of(self.template)
 
     @cached_property
     def pod_labels(self) -> dict[str, str]:
@@ -624,3 +760,8 @@ def names(pods: Sequence[PodState], max_: int = 3) -> str:
     if more:
         return f"{', '.join(names_)} and {more} more"
     return " and ".join([", ".join(names_[:-1]), names_[-1]]) if len(names_) > 1 else "".join(names_)
+
+
+def clause(pods: Sequence[PodState], singular: str) -> str:
+    """Return the pods as the subject of a verb: "web-0 is", "web-0 and web-1 are"."""
+    return f"{names(pods)} {verb(pods, singular)}"

@@ -13,8 +13,10 @@ from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis, cali
 from quorate.diagnose.kind_names import built_in_resource, find_custom
 from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj
+from quorate.kube.pod import is_terminating
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.objects import uid_of
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
 """Errors that malformed objects (a dump edited by hand) raise in a cause."""
@@ -29,7 +31,7 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothe
     the objects from which the search came: they are not searched again.
     """
     found, unexamined = _detect(case)
-    uid = case.obj["metadata"]["uid"]
+    uid = uid_of(case.obj)
     problems: dict[ObjectRef, Hypothesis] = {}
     for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
         problem = _problem_at(case.evidence, subject, (*callers, uid))
@@ -52,7 +54,7 @@ def culprits_of(case: Case) -> Iterator[Case]:
     found = in_order(f for f in _detect(case)[0] if f.severity == "problem")
     for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
         if (obj := _object(case.evidence, subject)) is not None:
-            yield Case(case.evidence, obj)
+            yield case.other(obj)
 
 
 def _object(evidence: Evidence, subject: ObjectRef) -> Obj | None:
@@ -76,7 +78,7 @@ def _without_unproven_blame(found: Iterable[Hypothesis], problems: dict[ObjectRe
 def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]) -> Hypothesis | None:
     """Return the main problem of another object, or what causes it in turn; None if none is found."""
     obj = _object(evidence, subject)
-    if obj is None or obj["metadata"]["uid"] in callers or len(callers) > MAX_DEPTH:
+    if obj is None or uid_of(obj) in callers or len(callers) > MAX_DEPTH:
         return None
     findings, _ = findings_of(Case(evidence, obj), callers)
     first = next((f for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE), None)
@@ -86,15 +88,11 @@ def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]
 def _detect(case: Case) -> tuple[list[Hypothesis], list[str]]:
     """Return what the causes find in the case alone. It is kept, as callers of the object need it, too."""
     known: dict[str, tuple[list[Hypothesis], list[str]]] = case.evidence.cache.setdefault("findings", {})
-    uid = case.obj["metadata"]["uid"]
+    uid = uid_of(case.obj)
     if uid not in known:
         found, unexamined = [], []
         # Whatever its configuration says, a Job that has done its work lacks nothing.
-        is_done = (
-            case.kind == "Job"
-            and case.status.get("completionTime")
-            and not case.obj["metadata"].get("deletionTimestamp")
-        )
+        is_done = case.kind == "Job" and case.status.get("completionTime") and not is_terminating(case.obj)
         for cause in () if is_done else load():
             try:
                 # That it crashes or is late is no answer where the reason is known, and gone.

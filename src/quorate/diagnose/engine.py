@@ -22,9 +22,9 @@ from quorate.diagnose.symptoms import (
 )
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
-from quorate.kube.times import human_duration
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.objects import name_of
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
 from quorate.model.unseen import is_from_text, is_unnamed, without_unseen
 
@@ -138,7 +138,7 @@ def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
     if verdict == "healthy" and case.retry is not None:
-        return f"{case.label} failed, but Pod/{case.retry['metadata']['name']} has done the same since"
+        return f"{case.label} failed, but Pod/{name_of(case.retry)} has done the same since"
     if verdict == "healthy":
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
         if unread := unseen_parts(case):
@@ -166,5 +166,5 @@ def _lately(case: Case) -> str:
             started = instant(((status.get("state") or {}).get("running") or {}).get("startedAt"))
             restarts = int(status.get("restartCount") or 0)
             if restarts >= FEW_RESTARTS and started is not None and 0 <= case.now - started < SETTLED:
-                return f"; {pod.name} is recovering: the last of {restarts} restarts was {human_duration(case.now - started)} ago"
+                return f"; {pod.name} is recovering: the last of {restarts} restarts was {case.age(started)} ago"
     return ""

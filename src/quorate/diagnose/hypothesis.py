@@ -2,11 +2,14 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Literal
+from typing import Literal, Protocol
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
+from quorate.model.events import Event
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.objects import label_of
 from quorate.model.replication import quorum_word
 from quorate.model.unseen import readable
 
@@ -118,6 +121,32 @@ MISSING_PENALTY = 0.06
 """How much each missing piece of evidence reduces the confidence."""
 
 
+class Labelled(Protocol):
+    """What stands for an object, such as a case or the state of a pod."""
+
+    @property
+    def label(self) -> str: ...
+
+
+Concerned = Labelled | Obj | str | None
+"""An object that a finding is about, or its label ("Pod/web-0"). None is left out."""
+
+
+class Observation(Protocol):
+    """Something that was seen, such as a line of a log, with its place and the time of its beginning."""
+
+    @property
+    def text(self) -> str: ...
+    @property
+    def where(self) -> str: ...
+    @property
+    def since(self) -> Instant | None: ...
+
+
+def _label(obj: Labelled | Obj | str) -> str:
+    return obj if isinstance(obj, str) else label_of(obj) if isinstance(obj, dict) else obj.label
+
+
 class Assessment:
     """Collects the evidence for and against a cause.
 
@@ -125,7 +154,8 @@ class Assessment:
     c of the contradicting evidence, times (1-MISSING_PENALTY) for each piece that is missing.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, *objects: Concerned) -> None:
+        self.objects = objects
         self.supporting: list[EvidenceItem] = []
         self.contradicting: list[EvidenceItem] = []
         self.gaps: list[str] = []
@@ -133,6 +163,13 @@ class Assessment:
     def supports(self, weight: float, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
         self.supporting.append(EvidenceItem(readable(text), weight, readable(where), at))
         return self
+
+    def cites(self, weight: float, seen: Observation) -> "Assessment":
+        return self.supports(weight, seen.text, seen.where, seen.since)
+
+    def cites_event(self, weight: float, event: Event, on: Labelled | None = None) -> "Assessment":
+        """Add the message of an event, from the time at which it first occurred."""
+        return self.supports(weight, event.message, f"event on {on.label if on else event.regarding}", event.first)
 
     def contradicts(self, weight: float, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
         self.contradicting.append(EvidenceItem(text, weight, where, at))
@@ -155,17 +192,20 @@ class Assessment:
     def finding(
         self,
         sentence: str,
+        advice: Fix | None = None,
+        objects: Sequence[Concerned] = (),
         *,
         title: str = "",
-        objects: Sequence[str] = (),
         since: Instant | None = None,
         severity: Severity = "problem",
-        advice: Fix | None = None,
         caused_by: ObjectRef | None = None,
         suspect: ObjectRef | None = None,
         waits_for: Sequence[str] = (),
     ) -> Hypothesis | None:
-        """Return the finding; None without supporting evidence. Its `Cause` adds the id, and the title if there is none."""
+        """Return the finding, by default about the objects of the assessment; None without supporting evidence.
+
+        Its `Cause` adds the id, its own title if there is none, and the diagnosed object if there are no objects.
+        """
         if not self.supporting or self.confidence <= 0:
             return None
         times = [p.at for p in self.supporting if p.at is not None]
@@ -177,7 +217,7 @@ class Assessment:
             evidence_for=tuple(self.supporting),
             evidence_against=tuple(self.contradicting),
             missing=tuple(self.gaps),
-            objects=tuple(dict.fromkeys(objects)),
+            objects=tuple(dict.fromkeys(_label(o) for o in objects or self.objects if o is not None)),
             since=since if since is not None else min(times, default=None),
             severity=severity,
             advice=replace(advice, title=readable(advice.title)) if advice is not None else Fix(""),

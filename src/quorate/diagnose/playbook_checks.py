@@ -14,13 +14,14 @@ from quorate.diagnose.storage import pending_claims, pods_waiting_for_volumes, w
 from quorate.diagnose.symptoms import STAGE_WORDS, overdue, quorum_lost_at
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.pod import condition, grace_period, is_ready, phase
+from quorate.kube.pod import condition, grace_period, is_ready, is_terminating, phase
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import of_labels
-from quorate.kube.times import human_duration, time_text
+from quorate.kube.times import time_text
 from quorate.model.events import Event, instant
 from quorate.model.external_owners import owner_of_object
 from quorate.model.managed_fields import SYSTEM_MANAGERS
+from quorate.model.objects import created_at, deleted_at, labels_of, name_of, status_of, transition_at
 from quorate.model.replication import quorum_word
 from quorate.model.wording import plural, verb
 
@@ -72,7 +73,7 @@ def _check(observe: Check) -> Check:
 def _budgets(case: Case) -> Observation:
     """The disruption budgets over the pods, and what they allow."""
     read = (f"poddisruptionbudgets in {case.namespace}",)
-    if not case.evidence.was_read("poddisruptionbudgets.policy", case.namespace):
+    if not case.was_read("poddisruptionbudgets.policy"):
         return Observation(read, ("the budgets were not read",), known=False, message="the budgets were not read")
     lines = [
         f"{b.name}: {b.summary}, allows {b.allowed} now{'; it never allows one' if b.never_allows else ''}"
@@ -85,7 +86,7 @@ def _budgets(case: Case) -> Observation:
 def _capacity(case: Case) -> Observation:
     """The free capacity of the nodes, and whether it is too small for a pod."""
     read = ("nodes: status.allocatable, spec.unschedulable, spec.taints", "pods on them: requests")
-    if not case.evidence.list("nodes"):
+    if not case.all_nodes:
         return Observation(read, ("the nodes were not read",), known=False, message="the nodes were not read")
     lines, signals = [], []
     for resource in ("cpu", "memory"):
@@ -95,7 +96,7 @@ def _capacity(case: Case) -> Observation:
             lines.append(
                 f"most {resource} left: {free} of {format_quantity(resource, node.allocatable)} on {node.node}"
             )
-    cordoned = [n["metadata"]["name"] for n in case.evidence.list("nodes") if n["spec"].get("unschedulable")]
+    cordoned = [name_of(n) for n in case.all_nodes if n["spec"].get("unschedulable")]
     if cordoned:
         lines.append(f"cordoned: {', '.join(cordoned[:5])}")
     if case.unreachable_nodes:
@@ -111,13 +112,13 @@ def _capacity(case: Case) -> Observation:
 def _claims(case: Case) -> Observation:
     """The claims of the pods: bound, pending, lost or being deleted."""
     read = (f"persistentvolumeclaims of {case.resource}, and their events",)
-    claims_read = case.evidence.was_read("persistentvolumeclaims", case.namespace)
+    claims_read = case.was_read("persistentvolumeclaims")
     if not claims_read:
         return Observation(read, ("the claims were not read",), known=False, message="the claims were not read")
     lines, signals = [], []
     pending_by_name = {p.name: p for p in pending_claims(case)}
     for claim in case.claims:
-        name, phase = claim["metadata"]["name"], (claim.get("status") or {}).get("phase") or "Pending"
+        name, phase = name_of(claim), status_of(claim).get("phase") or "Pending"
         if name in pending_by_name:
             pending = pending_by_name[name]
             normal = (
@@ -128,9 +129,9 @@ def _claims(case: Case) -> Observation:
                 signals.append(Signal(pending.since, f"claim {name} has waited to be bound", case.now))
             lines += [f"{t.reason}: {t.message}" for t in pending.events[-2:] if t.warning]
             signals += [Signal(t.first, f"{t.reason} on {name}", t.last) for t in pending.events if t.warning]
-        elif phase != "Bound" or claim["metadata"].get("deletionTimestamp"):
-            lines.append(f"{name} {phase}" + (", being deleted" if claim["metadata"].get("deletionTimestamp") else ""))
-    bound = sum(1 for c in case.claims if (c.get("status") or {}).get("phase") == "Bound")
+        elif phase != "Bound" or is_terminating(claim):
+            lines.append(f"{name} {phase}" + (", being deleted" if is_terminating(claim) else ""))
+    bound = sum(1 for c in case.claims if status_of(c).get("phase") == "Bound")
     lines.append(f"{bound} of {len(case.claims)} bound" if case.claims else "it has no claims")
     return Observation(read, tuple(lines), tuple(signals))
 
@@ -148,7 +149,7 @@ def _conditions(case: Case) -> Observation:
     for entry in case.status.get("conditions") or ():
         message = f": {entry['message']}" if entry.get("message") else ""
         lines.append(f"{entry.get('type')} is {entry.get('status')} ({entry.get('reason') or 'no reason'}){message}")
-        at = instant(entry.get("lastTransitionTime"))
+        at = transition_at(entry)
         if at is not None and entry.get("status") == "False":
             signals.append(Signal(at, f"{entry.get('type')} became False ({entry.get('reason')})"))
     if case.kind == "StatefulSet":
@@ -173,15 +174,13 @@ def _control_plane(case: Case) -> Observation:
         if leader.is_healthy:
             lines.append(f"{component}: {leader.holder} leads")
         else:
-            age = (
-                human_duration(case.now - leader.renewed) if leader.renewed is not None else "a time that is not known"
-            )
+            age = case.age(leader.renewed) if leader.renewed is not None else "a time that is not known"
             lines.append(f"{component}: {leader.holder or 'no instance'} leads, not renewed for {age}")
             if leader.renewed is not None:
                 signals.append(Signal(leader.renewed, f"the last renewal of {component}", case.now))
     for pod in _managers(case):
-        name, ready = pod["metadata"]["name"], is_ready(pod)
-        restarts = [c for c in (pod.get("status") or {}).get("containerStatuses") or () if c.get("restartCount")]
+        name, ready = name_of(pod), is_ready(pod)
+        restarts = [c for c in status_of(pod).get("containerStatuses") or () if c.get("restartCount")]
         restart_text = f", restarted {restarts[0]['restartCount']} times" if restarts else ""
         lines.append(f"{name}: {'ready' if ready else phase(pod) + ', not ready'}{restart_text}")
         if not ready or restarts:
@@ -203,7 +202,7 @@ def _control_plane(case: Case) -> Observation:
 def _managers(case: Case) -> list[Obj]:
     """Return the pods of the controller manager. Managed clusters hide them."""
     pods = case.evidence.list("pods", "kube-system")
-    return [p for p in pods if p["metadata"]["name"].startswith(f"{MANAGER}-")]
+    return [p for p in pods if name_of(p).startswith(f"{MANAGER}-")]
 
 
 @_check
@@ -229,7 +228,7 @@ def _creation_failures(case: Case) -> Observation:
         f"{r.what} {r.name} refused: {r.message.strip()}".replace("  ", " ") for r in case.creation_failures[:4]
     )
     signals = tuple(Signal(r.first, f"{r.what} refused", r.last) for r in case.creation_failures if r.first is not None)
-    known = case.evidence.was_read("events", case.namespace)
+    known = case.was_read("events")
     return Observation(
         read, lines or ("none that still matters",), signals, known, "" if known else "events were not read"
     )
@@ -240,9 +239,9 @@ def _dns(case: Case) -> Observation:
     """The governing Service, its selector, and the cluster's DNS."""
     name = str(case.spec.get("serviceName") or case.name)
     read = (f"service {name}: clusterIP, selector, publishNotReadyAddresses", "pods k8s-app=kube-dns in kube-system")
-    if not case.evidence.was_read("services", case.namespace):
+    if not case.was_read("services"):
         return Observation(read, ("the Services were not read",), known=False, message="the Services were not read")
-    service = case.evidence.get("services", case.namespace, name)
+    service = case.service_named(name)
     lines, signals = [], []
     if service is None:
         lines.append(f"there is no Service {name}")
@@ -259,24 +258,20 @@ def _dns(case: Case) -> Observation:
             signals += _lasting(case, service, f"the selector of Service {name} does not select the pods")
         if spec.get("publishNotReadyAddresses"):
             lines.append("pods that are not ready are published too")
-    servers = [
-        p
-        for p in case.evidence.list("pods", "kube-system")
-        if (p["metadata"].get("labels") or {}).get("k8s-app") == "kube-dns"
-    ]
+    servers = [p for p in case.evidence.list("pods", "kube-system") if labels_of(p).get("k8s-app") == "kube-dns"]
     lines.append(plural(len(servers), "DNS pod") if servers else "no DNS pods were read")
     for server in servers:
         ready = condition(server, "Ready")
-        at = instant((ready or {}).get("lastTransitionTime"))
+        at = transition_at(ready)
         if ready is not None and ready.get("status") != "True" and at is not None:
-            lines.append(f"{server['metadata']['name']} is not ready")
+            lines.append(f"{name_of(server)} is not ready")
             signals.append(Signal(at, lines[-1], case.now))
     return Observation(read, tuple(lines), tuple(signals))
 
 
 def _lasting(case: Case, obj: Obj, message: str) -> list[Signal]:
     """Return a signal for a state whose start is not known: it is at most as old as its object."""
-    created = instant(obj["metadata"].get("creationTimestamp"))
+    created = created_at(obj)
     return [Signal(created, message, case.now)] if created is not None else []
 
 
@@ -285,7 +280,7 @@ def _error_events(case: Case) -> Observation:
     """Warning events of the workload."""
     read = (f"events about {case.resource}, type Warning",)
     lines, signals = of_events(t for t in case.events if t.warning)
-    if not case.evidence.was_read("events", case.namespace):
+    if not case.was_read("events"):
         return Observation(read, ("events were not read",), known=False, message="events were not read")
     return Observation(read, lines or ("none",), signals)
 
@@ -295,12 +290,7 @@ def _event_sequence(case: Case) -> Observation:
     """All events of the workload, in order."""
     lines, signals = of_events(case.events, 8)
     read = (f"events about {case.resource}, by time",)
-    return Observation(
-        read,
-        lines or ("none is left: events expire after an hour",),
-        signals,
-        case.evidence.was_read("events", case.namespace),
-    )
+    return Observation(read, lines or ("none is left: events expire after an hour",), signals, case.was_read("events"))
 
 
 @_check
@@ -315,9 +305,9 @@ def _finalizers(case: Case) -> Observation:
         if pod.since is not None:
             signals.append(Signal(pod.since, f"{pod.name} was asked to stop", case.now))
     for claim in case.claims:
-        at = instant(claim["metadata"].get("deletionTimestamp"))
+        at = deleted_at(claim)
         if at is not None:
-            name = claim["metadata"]["name"]
+            name = name_of(claim)
             lines.append(
                 f"claim {name} is Terminating; finalizers: "
                 f"{', '.join(claim['metadata'].get('finalizers') or ()) or 'none'}"
@@ -339,7 +329,7 @@ def _generation(case: Case) -> Observation:
     ]
     signals: tuple[Signal, ...] = ()
     if case.unobserved and case.spec_changed_at is not None:
-        lines.append(f"written {human_duration(case.now - case.spec_changed_at)} ago")
+        lines.append(f"written {case.age(case.spec_changed_at)} ago")
         signals = (Signal(case.spec_changed_at, "the newest spec was written", case.now),)
     return Observation(read, tuple(lines), signals)
 
@@ -350,9 +340,9 @@ def _history(case: Case) -> Observation:
     kind = "ReplicaSets" if case.kind == "Deployment" else "ControllerRevisions"
     read = (f"{kind} of {case.resource}", f"{case.resource}: metadata.managedFields")
     lines, signals = [], []
-    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    created = created_at(case.obj)
     for revision in case.revisions[-5:]:
-        at = instant(revision.obj["metadata"].get("creationTimestamp"))
+        at = created_at(revision.obj)
         mark = " (newest)" if revision.hash == case.update_hash else ""
         lines.append(
             f"revision {revision.number}: {revision.name}{mark}" + (f", created {time_text(at)}" if at else "")
@@ -391,16 +381,16 @@ def _images(case: Case) -> Observation:
 def _nodes(case: Case) -> Observation:
     """The nodes of the pods: those that do not answer or are cordoned."""
     read = ("nodes of its pods: conditions, spec.unschedulable",)
-    if not case.evidence.list("nodes"):
+    if not case.all_nodes:
         return Observation(read, ("the nodes were not read",), known=False, message="the nodes were not read")
     lines, signals = [], []
     for name in sorted({p.node for p in case.pods if p.node} | set(case.unreachable_nodes)):
-        node = case.evidence.get("nodes", "", name)
+        node = case.node_named(name)
         if node is None:
             lines.append(f"{name} does not exist any more")
             continue
         ready = condition(node, "Ready") or {}
-        at = instant(ready.get("lastTransitionTime"))
+        at = transition_at(ready)
         if ready.get("status") != "True":
             lines.append(f"{name} is not ready: {ready.get('reason')}")
             if at is not None:
@@ -440,7 +430,7 @@ def _pods(case: Case) -> Observation:
         f"{len(healthy)} of {case.desired} ready"
         + (f"; missing: {', '.join(case.missing[:4])}" if case.missing else "")
     )
-    known = case.evidence.was_read("pods", case.namespace)
+    known = case.was_read("pods")
     return Observation(read, tuple(lines), tuple(signals), known, "" if known else "the pods were not read")
 
 
@@ -489,17 +479,15 @@ def _quorum(case: Case) -> Observation:
 def _quota(case: Case) -> Observation:
     """The quotas of the namespace, and which are used up."""
     read = (f"resourcequotas in {case.namespace}",)
-    if not case.evidence.was_read("resourcequotas", case.namespace):
+    if not case.was_read("resourcequotas"):
         return Observation(read, ("the quotas were not read",), known=False, message="the quotas were not read")
     lines = []
-    for quota in case.evidence.list("resourcequotas", case.namespace):
-        status = quota.get("status") or {}
+    for quota in case.listed("resourcequotas"):
+        status = status_of(quota)
         used = status.get("used") or {}
         for name, hard in (status.get("hard") or {}).items():
             is_full = compare(used.get(name, "0"), hard) >= 0
-            lines.append(
-                f"{quota['metadata']['name']}: {name} {used.get(name, '0')} of {hard}{': used up' if is_full else ''}"
-            )
+            lines.append(f"{name_of(quota)}: {name} {used.get(name, '0')} of {hard}{': used up' if is_full else ''}")
     refused = [r for r in case.creation_failures if "quota" in r.message]
     signals = [
         Signal(r.first, f"refused by quota: {r.message.strip()[:120]}", r.last) for r in refused if r.first is not None
@@ -514,7 +502,7 @@ def _replicasets(case: Case) -> Observation:
     lines, signals = [], []
     for revision in case.revisions:
         desired = int(revision.obj["spec"].get("replicas") or 0)
-        status = revision.obj.get("status") or {}
+        status = status_of(revision.obj)
         newest = revision.hash == case.update_hash
         if desired or newest or status.get("replicas"):
             mark = " (newest)" if newest else ""
@@ -525,15 +513,10 @@ def _replicasets(case: Case) -> Observation:
         for entry in status.get("conditions") or ():
             if entry.get("type") == "ReplicaFailure" and entry.get("status") == "True":
                 lines.append(f"{revision.name}: ReplicaFailure: {entry.get('message')}")
-                at = instant(entry.get("lastTransitionTime"))
+                at = transition_at(entry)
                 if at is not None:
                     signals.append(Signal(at, f"ReplicaFailure of {revision.name}"))
-    return Observation(
-        read,
-        tuple(lines) or ("there is none",),
-        tuple(signals),
-        case.evidence.was_read("replicasets.apps", case.namespace),
-    )
+    return Observation(read, tuple(lines) or ("there is none",), tuple(signals), case.was_read("replicasets.apps"))
 
 
 @_check
@@ -558,14 +541,14 @@ SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io"
 def _snapshots(case: Case) -> Observation:
     """VolumeSnapshots of its claims, if the cluster has them."""
     read = (f"volumesnapshots in {case.namespace}",)
-    snapshots = case.evidence.list(SNAPSHOTS, case.namespace)
-    own_claims = {c["metadata"]["name"] for c in case.claims}
+    snapshots = case.listed(SNAPSHOTS)
+    own_claims = {name_of(c) for c in case.claims}
     lines, signals = [], []
     for snapshot in snapshots:
         source = (snapshot["spec"].get("source") or {}).get("persistentVolumeClaimName")
-        error = (snapshot.get("status") or {}).get("error") or {}
+        error = status_of(snapshot).get("error") or {}
         if source in own_claims and error:
-            lines.append(f"{snapshot['metadata']['name']} of {source}: {error.get('message')}")
+            lines.append(f"{name_of(snapshot)} of {source}: {error.get('message')}")
             at = instant(error.get("time"))
             if at is not None:
                 signals.append(Signal(at, f"snapshot of {source} failed"))
@@ -621,12 +604,12 @@ def _volumes(case: Case) -> Observation:
     )
     lines, signals = [], []
     for claim in case.claims:
-        volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        volume = case.volume_named(claim["spec"].get("volumeName") or "")
         if volume is not None:
             where = volume_affinity_text(volume)
             policy = volume["spec"].get("persistentVolumeReclaimPolicy")
             modes = "/".join(volume["spec"].get("accessModes") or ())
-            lines.append(f"{claim['metadata']['name']}: {modes}, {policy}" + (f", pinned to {where}" if where else ""))
+            lines.append(f"{name_of(claim)}: {modes}, {policy}" + (f", pinned to {where}" if where else ""))
     for waiting_pod in pods_waiting_for_volumes(case):
         newest = waiting_pod.newest
         if newest is not None:

@@ -1,32 +1,52 @@
 """What to read of a live cluster: first what every diagnosis needs, then what the results so far lead to."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
-
 from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
-from quorate.diagnose.cluster.controllers import LEASES, WATCHED
+from quorate.diagnose.cluster.api_servers import API_SERVICES
+from quorate.diagnose.cluster.api_servers import api_service
+from quorate.diagnose.cluster.controllers import LEASES
+from quorate.diagnose.cluster.controllers import WATCHED
 from quorate.diagnose.detection import culprits_of
-from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
-from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, complaints_of
+from quorate.diagnose.network.calls import callers_of
+from quorate.diagnose.network.calls import calls_of
+from quorate.diagnose.network.calls import servers_of
+from quorate.diagnose.network.complaints import UNREACHABLE
+from quorate.diagnose.network.complaints import complaint_about
+from quorate.diagnose.network.complaints import complaints_of
 from quorate.diagnose.network.policies import blocked_connections
 from quorate.diagnose.pods.configuration import config_references
 from quorate.diagnose.related import services_selecting
-from quorate.diagnose.request import DiagnosisRequest, cases_of
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.request import cases_of
 from quorate.diagnose.symptoms import symptoms_of
-from quorate.diagnose.target import AmbiguousTargetError, TargetError
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
-from quorate.kube import Obj, api_resources
+from quorate.diagnose.target import AmbiguousTargetError
+from quorate.diagnose.target import TargetError
+from quorate.diagnose.workload import CERTIFICATE_REQUESTS
+from quorate.diagnose.workload import KINDS
+from quorate.kube import Obj
+from quorate.kube import api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import WORKLOADS, controller_of
-from quorate.kube.pod import claim_names, is_finished, is_ready
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import controller_of
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import is_finished
+from quorate.kube.pod import is_ready
+from quorate.kube.pod import is_terminating
 from quorate.model.components import matches
 from quorate.model.events import about_of
-from quorate.model.evidence import Evidence, ListRequest, LogKey
-from quorate.model.logs.messages import log_of
+from quorate.model.evidence import Evidence
+from quorate.model.evidence import ListRequest
+from quorate.model.evidence import LogKey
+from quorate.model.objects import labels_of
+from quorate.model.objects import uid_of
 from quorate.model.pod_state import PodState
 
 # Which lists to request: first those that every diagnosis needs, then those that the first results call for.
@@ -74,11 +94,11 @@ def _covers_namespace(request: DiagnosisRequest) -> bool:
 def _selects_nothing(evidence: Evidence) -> bool:
     """Whether a Service has no pods: they may be those of a DaemonSet that runs nowhere."""
     served = {
-        s["metadata"]["uid"]
+        uid_of(s)
         for pod in evidence.list("pods")
-        for s in services_selecting(evidence, pod["metadata"]["namespace"], pod["metadata"].get("labels") or {})
+        for s in services_selecting(evidence, pod["metadata"]["namespace"], labels_of(pod))
     }
-    return any(s["spec"].get("selector") and s["metadata"]["uid"] not in served for s in evidence.list("services"))
+    return any(s["spec"].get("selector") and uid_of(s) not in served for s in evidence.list("services"))
 
 
 def dependent_requests(evidence: Evidence, request: DiagnosisRequest) -> list[ListRequest]:
@@ -185,10 +205,10 @@ def _for_object(case: Case) -> Iterator[ListRequest]:
         yield ListRequest(LEASES, "kube-system")
     if case.kind == "Ingress" and case.spec.get("tls"):
         yield ListRequest("secrets")
-    if case.kind == "Namespace" and case.obj["metadata"].get("deletionTimestamp"):
+    if case.kind == "Namespace" and is_terminating(case.obj):
         yield from (ListRequest(API_SERVICES, "cluster"), OPERATORS)
         yield from map(ListRequest, remaining_resources(case.obj)[:MAX_CUSTOM])
-    if case.obj["metadata"].get("deletionTimestamp") and case.obj["metadata"].get("finalizers"):
+    if is_terminating(case.obj) and case.obj["metadata"].get("finalizers"):
         yield OPERATORS
 
 
@@ -210,7 +230,7 @@ def _for_pods(case: Case) -> Iterator[ListRequest]:
         yield ListRequest("pods", "kube-system")  # The controller manager runs there, unless the cluster hides it.
     if case.unobserved and case.kind in WATCHED:
         yield ListRequest(WATCHED[case.kind], "everywhere")  # They show whether the controller processes other objects.
-    if case.missing_count and (case.template.get("spec") or {}).get("priorityClassName"):
+    if case.missing_count and case.pod_spec.get("priorityClassName"):
         yield ListRequest("priorityclasses.scheduling.k8s.io", "cluster")
     if "unscheduled" in stages:
         yield from (ListRequest("pods", "everywhere"), ListRequest("csinodes.storage.k8s.io", "cluster"))
@@ -235,8 +255,8 @@ def callers(cases: Sequence[Case]) -> list[Case]:
         else:
             services = [case.obj] if case.kind == "Service" else case.services if case.pod_labels else []
             sources = [workload for s in services for workload, _ in callers_of(evidence, s)]
-        found |= {o["metadata"]["uid"]: Case(evidence, o) for o in sources}
-    return [c for uid, c in found.items() if uid not in {case.obj["metadata"]["uid"] for case in cases}]
+        found |= {uid_of(o): Case(evidence, o) for o in sources}
+    return [c for uid, c in found.items() if uid not in {uid_of(case.obj) for case in cases}]
 
 
 STEPS: tuple[Callable[[Evidence, DiagnosisRequest], list[ListRequest]], ...] = (
@@ -304,7 +324,7 @@ class Subjects:
 
 def subjects_of(cases: Sequence[Case], limit: int) -> Subjects:
     """Choose at most `limit` objects: first those with symptoms, then callers of others."""
-    ranked = sorted(cases, key=lambda c: (not symptoms_of(c), not any(k.service for k in calls_of(c.evidence, c.obj))))
+    ranked = sorted(cases, key=lambda c: (not symptoms_of(c), not any(k.service for k in c.calls)))
     return Subjects(tuple(case.obj for case in ranked[:limit]), tuple(further_requests(ranked)))
 
 
@@ -322,12 +342,12 @@ class Progress:
     @cached_property
     def troubled(self) -> list[Case]:
         """The subjects, their callers, and the servers behind these, that have symptoms or log errors."""
-        found = {c.obj["metadata"]["uid"]: c for c in (*self.cases, *self.callers) if _is_troubled(c)}
+        found = {uid_of(c.obj): c for c in (*self.cases, *self.callers) if _is_troubled(c)}
         cases = list(found.values())[:FOLLOWED]
         for case in cases:  # It grows: the error of a server may come from another one.
             for other in (*culprits_of(case), *_servers(case)):
-                if other.obj["metadata"]["uid"] not in found and _is_troubled(other) and len(cases) < 2 * FOLLOWED:
-                    cases.append(found.setdefault(other.obj["metadata"]["uid"], other))
+                if uid_of(other.obj) not in found and _is_troubled(other) and len(cases) < 2 * FOLLOWED:
+                    cases.append(found.setdefault(uid_of(other.obj), other))
         return cases
 
     @cached_property
@@ -337,7 +357,7 @@ class Progress:
 
 
 def _is_troubled(case: Case) -> bool:
-    logs = (log_of(case.evidence, p.pod, c["name"]) for p in case.pods for c in p.pod["spec"].get("containers") or ())
+    logs = (case.log_of(p, c["name"]) for p in case.pods for c in p.containers)
     return bool(symptoms_of(case) or complaints_of(case.evidence, case.obj)) or any(
         line.level in ("error", "fatal") for log in logs for line in log
     )
@@ -360,7 +380,7 @@ def _logs(cases: Iterable[Case], *, failing: bool = False, pods: int = 1) -> lis
         seen: list[str] = []
         for pod in sorted(case.pods, key=_rank):
             rank = _rank(pod)
-            names = [pod.container] if pod.container else [c["name"] for c in pod.pod["spec"].get("containers") or ()]
+            names = [pod.container] if pod.container else [c["name"] for c in pod.containers]
             for i, name in enumerate(names if rank <= (RUNNING if failing else READY) else ()):
                 if seen.count(name) < pods:
                     # Of a container that has ended, the kubelet has the log of that run as the present one, too.
@@ -432,7 +452,7 @@ def _components(progress: Progress) -> Iterator[Request]:
         return
     if progress.complaints.intersection(UNREACHABLE) or any(c.kind not in WORKLOADS for c in progress.troubled):
         yield ListRequest("pods", "kube-system")
-    nodes = {p.pod["spec"].get("nodeName") for case in progress.troubled for p in case.pods}
+    nodes = {p.spec.get("nodeName") for case in progress.troubled for p in case.pods}
     lacks_device = any(
         "Insufficient" in p.message and "/" in p.message.partition("Insufficient")[2]
         for c in progress.troubled
@@ -445,7 +465,7 @@ def _components(progress: Progress) -> Iterator[Request]:
     for pod in sorted(pods, key=lambda p: (is_ready(p), p["spec"].get("nodeName") not in nodes))[:1]:
         owner = OWNERS.get(str((controller_of(pod) or {}).get("kind")))
         yield from [ListRequest(owner, "kube-system")] if owner else ()
-        yield from _logs([Case(progress.evidence, pod)])
+        yield from _logs([progress.other(pod)])
         yield from [ListRequest("configmaps", "kube-system")] if matches(pod, DNS) else ()
     if nodes - {None} and progress.evidence.was_read("events"):
         yield ListRequest("events", namespace="default")  # those about nodes
@@ -455,7 +475,7 @@ def _other_namespaces(case: Case) -> list[str]:
     """Return the namespaces of the Services that its log names, as in "db.prod.svc" or "db.prod"."""
     hosts = (c.message.named("host").lower().split(".") for c in complaints_of(case.evidence, case.obj))
     found = (h[h.index("svc", 2) - 1] if "svc" in h[2:] else h[1] if len(h) == 2 else "" for h in hosts)
-    called = (c.namespace for c in calls_of(case.evidence, case.obj) if case.unhealthy_pods or c.service is None)
+    called = (c.namespace for c in case.calls if case.unhealthy_pods or c.service is None)
     return [n for n in dict.fromkeys((*found, *called)) if n and n != case.namespace and n.isascii()][:1]
 
 

@@ -8,6 +8,7 @@ from quorate.kube.objects import WORKLOADS
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Selector, SelectorIndex, of_labels, selector
 from quorate.model.evidence import Evidence
+from quorate.model.objects import name_of, own_namespace, spec_of, uid_of
 
 # Pods and workloads by their labels, and Services by those that they select: found by index, because large namespaces have
 # thousands.
@@ -66,14 +67,14 @@ def concerned_objects(evidence: Evidence, obj: Obj) -> list[Obj]:
     following = [obj]
     while following:
         for other in _next(evidence, following.pop(0)):
-            if other["metadata"]["uid"] not in found and other is not obj:
-                found[other["metadata"]["uid"]] = other
+            if uid_of(other) not in found and other is not obj:
+                found[uid_of(other)] = other
                 following.append(other)
     return list(found.values())
 
 
 def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
-    spec, namespace = obj.get("spec") or {}, obj["metadata"].get("namespace", "")
+    spec, namespace = spec_of(obj), own_namespace(obj)
     match obj["kind"]:
         case "Service":
             return selected_workloads(evidence, namespace, of_labels(spec.get("selector")))
@@ -87,7 +88,7 @@ def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
             jobs = evidence.owned("jobs.batch", obj)
             return sorted(jobs, key=lambda j: str(j["metadata"].get("creationTimestamp") or ""))[-1:]
         case "Node":
-            pods = evidence.objects.indexed("pods", "node", obj["metadata"]["name"])
+            pods = evidence.objects.indexed("pods", "node", name_of(obj))
             named = [m for e in evidence.events_of(obj, "DisruptionBlocked") for m in _BUDGET.findall(e.message)]
             budgets = _present(*(evidence.get("poddisruptionbudgets.policy", *place) for place in named))
             return unique((*(workload_of(evidence, p) for p in pods), *budgets))
@@ -105,7 +106,7 @@ def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
             return ()
         case _:
             # The objects of an operator: its StatefulSets, pods, and further custom resources.
-            owned = evidence.objects.indexed("*", "owners", obj["metadata"]["uid"])
+            owned = evidence.objects.indexed("*", "owners", uid_of(obj))
             return [
                 o for o in owned if o["kind"] in (*WORKLOADS, "Pod") or "." in o.get("apiVersion", "").partition("/")[0]
             ]
@@ -146,4 +147,4 @@ def _selected_workloads(evidence: Evidence, namespace: str, labels: Selector) ->
 
 
 def unique(found: Iterable[Obj]) -> list[Obj]:
-    return list({o["metadata"]["uid"]: o for o in found}.values())
+    return list({uid_of(o): o for o in found}.values())

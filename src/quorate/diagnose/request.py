@@ -7,7 +7,7 @@ from quorate.diagnose.case import ASKED_FOR, Case
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, target_of
 from quorate.diagnose.diagnosis import Diagnosis, as_findings, worst
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.network.calls import callers_of, calls_of
+from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.network.complaints import complaints_of
 from quorate.diagnose.nodes.states import NodeSummary, summarize_node
 from quorate.diagnose.playbook import Playbook
@@ -28,6 +28,7 @@ from quorate.kube.objects import WORKLOADS
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
+from quorate.model.objects import name_of, uid_of
 from quorate.software.log_phrases import Phrase
 
 # The objects beside a workload that can be wrong while its pods are well: its Services and autoscalers, and the Services that it
@@ -41,15 +42,15 @@ def neighbours_of(case: Case) -> list[Case]:
     """Return them as far as they were read. Who asks about a workload wants to know whether it does its work."""
     if case.kind not in WORKLOADS or not case.desired:
         return []
-    scalers = [s for s in case.evidence.list(AUTOSCALERS, case.namespace) if target_of(s) == (case.kind, case.name)]
-    called = [c.service for c in calls_of(case.evidence, case.obj) if c.service is not None and c.address.sure]
-    return [Case(case.evidence, obj) for obj in unique([*case.services, *scalers, *called])]
+    scalers = [s for s in case.listed(AUTOSCALERS) if target_of(s) == (case.kind, case.name)]
+    called = [c.service for c in case.calls if c.service is not None and c.address.sure]
+    return [case.other(obj) for obj in unique([*case.services, *scalers, *called])]
 
 
 def complaining_callers_of(case: Case) -> list[Case]:
     """Return the callers whose logs tell of trouble: that a server is full or has an old certificate shows only there."""
     callers = unique(w for service in case.services for w, _ in callers_of(case.evidence, service) if w is not case.obj)
-    return [Case(case.evidence, w) for w in callers[:MAX_CALLERS] if complaints_of(case.evidence, w)]
+    return [case.other(w) for w in callers[:MAX_CALLERS] if complaints_of(case.evidence, w)]
 
 
 ShowProgress = Callable[[str], None]
@@ -150,15 +151,13 @@ def diagnose_evidence(
 
 def _beside(cases: list[Case], request: DiagnosisRequest) -> list[Diagnosis]:
     """Return the problems of the objects beside healthy workloads, and those of their callers that they are to blame for."""
-    others = {other.obj["metadata"]["uid"]: other for case in cases for other in neighbours_of(case)}
-    known = {case.obj["metadata"]["uid"] for case in cases}
+    others = {uid_of(other.obj): other for case in cases for other in neighbours_of(case)}
+    known = {uid_of(case.obj) for case in cases}
     found = (diagnose_case(other, None, request.books) for uid, other in others.items() if uid not in known)
     problems = [d for d in found if d.verdict == "problem"]
     for case in cases if not problems else ():
         callers = (
-            diagnose_case(c, None, request.books)
-            for c in complaining_callers_of(case)
-            if c.obj["metadata"]["uid"] not in known
+            diagnose_case(c, None, request.books) for c in complaining_callers_of(case) if uid_of(c.obj) not in known
         )
         problems += [
             d
@@ -179,9 +178,9 @@ def cases_of(evidence: Evidence, request: DiagnosisRequest) -> list[tuple[Case, 
         cases: dict[str, tuple[Case, Playbook | None]] = {}
         for target, book in request.targets:
             for obj in resolve(evidence, replace(target, namespace=target.namespace or request.namespace)):
-                if obj["metadata"]["name"] == target.name:
-                    evidence.cache.setdefault(ASKED_FOR, set()).add(obj["metadata"]["uid"])
-                cases.setdefault(obj["metadata"]["uid"], (Case(evidence, obj), book or request.book))
+                if name_of(obj) == target.name:
+                    evidence.cache.setdefault(ASKED_FOR, set()).add(uid_of(obj))
+                cases.setdefault(uid_of(obj), (Case(evidence, obj), book or request.book))
         return list(cases.values())
     found = everything(evidence, request.namespace)
     if not found and not _is_known_to_be_empty(evidence, request.namespace):

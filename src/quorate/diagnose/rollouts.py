@@ -18,9 +18,9 @@ from quorate.kube.clock import HOUR, Instant
 from quorate.kube.times import human_duration
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
-from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
 from quorate.model.managed_fields import managed_fields_of
+from quorate.model.objects import containers_in, created_at, spec_of, uid_of
 from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs
@@ -77,7 +77,7 @@ def template_of(kind: str, revision: Revision) -> Obj:
         meta = template.get("metadata") or {}
         labels = {k: v for k, v in (meta.get("labels") or {}).items() if k != "pod-template-hash"}
         return {**template, "metadata": {**meta, "labels": labels}}
-    found = ((revision.obj.get("data") or {}).get("spec") or {}).get("template") or {}
+    found = spec_of(revision.obj.get("data") or {}).get("template") or {}
     return {k: v for k, v in found.items() if k != "$patch"}
 
 
@@ -144,7 +144,7 @@ def revision_before_trouble(case: Case) -> Revision | None:
     if case.kind not in KINDS_WITH_REVISIONS or paused or not (unhealthy_pods(case) or case.missing_count):
         return None
     newest_revision = newest(case)
-    since = instant(newest_revision.obj["metadata"].get("creationTimestamp")) if newest_revision is not None else None
+    since = created_at(newest_revision.obj) if newest_revision is not None else None
     if preparing_job(case.evidence, case.obj, since) is not None:
         return None  # The older program may not know the data that the Job has changed by half.
     try:
@@ -231,7 +231,7 @@ def reached_too_late(case: Case) -> list[PodState]:
         return []
     others = [p for p in case.in_stage("ready", "unready") if p not in broken and _blocks(case, p)]
     is_behind = any(p.ordinal < other.ordinal for p in broken for other in others)
-    has_probe = any(c.get("readinessProbe") for c in (case.template.get("spec") or {}).get("containers") or ())
+    has_probe = any(c.get("readinessProbe") for c in containers_in(case.pod_spec))
     return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.needed) else []
 
 
@@ -334,13 +334,13 @@ class TemplateChange:
 
 def latest_changes(case: Case) -> tuple[TemplateChange, ...]:
     """Return what the newest revision changed; nothing if it is the first one that is known."""
-    key = f"template changes of {case.obj['metadata']['uid']}"
+    key = f"template changes of {uid_of(case.obj)}"
     if key not in case.evidence.cache:
         present = newest(case)
         older = [r for r in case.revisions if present is not None and r.number < present.number]
         changes: tuple[TemplateChange, ...] = ()
         if present is not None and older:
-            old, new = (dict(_fields(template_of(case.kind, r).get("spec") or {})) for r in (older[-1], present))
+            old, new = (dict(_fields(spec_of(template_of(case.kind, r)))) for r in (older[-1], present))
             names = [n for n in dict.fromkeys((*new, *old)) if old.get(n, "") != new.get(n, "")]
             changes = tuple(TemplateChange(n, old.get(n, ""), new.get(n, "")) for n in names)
             # That a mount came or went says the same as that its volume did.
@@ -366,12 +366,12 @@ RECENT = 6 * HOUR
 def recent_update(case: Case) -> str:
     """Say what the newest revision changed and when, if that was not long ago and all pods are ready with it; else ""."""
     present, changes = newest(case), latest_changes(case)
-    since = instant(present.obj["metadata"].get("creationTimestamp")) if present is not None else None
+    since = created_at(present.obj) if present is not None else None
     if present is None or since is None or case.now - since > RECENT or not 0 < len(changes) <= MAX_CHANGES:
         return ""
     if case.unhealthy_pods or case.outdated:
         return ""
-    return f"{human_duration(case.now - since)} ago revision {present.number} {', '.join(c.text for c in changes)}"
+    return f"{case.age(since)} ago revision {present.number} {', '.join(c.text for c in changes)}"
 
 
 def _fields(spec: Obj) -> Iterator[tuple[str, str]]:
@@ -422,11 +422,11 @@ def configured_at(case: Case) -> Instant | None:
     of a server that reads one counts, as it has read it then.
     """
     newest = [r.obj for r in case.revisions if r.hash == case.update_hash] or [case.obj]
-    times = [instant(newest[0]["metadata"].get("creationTimestamp"))]
+    times = [created_at(newest[0])]
     for kind, name in referenced_configs(pod_spec(case.obj)):
-        config = case.evidence.get("configmaps", case.namespace, name) if kind == "ConfigMap" else None
+        config = case.config_map_named(name) if kind == "ConfigMap" else None
         writes = [w.at for w in managed_fields_of(config)] if config is not None else []
         times += writes
         if config is not None and not writes:
-            times += [instant(p.pod["metadata"].get("creationTimestamp")) for p in case.in_stage("ready")]
+            times += [created_at(p.pod) for p in case.in_stage("ready")]
     return max((t for t in times if t is not None), default=None)

@@ -1,20 +1,34 @@
 """PVCs that are not bound, and volumes that are not attached or mounted."""
 
-import re
 from dataclasses import dataclass
-
 from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube import Obj
-from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
-from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.claims import has_class
+from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import waits_for_consumer
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, grep, placeholder
-from quorate.model.events import Event, instant
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
+from quorate.model.command import describe
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import placeholder
+from quorate.model.events import Event
+from quorate.model.fix import Delete
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.objects import annotations_of
+from quorate.model.objects import created_at
+from quorate.model.objects import deleted_at
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.pod_state import PodState
+import re
 
 # Claims that are not bound, with their storage classes and events.
 
@@ -35,7 +49,7 @@ class PendingClaim:
 
     @property
     def name(self) -> str:
-        return str(self.obj["metadata"]["name"])
+        return name_of(self.obj)
 
     @property
     def label(self) -> str:
@@ -55,6 +69,9 @@ class PendingClaim:
         """Whether its class binds claims only when a pod is scheduled (WaitForFirstConsumer)."""
         return waits_for_consumer(self.storage_class) or self.newest_event("WaitForFirstConsumer") is not None
 
+    def assess(self, weight: float, text: str) -> Assessment:
+        return Assessment().supports(weight, text, f"{self.label} status.phase", self.since)
+
 
 def pending_claims(case: Case) -> list[PendingClaim]:
     """Return the claims of the case that are not bound, by name."""
@@ -62,7 +79,7 @@ def pending_claims(case: Case) -> list[PendingClaim]:
     for claim in case.pending_claims:
         name = storage_class_name(claim)
         found = case.evidence.get(CLASSES, "", name) if name else None
-        since = instant(claim["metadata"].get("creationTimestamp"))
+        since = created_at(claim)
         out.append(PendingClaim(claim, name, found, case.events_of(claim), since))
     return out
 
@@ -84,11 +101,7 @@ def waits_for_node(case: Case, claim: PendingClaim) -> bool:
     """Whether the claim waits for its pod to be scheduled, which is normal for its class."""
     if not claim.delayed or claim.volume_name:
         return False
-    return not (claim.obj["metadata"].get("annotations") or {}).get("volume.kubernetes.io/selected-node")
-
-
-def assess(claim: PendingClaim, weight: float, text: str) -> Assessment:
-    return Assessment().supports(weight, text, f"{claim.label} status.phase", claim.since)
+    return not annotations_of(claim.obj).get("volume.kubernetes.io/selected-node")
 
 
 def concerned_objects(case: Case, claims: list[PendingClaim]) -> list[str]:
@@ -143,7 +156,7 @@ def _is_alike(case: Case, other: PendingClaim, claim: PendingClaim) -> bool:
 
 def _is_from_template(case: Case, claim: PendingClaim) -> bool:
     """Whether a StatefulSet creates the claim again after a deletion. By its name: a dump may lack the templates."""
-    volumes = (case.template.get("spec") or {}).get("volumes") or ()
+    volumes = case.pod_spec.get("volumes") or ()
     is_named = any((v.get("persistentVolumeClaim") or {}).get("claimName") == claim.name for v in volumes)
     return case.kind == "StatefulSet" and not is_named and bool(re.search(rf"-{re.escape(case.name)}-\d+$", claim.name))
 
@@ -157,18 +170,18 @@ DETACHING = 2 * MINUTE
 
 def failed_detachment(case: Case, pod: PodState) -> Hypothesis | None:
     """Find an attachment that stays with an error. Until it is gone, no node gets the volume, not even the same one."""
-    claims = (case.evidence.get("persistentvolumeclaims", case.namespace, n) for n in claim_names(pod.pod))
+    claims = (case.claim_named(n) for n in claim_names(pod.pod))
     volumes = {c["spec"].get("volumeName") for c in claims if c is not None} - {None}
     for attachment in case.evidence.list(ATTACHMENTS):
-        spec, since = attachment["spec"], instant(attachment["metadata"].get("deletionTimestamp"))
+        spec, since = attachment["spec"], deleted_at(attachment)
         volume, node = (spec.get("source") or {}).get("persistentVolumeName"), spec.get("nodeName")
-        error = ((attachment.get("status") or {}).get("detachError") or {}).get("message")
+        error = (status_of(attachment).get("detachError") or {}).get("message")
         if volume not in volumes or not error or since is None or case.now - since < DETACHING:
             continue
         if node in case.unreachable_nodes or (node != pod.node and _is_shared(case, str(volume))):
             continue
-        label = f"VolumeAttachment/{attachment['metadata']['name']}"
-        text = f"{label} has been in deletion for {human_duration(case.now - since)}"
+        label = f"VolumeAttachment/{name_of(attachment)}"
+        text = f"{label} has been in deletion for {case.age(since)}"
         assessment = Assessment().supports(0.8, text, f"{label} metadata.deletionTimestamp", since)
         assessment.supports(0.8, f"the detachment fails: {error}", f"{label} status.detachError")
         sentence = f"{pod.name} cannot start: {text}, as {spec.get('attacher')} does not detach volume {volume} from {node}: {error}"
@@ -179,7 +192,7 @@ def failed_detachment(case: Case, pod: PodState) -> Hypothesis | None:
 
 def _is_shared(case: Case, name: str) -> bool:
     """Whether several nodes can have the volume, so that one which keeps it holds no other up."""
-    volume = case.evidence.get("persistentvolumes", "", name) or {"spec": {}}
+    volume = case.volume_named(name) or {"spec": {}}
     return any(mode.endswith("Many") for mode in volume["spec"].get("accessModes") or ())
 
 
@@ -188,10 +201,7 @@ def _advice(attachment: Obj) -> Fix:
     return Fix(
         f"Read in the log of the controller of {spec.get('attacher')} (container csi-attacher) why it fails, and see at the storage whether "
         f"{spec.get('nodeName')} still has the volume. Once the driver has detached it, the attachment goes and the pod gets a new one",
-        (
-            describe("volumeattachment", attachment["metadata"]["name"]),
-            get("pods", A=True, o="wide") | grep("csi", i=True),
-        ),
+        (describe("volumeattachment", name_of(attachment)), get("pods", A=True, o="wide") | grep("csi", i=True)),
         "keep the claim, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it",
     )
 

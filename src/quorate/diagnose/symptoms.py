@@ -1,29 +1,39 @@
 """What is wrong, since when and how far it reaches, without the cause; and what would tell more."""
 
 from dataclasses import dataclass
-
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
+from quorate.diagnose.hypothesis import BlastRadius
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
-from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import condition, grace_period, is_ready
-from quorate.model.command import Command, describe, get, logs
-from quorate.model.events import PINGED, instant
+from quorate.kube.pod import condition
+from quorate.kube.pod import grace_period
+from quorate.kube.pod import is_ready
+from quorate.kube.pod import is_terminating
+from quorate.model.command import Command
+from quorate.model.command import get
+from quorate.model.events import PINGED
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
+from quorate.model.objects import created_at
+from quorate.model.objects import deleted_at
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import (
-    AT_LEAST,
-    NO_ENDPOINTS,
-    UNNAMED_CONTAINER,
-    is_from_text,
-    is_unnamed,
-    readable,
-    without_unseen,
-)
+from quorate.model.unseen import AT_LEAST
+from quorate.model.unseen import NO_ENDPOINTS
+from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unseen import is_from_text
+from quorate.model.unseen import is_unnamed
+from quorate.model.unseen import readable
+from quorate.model.unseen import without_unseen
 from quorate.model.wording import verb
 
 # Symptoms: what is wrong, without the cause.
@@ -119,9 +129,7 @@ def symptoms_of(case: Case) -> list[Symptom]:
         if case.pods_using(claim) or (case.kind == "PersistentVolumeClaim" and not case.is_unused_claim):
             out.append(
                 Symptom(
-                    "claim-pending",
-                    f"claim {claim['metadata']['name']} is not bound",
-                    f"PersistentVolumeClaim/{claim['metadata']['name']}",
+                    "claim-pending", f"claim {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
                 )
             )
     return out
@@ -158,7 +166,7 @@ def _untold(case: Case) -> list[Symptom]:
     """Return what a text leaves open about a Service or Ingress: whether ready pods are behind it."""
     if case.kind not in ("Service", "Ingress") or not is_from_text(case.obj):
         return []
-    pods = case.evidence.list("pods", case.namespace)
+    pods = case.listed("pods")
     without = case.status.get("endpoints") == NO_ENDPOINTS and case.spec.get("selector")
     if any(p["metadata"].get("labels") for p in pods) or ((pods or workloads(case.evidence)) and not without):
         return []
@@ -178,12 +186,12 @@ def _job(case: Case) -> list[Symptom]:
     if failed is None:
         return []
     message = f"it has failed: {failed.get('reason')}: {failed.get('message') or ''}".rstrip(": ")
-    return [Symptom("failed", message, f"{case.label} condition Failed", instant(failed.get("lastTransitionTime")))]
+    return [Symptom("failed", message, f"{case.label} condition Failed", transition_at(failed))]
 
 
 def _namespace(case: Case) -> list[Symptom]:
     """What keeps a namespace from being deleted, as its controller says."""
-    since = instant(case.obj["metadata"].get("deletionTimestamp"))
+    since = deleted_at(case.obj)
     if case.kind != "Namespace" or since is None or case.now - since < 2 * MINUTE:
         return []
     messages = [str(c.get("message")) for c in case.status.get("conditions") or () if c.get("status") == "True"]
@@ -199,7 +207,7 @@ def _rollout(case: Case) -> list[Symptom]:
         message = f"Progressing is False: {progressing.get('reason')}: {progressing.get('message') or ''}".rstrip(": ")
         out.append(Symptom("deadline", message, f"{case.label} condition Progressing"))
     if case.outdated:
-        message = f"{names(case.outdated)} {verb(case.outdated, 'runs')} an older revision than the newest"
+        message = f"{clause(case.outdated, 'runs')} an older revision than the newest"
         out.append(Symptom("not-rolled-out", message, f"{case.label} status.updatedReplicas", case.spec_changed_at))
     return out
 
@@ -220,13 +228,13 @@ def onset_of(case: Case, symptoms: list[Symptom]) -> Instant | None:
     times += [p.since for p in case.unhealthy_pods if p.since is not None]
     times += [r.first for r in case.creation_failures if r.first is not None]
     for claim in case.pending_claims:
-        created = instant(claim["metadata"].get("creationTimestamp"))
+        created = created_at(claim)
         if created is not None:
             times.append(created)
     progressing = condition(case.obj, "Progressing")
     if progressing is not None and progressing.get("status") == "False":
         # It has been failing since its last progress, not only since the deadline.
-        at = instant(progressing.get("lastTransitionTime"))
+        at = transition_at(progressing)
         if at is not None:
             times.append(at)
     return min(times, default=None)
@@ -241,7 +249,7 @@ def blast_radius_of(case: Case, findings: list[Hypothesis]) -> BlastRadius:
     serving = case.ready + _between_crashes(case)
     may_be_more = bool(case.status.get(AT_LEAST))
     # Of a group whose size is not known, only this is: no members serve, if all that exist were seen.
-    is_known = not may_be_more or (not case.ready and case.evidence.was_read("pods", case.namespace))
+    is_known = not may_be_more or (not case.ready and case.was_read("pods"))
     quorum = case.needed if case.is_ready_known and is_known else None
     return BlastRadius(
         ready=serving,
@@ -269,7 +277,7 @@ def quorum_lost_at(case: Case) -> Instant | None:
     times = []
     for pod in case.unhealthy_pods:
         ready = condition(pod.pod, "Ready") or {}
-        at = instant(ready.get("lastTransitionTime")) if ready.get("status") != "True" else pod.since
+        at = transition_at(ready) if ready.get("status") != "True" else pod.since
         times.append(at if at is not None else pod.since)
     known = sorted(t for t in times if t is not None)
     spare = case.desired - case.needed  # so many members may be lost
@@ -280,11 +288,11 @@ def _claims_at_risk(case: Case) -> list[str]:
     """Return claims that are lost or being deleted. With the reclaim policy Delete their data is deleted too."""
     claims = []
     for claim in case.claims:
-        name = claim["metadata"]["name"]
-        if (claim.get("status") or {}).get("phase") == "Lost":
+        name = name_of(claim)
+        if status_of(claim).get("phase") == "Lost":
             claims.append(f"{name} (its volume is gone)")
-        elif claim["metadata"].get("deletionTimestamp"):
-            volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        elif is_terminating(claim):
+            volume = case.volume_named(claim["spec"].get("volumeName") or "")
             policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
             is_retained = policy == "Retain"
             claims.append(
@@ -297,11 +305,7 @@ def _claims_at_risk(case: Case) -> list[str]:
 def _empty_services(case: Case) -> list[str]:
     if case.ready or _between_crashes(case) or not case.is_ready_known:
         return []
-    return (
-        [s["metadata"]["name"] for s in case.services if not s["spec"].get("publishNotReadyAddresses")]
-        if case.desired
-        else []
-    )
+    return [name_of(s) for s in case.services if not s["spec"].get("publishNotReadyAddresses")] if case.desired else []
 
 
 # What a diagnosis that found no cause has not seen, and the commands that would tell more.
@@ -315,19 +319,19 @@ def next_steps(case: Case) -> tuple[Command, ...]:
     pods = [p for p in case.unhealthy_pods if p.stage != "terminating"] or case.unhealthy_pods
     steps = []
     if not case.pods_read:
-        steps.append(get("pods", n=case.namespace, o="wide"))
+        steps.append(case.show("pods", o="wide"))
     for pod in pods[:1]:
         if pod.stage in ("crashing", "failed", "unready", "init") and pod.container:
             previous = bool(pod.restarts) and pod.running_since is None and pod.stage != "failed"
-            steps.append(logs(pod.name, case.namespace, pod.container, previous=previous))
-        steps.append(describe("pod", pod.name, n=case.namespace))
+            steps.append(case.show_logs(pod.name, pod.container, previous=previous))
+        steps.append(case.describe("pod", pod.name))
     if case.ready and not pods and (case.kind in WORKLOADS or case.kind == "Pod"):
-        steps.append(logs(case.resource, case.namespace, all_containers=True, tail=100))
-    steps += [describe("pvc", c["metadata"]["name"], n=case.namespace) for c in case.pending_claims[:1]]
-    if not case.evidence.was_read("events", case.namespace):
-        steps.append(get("events", n=case.namespace, sort_by=".lastTimestamp"))
+        steps.append(case.show_logs(case.resource, all_containers=True, tail=100))
+    steps += [case.describe("pvc", name_of(c)) for c in case.pending_claims[:1]]
+    if not case.was_read("events"):
+        steps.append(case.show("events", sort_by=".lastTimestamp"))
     if case.kind not in ("Pod", "PersistentVolumeClaim"):
-        steps.append(describe(case.resource, n=case.namespace))
+        steps.append(case.describe(case.resource))
     return tuple(dict.fromkeys(steps))[:MAX_STEPS]
 
 
@@ -339,6 +343,6 @@ def unseen_parts(case: Case) -> list[str]:
             parts.append("pods")
         if case.evidence.read is not None and not case.evidence.logs:
             parts.append("logs")
-    if not case.evidence.was_read("events", case.namespace):
+    if not case.was_read("events"):
         parts.insert(min(1, len(parts)), "events")
     return parts

@@ -1,24 +1,34 @@
 """Find the objects to diagnose for "sts/kafka", "pod kafka-0", "svc/web", a node or a custom resource."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
-
-from quorate.diagnose.kind_names import (
-    built_in_names,
-    built_in_resource,
-    custom_resource,
-    custom_resources,
-    unknown_kind,
-)
+from dataclasses import dataclass
+from dataclasses import replace
+from quorate.diagnose.kind_names import built_in_names
+from quorate.diagnose.kind_names import built_in_resource
+from quorate.diagnose.kind_names import custom_resource
+from quorate.diagnose.kind_names import custom_resources
+from quorate.diagnose.kind_names import unknown_kind
 from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.related import concerned_objects, unique
+from quorate.diagnose.related import concerned_objects
+from quorate.diagnose.related import unique
 from quorate.diagnose.unfinished_change import change_of_set
-from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
+from quorate.diagnose.workload import ALONE
+from quorate.diagnose.workload import KINDS
+from quorate.diagnose.workload import OTHERS
+from quorate.diagnose.workload import claim_owner
+from quorate.diagnose.workload import has_succeeded_since
+from quorate.diagnose.workload import workload_of
 from quorate.errors import QuorateError
-from quorate.kube import Obj, api_resources
+from quorate.kube import Obj
+from quorate.kube import api_resources
 from quorate.kube.objects import WORKLOADS
+from quorate.kube.pod import is_terminating
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import status_of
+from quorate.model.objects import uid_of
 
 
 class TargetError(QuorateError):
@@ -126,7 +136,7 @@ def identify(evidence: Evidence, target: Target) -> Target:
             replace(choice, name=target.name, namespace=o["metadata"].get("namespace"))
             for choice in choices
             for o in evidence.list(choice.resource)
-            if o["metadata"]["name"] == target.name
+            if name_of(o) == target.name
             and target.namespace in (None, o["metadata"].get("namespace", target.namespace))
         ]
         if len(found) > 1 and found[0].kind not in WORKLOADS:
@@ -148,7 +158,7 @@ def _of_custom_kind(evidence: Evidence, target: Target) -> Target:
 
 
 def _workload_uids(evidence: Evidence, target: Target) -> frozenset[str]:
-    return frozenset(o["metadata"]["uid"] for o in resolve(evidence, target) if o["kind"] in WORKLOADS)
+    return frozenset(uid_of(o) for o in resolve(evidence, target) if o["kind"] in WORKLOADS)
 
 
 def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
@@ -159,11 +169,11 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
         example = names[0] if names else "NAME"
         return TargetError(f"say which {kind}, e.g. {target.name}/{example}")
     known = [o for resource in KINDS.values() for o in evidence.list(resource)]
-    elsewhere = [o for o in known if o["metadata"]["name"] == target.name]
+    elsewhere = [o for o in known if name_of(o) == target.name]
     if elsewhere:
         return TargetError(f"nothing is named {target.name}{where}; {_offer(elsewhere)}")
     here = [o for o in known if target.namespace in (None, o["metadata"].get("namespace"))]
-    suggestions = nearest(target.name, (o["metadata"]["name"] for o in here), 3)
+    suggestions = nearest(target.name, (name_of(o) for o in here), 3)
     hint = f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
     unread = {u.resource: u.message for u in evidence.unread if not evidence.was_read(u.resource, target.namespace)}
     kinds = [resource for resource in WORKLOADS.values() if resource in unread]
@@ -178,21 +188,21 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
 def check_namespace(evidence: Evidence, name: str | None) -> None:
     """Raise TargetError if it is known that there is no such namespace."""
     if name and evidence.was_read("namespaces") and evidence.get("namespaces", "", name) is None:
-        suggestions = nearest(name, (o["metadata"]["name"] for o in evidence.list("namespaces")), 3)
+        suggestions = nearest(name, (name_of(o) for o in evidence.list("namespaces")), 3)
         hint = f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
         raise TargetError(f"there is no namespace {name}{hint}")
 
 
 def _offer(objects: Iterable[Obj]) -> str:
     """Say where objects of the wanted name are."""
-    found = [f"{o['kind'].lower()}/{o['metadata']['name']} -n {o['metadata'].get('namespace', '')}" for o in objects]
+    found = [f"{o['kind'].lower()}/{name_of(o)} -n {own_namespace(o)}" for o in objects]
     return f"there is {' and '.join(found[:3])}"
 
 
 def _find(evidence: Evidence, target: Target) -> Obj:
     resource = target.resource
     everywhere = evidence.list(resource)
-    named = [o for o in everywhere if o["metadata"]["name"] == target.name]
+    named = [o for o in everywhere if name_of(o) == target.name]
     if target.namespace is not None and not target.is_cluster_scoped:
         here = [o for o in named if o["metadata"].get("namespace") in (None, target.namespace)]
         if here:
@@ -201,7 +211,7 @@ def _find(evidence: Evidence, target: Target) -> Obj:
     if len(named) == 1:
         return named[0]
     if len(named) > 1:
-        spaces = ", ".join(sorted(o["metadata"].get("namespace", "") for o in named))
+        spaces = ", ".join(sorted(own_namespace(o) for o in named))
         raise TargetError(f"there are several {target.kind.lower()}s {target.name}: say which with -n ({spaces})")
     return _missing(evidence, target, everywhere, named)
 
@@ -223,13 +233,11 @@ def _missing(evidence: Evidence, target: Target, everywhere: Iterable[Obj], name
         )
     check_namespace(evidence, target.name if target.kind == "Namespace" else target.namespace)
     here = [o for o in everywhere if target.namespace in (None, o["metadata"].get("namespace", target.namespace))]
-    suggestions = nearest(target.name, (o["metadata"]["name"] for o in here), 3)
+    suggestions = nearest(target.name, (name_of(o) for o in here), 3)
     if suggestions:
         raise TargetError(f"no {target.kind.lower()} {target.name}{where} (did you mean {', '.join(suggestions)}?)")
     same_name = [
-        f"{o['kind'].lower()}/{o['metadata']['name']}"
-        for o in workloads(evidence, target.namespace)
-        if o["metadata"]["name"] == target.name
+        f"{o['kind'].lower()}/{name_of(o)}" for o in workloads(evidence, target.namespace) if name_of(o) == target.name
     ]
     hint = f"; there is {same_name[0]}" if same_name else f"; there are none{where}" if not here else ""
     raise TargetError(f"no {target.kind.lower()} {target.name}{where}{hint}")
@@ -261,7 +269,7 @@ def _workloads(evidence: Evidence, namespace: str | None) -> list[Obj]:
         if workload_of(evidence, pod) is pod:
             out.append(pod)
     for claim in evidence.list(ALONE["PersistentVolumeClaim"], namespace):
-        if (claim.get("status") or {}).get("phase") != "Bound" and claim_owner(evidence, claim) is claim:
+        if status_of(claim).get("phase") != "Bound" and claim_owner(evidence, claim) is claim:
             out.append(claim)
     return out
 
@@ -272,15 +280,12 @@ def others(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
     for resource in (*OTHERS.values(), *custom_resources(evidence)):
         for obj in evidence.list(resource, None if resource == "namespaces" else namespace):
             # A bound volume is diagnosed with the workload that uses it, and there are as many as pods.
-            is_bound = resource == "persistentvolumes" and (obj.get("status") or {}).get("phase") in (
-                "Bound",
-                "Available",
-            )
-            if not is_bound and (resource != "namespaces" or namespace in (None, obj["metadata"]["name"])):
+            is_bound = resource == "persistentvolumes" and status_of(obj).get("phase") in ("Bound", "Available")
+            if not is_bound and (resource != "namespaces" or namespace in (None, name_of(obj))):
                 out.append(obj)
     # A kind of object only concerns anybody if it cannot be deleted.
     definitions = evidence.list("customresourcedefinitions.apiextensions.k8s.io") if namespace is None else ()
-    return out + [d for d in definitions if d["metadata"].get("deletionTimestamp")]
+    return out + [d for d in definitions if is_terminating(d)]
 
 
 def everything(evidence: Evidence, namespace: str | None = None) -> list[Obj]:

@@ -8,12 +8,12 @@ from pathlib import Path
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
+from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.target import workloads
 from quorate.kube.clock import MINUTE, Instant
 from quorate.model.fix import ObjectRef
-from quorate.model.logs.messages import log_of
 from quorate.model.measurements import Sign
+from quorate.model.objects import name_of, uid_of
 
 # What alerts and metrics say about workloads: slow or failing answers, loss, and limits that are reached.
 #
@@ -167,10 +167,10 @@ def _concerns(case: Case, labels: Mapping[str, str]) -> bool:
     if namespace and namespace != case.namespace:
         return False
     if claim := label("persistentvolumeclaim"):
-        return claim in {c["metadata"]["name"] for c in case.claims}
+        return claim in {name_of(c) for c in case.claims}
     if (pod := label("pod")) and "kube-state-metrics" not in pod:
         return pod in {p.name for p in case.pods}
-    names = {case.name, *(s["metadata"]["name"] for s in case.services)} if case.template else {case.name}
+    names = {case.name, *(name_of(s) for s in case.services)} if case.template else {case.name}
     return any(label(name).rpartition("/")[2] in names for name in NAMES)
 
 
@@ -180,9 +180,9 @@ def troubled_server(case: Case) -> ObjectRef | None:
     Where no setting says whom it calls, as with a registry, it is the one that has reached a limit.
     """
     found = []
-    for call in calls_of(case.evidence, case.obj):
-        for server in servers_of(case.evidence, call.service) if call.service is not None else ():
-            other = Case(case.evidence, server)
+    for call in case.calls:
+        for server in case.servers_of(call.service) if call.service is not None else ():
+            other = case.other(server)
             signs = signs_about(other)
             if server is not case.obj and (signs or other.unhealthy_pods):
                 since = min((s.since for s in signs if s.since is not None), default=case.now)
@@ -198,7 +198,7 @@ def limited_neighbour(case: Case) -> Case | None:
     slow = [s.since or 0 for s in signs_about(case) if s.kind in DEGRADED]
     if not slow:
         return None
-    others = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+    others = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
     # What has reached its limit only later suffers from the same cause.
     limited = {
         c.name: (c, signs)
@@ -218,17 +218,17 @@ def _complains_of(case: Case, name: str) -> bool:
     return any(
         line.search(w.text)
         for pod in case.pods[:MAX_PODS]
-        for container in pod.pod["spec"].get("containers") or ()
-        for w in log_of(case.evidence, pod.pod, container["name"])
+        for container in pod.containers
+        for w in case.log_of(pod, container["name"])
     )
 
 
 def troubled_callers(case: Case) -> list[str]:
     """Return the names of callers that are slow or fail."""
-    callers = {w["metadata"]["uid"]: w for s in case.services for w, _ in callers_of(case.evidence, s)}
-    cases = (Case(case.evidence, w) for w in callers.values() if w is not case.obj)
+    callers = {uid_of(w): w for s in case.services for w, _ in callers_of(case.evidence, s)}
+    cases = (case.other(w) for w in callers.values() if w is not case.obj)
     found = [c.name for c in cases if any(s.kind in DEGRADED for s in signs_about(c))]
     if found or not case.evidence.signs:
         return found
-    others = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+    others = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
     return [c.name for c in others if (n := limited_neighbour(c)) is not None and n.obj is case.obj]

@@ -9,6 +9,7 @@ from quorate.kube.clock import HOUR, Duration, Instant
 from quorate.kube.pod import condition
 from quorate.model.events import Event, instant
 from quorate.model.managed_fields import SYSTEM_MANAGERS
+from quorate.model.objects import created_at, name_of, spec_of, status_of, transition_at
 from quorate.model.pod_state import PodState
 
 # A timeline of events, conditions, container states, spec writes, revisions and Leases.
@@ -36,11 +37,9 @@ def timeline_of(case: Case) -> list[TimelineEntry]:
     for pod in case.pods:
         entries += _of_pod(pod)
     for claim in case.claims:
-        created = instant(claim["metadata"].get("creationTimestamp"))
+        created = created_at(claim)
         if created is not None:
-            entries.append(
-                TimelineEntry(created, "was created", f"PersistentVolumeClaim/{claim['metadata']['name']}", "metadata")
-            )
+            entries.append(TimelineEntry(created, "was created", f"PersistentVolumeClaim/{name_of(claim)}", "metadata"))
     unique = {(m.at, m.regarding, m.message): m for m in entries}
     return sorted(unique.values(), key=lambda m: (m.at, m.regarding, m.message))
 
@@ -73,7 +72,7 @@ def _of_events(case: Case) -> Iterator[TimelineEntry]:
 
 
 def _of_object(case: Case) -> Iterator[TimelineEntry]:
-    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    created = created_at(case.obj)
     if created is not None:
         yield TimelineEntry(created, "was created", case.label, "metadata")
     for write in case.spec_writes:
@@ -84,7 +83,7 @@ def _of_object(case: Case) -> Iterator[TimelineEntry]:
 
 def _of_conditions(label: str, status: Obj) -> Iterator[TimelineEntry]:
     for entry in status.get("conditions") or ():
-        at = instant(entry.get("lastTransitionTime"))
+        at = transition_at(entry)
         if at is not None:
             reason = f" ({entry['reason']})" if entry.get("reason") else ""
             is_warning = entry.get("status") == "False" and entry.get("type") in ("Ready", "Progressing", "Available")
@@ -100,7 +99,7 @@ def _of_pod(pod: PodState) -> Iterator[TimelineEntry]:
         yield TimelineEntry(created, "was created", pod.label, "metadata")
     if pod.stage == "terminating" and pod.since is not None:
         yield TimelineEntry(pod.since, "was asked to stop", pod.label, "metadata", warning=True)
-    yield from _of_conditions(pod.label, pod.pod.get("status") or {})
+    yield from _of_conditions(pod.label, status_of(pod.pod))
     if pod.exit is not None and pod.exit.finished is not None:
         message = f"container {pod.container} ended with code {pod.exit.code} ({pod.exit.reason or 'no reason given'})"
         yield TimelineEntry(pod.exit.finished, message, pod.label, "container", warning=pod.exit.code != 0)
@@ -108,7 +107,7 @@ def _of_pod(pod: PodState) -> Iterator[TimelineEntry]:
 
 def _of_revisions(case: Case) -> Iterator[TimelineEntry]:
     for revision in case.revisions:
-        at = instant(revision.obj["metadata"].get("creationTimestamp"))
+        at = created_at(revision.obj)
         if at is not None:
             kind = "ReplicaSet" if case.kind == "Deployment" else "ControllerRevision"
             yield TimelineEntry(at, f"revision {revision.number} was created", f"{kind}/{revision.name}", "revision")
@@ -117,7 +116,7 @@ def _of_revisions(case: Case) -> Iterator[TimelineEntry]:
 def _of_leases(case: Case) -> Iterator[TimelineEntry]:
     for name in ("kube-controller-manager", "kube-scheduler"):
         lease = case.evidence.get("leases.coordination.k8s.io", "kube-system", name)
-        spec = (lease or {}).get("spec") or {}
+        spec = spec_of(lease or {})
         renewed, acquired = instant(spec.get("renewTime")), instant(spec.get("acquireTime"))
         if acquired is not None:
             yield TimelineEntry(
@@ -134,18 +133,18 @@ def last_progress(case: Case) -> TimelineEntry | None:
     """Return the last progress: a pod was created, became ready or was asked to stop, or the spec was written."""
     entries: list[TimelineEntry] = []
     for pod in case.pods:
-        created = instant(pod.pod["metadata"].get("creationTimestamp"))
+        created = created_at(pod.pod)
         if created is not None:
             entries.append(TimelineEntry(created, f"{pod.name} was created", pod.label, "metadata"))
         ready = condition(pod.pod, "Ready")
-        at = instant((ready or {}).get("lastTransitionTime"))
+        at = transition_at(ready)
         if ready is not None and ready.get("status") == "True" and at is not None:
             entries.append(TimelineEntry(at, f"{pod.name} became ready", pod.label, "condition"))
         if pod.stage == "terminating" and pod.since is not None:
             entries.append(TimelineEntry(pod.since, f"{pod.name} was asked to stop", pod.label, "metadata"))
     if case.spec_changed_at is not None:
         entries.append(TimelineEntry(case.spec_changed_at, "its spec was written", case.label, "managedFields"))
-    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    created = created_at(case.obj)
     if created is not None:
         entries.append(TimelineEntry(created, f"{case.label} was created", case.label, "metadata"))
     return max(entries, key=lambda m: m.at, default=None)
@@ -156,7 +155,7 @@ def time_per_pod(case: Case) -> Duration | None:
     updated = [p for p in case.in_stage("ready") if case.updated(p)] or case.in_stage("ready")
     times = []
     for pod in updated:
-        created = instant(pod.pod["metadata"].get("creationTimestamp"))
+        created = created_at(pod.pod)
         if created is not None and pod.since is not None and pod.restarts == 0:
             times.append(max(1_000_000, pod.since - created))
     return sorted(times)[len(times) // 2] if times else None

@@ -8,6 +8,16 @@ from quorate.kube.objects import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
 from quorate.model.evidence import Evidence
+from quorate.model.objects import (
+    annotations_of,
+    containers_in,
+    labels_of,
+    name_of,
+    own_namespace,
+    spec_of,
+    status_of,
+    uid_of,
+)
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""
@@ -46,7 +56,7 @@ class Revision:
 
     @property
     def name(self) -> str:
-        return str(self.obj["metadata"]["name"])
+        return name_of(self.obj)
 
 
 REVISION_RESOURCES = {
@@ -77,15 +87,15 @@ def revisions_of(evidence: Evidence, obj: Obj) -> list[Revision]:
 
 def _hash(revision: Obj, kind: str) -> str:
     # Pods of a StatefulSet carry the revision's name, those of a DaemonSet its hash.
-    return str(revision["metadata"]["name"]) if kind == "StatefulSet" else _label(revision, "controller-revision-hash")
+    return name_of(revision) if kind == "StatefulSet" else _label(revision, "controller-revision-hash")
 
 
 def _label(obj: Obj, name: str) -> str:
-    return str((obj["metadata"].get("labels") or {}).get(name) or "")
+    return str(labels_of(obj).get(name) or "")
 
 
 def _annotated(replica_set: Obj) -> int:
-    text = str((replica_set["metadata"].get("annotations") or {}).get("deployment.kubernetes.io/revision") or "0")
+    text = str(annotations_of(replica_set).get("deployment.kubernetes.io/revision") or "0")
     return int(text) if text.isdecimal() else 0
 
 
@@ -94,7 +104,7 @@ def pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     if obj["kind"] == "Pod":
         return [obj]
     known: dict[str, list[Obj]] = evidence.cache.setdefault("pods of workloads", {})
-    uid = obj["metadata"]["uid"]
+    uid = uid_of(obj)
     if uid not in known:
         known[uid] = _pods_of(evidence, obj)
     return list(known[uid])
@@ -109,10 +119,10 @@ def _pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     owners: Sequence[Obj] = [obj]
     if obj["kind"] == "Deployment":
         owners = evidence.owned("replicasets.apps", obj)
-        if not owners and not evidence.was_read("replicasets.apps", obj["metadata"].get("namespace", "")):
-            return sorted(_by_name(evidence, obj), key=lambda p: str(p["metadata"]["name"]))
+        if not owners and not evidence.was_read("replicasets.apps", own_namespace(obj)):
+            return sorted(_by_name(evidence, obj), key=lambda p: name_of(p))
     found = [pod for owner in owners for pod in evidence.owned("pods", owner)]
-    return sorted(found, key=lambda p: str(p["metadata"]["name"]))
+    return sorted(found, key=lambda p: name_of(p))
 
 
 def _by_name(evidence: Evidence, deployment: Obj) -> list[Obj]:
@@ -121,7 +131,7 @@ def _by_name(evidence: Evidence, deployment: Obj) -> list[Obj]:
     # A table shows no selector.
     picks = selector(deployment["spec"].get("selector") or {})
     for pod in evidence.list("pods", meta.get("namespace", "")):
-        ref, labels = controller_of(pod), pod["metadata"].get("labels") or {}
+        ref, labels = controller_of(pod), labels_of(pod)
         named = f"{meta['name']}-{labels.get('pod-template-hash')}"
         if ref is not None and ref.get("kind") == "ReplicaSet" and ref.get("name") == named and picks.matches(labels):
             out.append(pod)
@@ -135,8 +145,8 @@ def made_from(pod: Obj, template: Obj) -> bool:
         present = meta.get(field) or {}
         if any(present.get(k) != v for k, v in (template_meta.get(field) or {}).items()):
             return False
-    running = {c.get("name"): c for c in pod["spec"].get("containers") or ()}
-    for container in (template.get("spec") or {}).get("containers") or ():
+    running = {c.get("name"): c for c in containers_in(pod["spec"])}
+    for container in containers_in(spec_of(template)):
         running_container = running.get(container.get("name")) or {}
         if any(running_container.get(field) != container.get(field) for field in ("image", "command", "args")):
             return False
@@ -145,7 +155,7 @@ def made_from(pod: Obj, template: Obj) -> bool:
 
 def desired_pods(obj: Obj) -> int:
     """Return the desired number of pods; 0 for an object that has none of its own."""
-    spec, status = obj.get("spec") or {}, obj.get("status") or {}
+    spec, status = spec_of(obj), status_of(obj)
     match obj["kind"]:
         case "DaemonSet":
             return int(status.get("desiredNumberScheduled") or 0)
@@ -173,7 +183,7 @@ def has_succeeded_since(evidence: Evidence, job: Obj) -> bool:
         return False
     runs = evidence.objects.indexed("jobs.batch", "owner", str(ref.get("uid")))
     later = [r for r in runs if str(r["metadata"].get("creationTimestamp") or "") > created]
-    return any((r.get("status") or {}).get("completionTime") for r in later)
+    return any(status_of(r).get("completionTime") for r in later)
 
 
 def workload_of(evidence: Evidence, obj: Obj) -> Obj:
@@ -182,10 +192,10 @@ def workload_of(evidence: Evidence, obj: Obj) -> Obj:
         ref = controller_of(obj)
         if ref is None or ref.get("kind") not in WORKLOADS:
             return obj
-        owner = evidence.get(WORKLOADS[ref["kind"]], obj["metadata"].get("namespace", ""), ref.get("name") or "")
+        owner = evidence.get(WORKLOADS[ref["kind"]], own_namespace(obj), ref.get("name") or "")
         if owner is None and ref["kind"] == "ReplicaSet":
             return _deployment_by_name(evidence, obj, str(ref.get("name") or "")) or obj
-        if owner is None or (ref.get("uid") and owner["metadata"]["uid"] != ref["uid"]):
+        if owner is None or (ref.get("uid") and uid_of(owner) != ref["uid"]):
             return obj
         obj = owner
     return obj
@@ -193,10 +203,10 @@ def workload_of(evidence: Evidence, obj: Obj) -> Obj:
 
 def _deployment_by_name(evidence: Evidence, pod: Obj, replica_set: str) -> Obj | None:
     """Return the Deployment of a ReplicaSet that was not read, by the name of the ReplicaSet."""
-    hashed = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    hashed = labels_of(pod).get("pod-template-hash")
     if not hashed or not replica_set.endswith(f"-{hashed}"):
         return None
-    space = pod["metadata"].get("namespace", "")
+    space = own_namespace(pod)
     if evidence.was_read("replicasets.apps", space):
         return None
     return evidence.get("deployments.apps", space, replica_set.removesuffix(f"-{hashed}"))
@@ -209,7 +219,7 @@ def claim_owner(evidence: Evidence, claim: Obj) -> Obj:
         return workload_of(evidence, pod)
     for stateful_set in evidence.list("statefulsets.apps", meta.get("namespace", "")):
         for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
-            prefix = f"{template['metadata']['name']}-{stateful_set['metadata']['name']}-"
+            prefix = f"{name_of(template)}-{name_of(stateful_set)}-"
             if meta["name"].startswith(prefix) and meta["name"][len(prefix) :].isdecimal():
                 return stateful_set
     return claim

@@ -253,6 +253,16 @@ def value_at(tree: Any, path: Iterable[str]) -> Any:
     return reduce(lambda inner, key: inner.get(key) if isinstance(inner, dict) else None, path, tree)
 
 
+def remove_field(ref: ObjectRef, path: str) -> Patch:
+    """Return the JSON patch that removes the field at a JSON pointer, such as "/spec/claimRef/uid"."""
+    return Patch(ref, [{"op": "remove", "path": path}], "json")
+
+
+def replace_field(ref: ObjectRef, path: str, value: Any) -> Patch:
+    """Return the JSON patch that replaces the value at a JSON pointer."""
+    return Patch(ref, [{"op": "replace", "path": path, "value": value}], "json")
+
+
 def patch_template(workload: ObjectRef, fields: Obj) -> Patch:
     """Return the strategic merge patch for a pod template: its "metadata" or its "spec"."""
     return Patch(workload, nested(pod_template_path(workload.kind), fields), "strategic")

@@ -1,6 +1,6 @@
 """The stage of a pod between unscheduled and ready, and since when."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Literal
 
@@ -130,6 +130,15 @@ class PodState:
         # A description does not tell since when, but it was not before the pod was made.
         since = self.since if self.since is not None else instant(self.pod["metadata"].get("creationTimestamp"))
         return since is None or now - since >= min_
+
+    @property
+    def spec(self) -> Obj:
+        return self.pod["spec"]
+
+    @property
+    def containers(self) -> Sequence[Obj]:
+        """The specs of its containers, without the init containers."""
+        return self.spec.get("containers") or ()
 
 
 PAUSE = lazy_regex(r"(?:^|/)pause(?:-\w+)?(?:[:@]|$)")

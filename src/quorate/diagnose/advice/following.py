@@ -16,6 +16,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, has_placeholder, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ALL_CONTAINERS, Delete, Fix, Manual, ObjectRef, Patch, Step, changes_template, is_restart
+from quorate.model.objects import status_of
 from quorate.model.unseen import UNNAMED, is_unnamed, without_unseen
 
 # Names for the placeholders of commands, from the commands and messages in a text that somebody pasted.
@@ -140,7 +141,7 @@ def _existing_log(evidence: Evidence, command: Command) -> Command | None:
     pod = evidence.get("pods", namespace, name)
     if pod is None:
         return None if evidence.was_read("pods", namespace) else command
-    status = pod.get("status") or {}
+    status = status_of(pod)
     for found in (*(status.get("containerStatuses") or ()), *(status.get("initContainerStatuses") or ())):
         is_first_run = not found.get("restartCount") and not found.get("lastState")
         if "--previous" in command.words and found.get("name") == command.option("-c") and is_first_run:

@@ -27,7 +27,7 @@ def correct_setting(case: Case, setting: Setting, old: str, new: str) -> Fix:
             (list_variables(case),) if case.kind in (*WORKLOADS, "Pod") else (),
         )
     value = _corrected(setting.value, old, new or VALUE)
-    summary = f"Correct {old} in {setting.place} of {setting.holder}{f': {new} is right' if new else ''}"
+    summary = f"Correct {old} in {setting.where}{f': {new} is right' if new else ''}"
     kind, _, name = setting.holder.partition("/")
     if kind == "ConfigMap":
         restarts = (restart(case.ref),) if case.kind in ROLLED_OUT else ()
@@ -50,7 +50,7 @@ def patch_config_map(namespace: str, name: str, key: str, value: str) -> Patch:
 
 def set_value(case: Case, setting: Setting, value: str) -> Fix:
     """Advise to give a setting of the workload another value, which is no secret."""
-    summary, (kind, _, name) = f"Set {setting.place} of {setting.holder} to {value}", setting.holder.partition("/")
+    summary, (kind, _, name) = f"Set {setting.where} to {value}", setting.holder.partition("/")
     if kind == "ConfigMap" and setting.key.endswith(setting.place):
         return Fix(summary, (patch_config_map(case.namespace, name, setting.place, value),), "the next start reads it")
     if setting.container and case.kind in WORKLOADS:
@@ -79,7 +79,7 @@ def _word(text: str, old: str) -> str:
 
 def _in_config_map(case: Case, name: str, setting: Setting, old: str, new: str) -> Step:
     """Return the command that corrects a key of a ConfigMap, or a line of a file in it."""
-    config = case.evidence.get("configmaps", case.namespace, name) or {}
+    config = case.config_map_named(name) or {}
     text = str((config.get("data") or {}).get(setting.place) or "")
     if text == setting.value and not _SECRET.search(text):
         return patch_config_map(case.namespace, name, setting.place, _corrected(text, old, new))

@@ -28,8 +28,10 @@ from quorate.model.fix import (
     Step,
     changes_template,
     is_restart,
+    replace_field,
     value_at,
 )
+from quorate.model.objects import containers_in, label_of, name_of, resources_of
 from quorate.model.unseen import readable
 
 # Which field of a custom resource gave a workload the setting that a cause is about: operators pass such fields on.
@@ -80,7 +82,7 @@ def field_above(evidence: Evidence, obj: Obj, cause: str) -> str:
         p for p, value in _fields(above.get("spec"), "spec", endings) if any(_is_within(value, v) for v in passed_on)
     ]
     # Several parts may have the same setting: the one whose name the workload has.
-    own = [p for p in places if any(part.lower() in obj["metadata"]["name"].lower() for part in p.split(".")[1:-1])]
+    own = [p for p in places if any(part.lower() in name_of(obj).lower() for part in p.split(".")[1:-1])]
     places = own or places
     return places[0] if len(places) == 1 else ""
 
@@ -98,7 +100,7 @@ def change_above(evidence: Evidence, obj: Obj, cause: str, owner: ObjectRef, new
     new = (
         _merged(present, new) if isinstance(present, dict) and isinstance(new, dict) else VALUE if new is None else new
     )
-    return Patch(owner, [{"op": "replace", "path": f"/{'/'.join(map(str, path))}", "value": new}], "json")
+    return replace_field(owner, f"/{'/'.join(map(str, path))}", new)
 
 
 def _merged(old: Obj, new: Obj) -> Obj:
@@ -201,7 +203,7 @@ def _changed_object(case: Case, step: Step) -> Obj | None:
 def _source(case: Case, obj: Obj, cause: str, step: Step | None = None) -> Source | None:
     """Return where the object has to be changed, and how, if `step` would change it directly; None if that is right."""
     is_own = obj["metadata"].get("uid") == case.obj["metadata"].get("uid")
-    label = f"{obj['kind']}/{obj['metadata']['name']}"
+    label = label_of(obj)
     it = "it" if is_own else label
     owner = owner_of_object(obj, case.evidence)
     if owner is not None and owner.gitops:
@@ -227,8 +229,8 @@ def _bounds(autoscaler: Obj, workload: Obj, name: str, requests: Obj) -> Source:
     meta = autoscaler["metadata"]
     label = f"VerticalPodAutoscaler/{meta['name']}"
     name = "*" if name == ALL_CONTAINERS else name
-    container: Obj = next((c for c in pod_spec(workload).get("containers") or () if c["name"] == name), {})
-    present = (container.get("resources") or {}).get("requests") or {}
+    container: Obj = next((c for c in containers_in(pod_spec(workload)) if c["name"] == name), {})
+    present = resources_of(container, "requests")
     new = {resource: amount for resource, amount in requests.items() if not has_placeholder(amount)}
     bound = "maxAllowed" if any(k in present and compare(v, present[k]) < 0 for k, v in new.items()) else "minAllowed"
     policies = (autoscaler["spec"].get("resourcePolicy") or {}).get("containerPolicies") or []

@@ -7,7 +7,7 @@ from quorate.checks.mistakes import EXPANDABLE, expand
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage
-from quorate.model.command import VALUE, Command, kubectl, placeholder, with_brackets
+from quorate.model.command import VALUE, Command, get, kubectl, placeholder, with_brackets
 from quorate.model.fix import (
     Create,
     Manual,
@@ -63,6 +63,11 @@ def as_settings(patch: Patch) -> tuple[str, ...] | None:
 def list_variables(case: Case) -> Command:
     """Return the command that shows the variables of the containers."""
     return kubectl("set", "env", case.resource, n=case.namespace, list=True)
+
+
+def show_pods_on(node: str) -> Command:
+    """Return the command that lists the pods of all namespaces on a node."""
+    return get("pods", A=True, o="wide", field_selector=f"spec.nodeName={node}")
 
 
 def edit_by_hand(ref: ObjectRef) -> Manual:

@@ -38,7 +38,9 @@ class Cause:
 
     def detect(self, case: Case) -> Hypothesis | None:
         found = self.function(case)
-        return found and replace(found, cause=self.id, title=found.title or self.title)
+        return found and replace(
+            found, cause=self.id, title=found.title or self.title, objects=found.objects or (case.label,)
+        )
 
 
 def cause(

@@ -10,31 +10,16 @@ from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    advice_of,
-    assess,
-    assess_complaint,
-    failing_without_reason,
-    log_command,
-    logged,
-    logged_problems,
-    sentence_of,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.logs.servers import label_of, runs, server_of, troubled_clients
+from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
+from quorate.diagnose.logs.servers import runs, server_of, troubled_clients
 from quorate.diagnose.network.calls import (
     LOCAL,
     SIDE_PORTS,
     Call,
-    calls_of,
     configured_calls,
     declared_ports,
     pod_at,
-    servers_of,
     service_at,
-    service_of_host,
     uses_host_network,
 )
 from quorate.diagnose.network.ports import ports_of
@@ -55,10 +40,9 @@ from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt
-from quorate.model.command import get, logs
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step, set_env
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, remove_field, set_env
 from quorate.model.logs.lines import lasting_lines
-from quorate.model.logs.messages import log_of
+from quorate.model.objects import command_words, containers_in, label_of, name_of, status_of
 from quorate.software.configuration import says
 from quorate.software.entry import Server, catalogue
 from quorate.software.servers import WITHOUT_DATA, at_port, runs_one_of
@@ -86,8 +70,8 @@ def address_of_another(case: Case) -> Hypothesis | None:
         if meant is None or any(c.service is meant for c in calls):
             continue
         for pod in case.in_stage("ready", "unready", "crashing")[:2]:
-            for container in pod.pod["spec"].get("containers") or ():
-                if lines := lasting_lines(log_of(case.evidence, pod.pod, container["name"]), UNKNOWN):
+            for container in pod.containers:
+                if lines := lasting_lines(case.log_of(pod, container["name"]), UNKNOWN):
                     return _finding(case, call, meant, f"log of {pod.label}", lines[-1].text)
     return None
 
@@ -102,16 +86,14 @@ def _meant(case: Case, call: Call) -> Obj | None:
     stem = _stem(call.address.setting.key)
     if not stem or call.service is None or stem in _stem(call.name) or FRONTS.search(call.name):
         return None
-    found = next(
-        (s for s in case.evidence.list("services", call.namespace) if _stem(s["metadata"]["name"]) == stem), None
-    )
-    servers = servers_of(case.evidence, found) if found is not None else []
-    is_other = servers and not any(s is case.obj or s in servers_of(case.evidence, call.service) for s in servers)
+    found = next((s for s in case.evidence.list("services", call.namespace) if _stem(name_of(s)) == stem), None)
+    servers = case.servers_of(found) if found is not None else []
+    is_other = servers and not any(s is case.obj or s in case.servers_of(call.service) for s in servers)
     return found if is_other else None
 
 
 def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypothesis | None:
-    setting, name, ports = call.address.setting, meant["metadata"]["name"], meant["spec"].get("ports") or []
+    setting, name, ports = call.address.setting, name_of(meant), meant["spec"].get("ports") or []
     text = f"{call.where} says {call.text}, and is named after Service {name}"
     assessment = Assessment().supports(0.65, text, setting.holder).supports(0.6, f"its log says: {line[:300]}", where)
     old, new = call.host, call.host.replace(call.name, name, 1)
@@ -136,25 +118,23 @@ def address_outdated(case: Case) -> Hypothesis | None:
 
 def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
     """/etc/hosts is read before the DNS is asked."""
-    for i, alias in enumerate(problem.first.pod["spec"].get("hostAliases") or ()):
+    for i, alias in enumerate(problem.first.spec.get("hostAliases") or ()):
         address = str(alias.get("ip"))
         for j, host in enumerate(alias.get("hostnames") or ()):
-            service = service_of_host(case.evidence, host, case.namespace)
+            service = case.service_of_host(host)
             is_meant = problem.named("host") in (host, address)
             if service is None or not is_meant or service_at(case.evidence, address) is service:
                 continue
-            text = f"hostAliases gives {host} the address {address}, which is not that of Service {service['metadata']['name']}"
+            text = f"hostAliases gives {host} the address {address}, which is not that of Service {name_of(service)}"
             path = f"/spec/template/spec/hostAliases/{i}" + (f"/hostnames/{j}" if len(alias["hostnames"]) > 1 else "")
-            command = Patch(case.ref, [{"op": "remove", "path": path}], "json")
+            command = remove_field(case.ref, path)
             advice = Fix(
                 f"Take {host} out of hostAliases: the cluster's DNS knows it",
                 (command,) if case.kind in WORKLOADS else (),
                 "its pods are replaced",
             )
-            assessment = assess(case, problem).supports(0.7, text, f"{problem.first.label} spec.hostAliases")
-            yield assessment.finding(
-                f"{state_of_pods(problem)}: {text}", objects=[case.label, *problem.labels], advice=advice
-            )
+            assessment = problem.assess().supports(0.7, text, f"{problem.first.label} spec.hostAliases")
+            yield assessment.finding(f"{problem.state}: {text}", objects=[case.label, *problem.labels], advice=advice)
 
 
 def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
@@ -165,18 +145,16 @@ def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
         return
     services = evidence.list("services", case.namespace)
     fitting = [s for s in services if s not in case.services and any(str(p.number) == port for p in ports_of(s))]
-    used = [s["spec"].get("clusterIP") for s in services] + [
-        (p.pod.get("status") or {}).get("podIP") for p in case.pods
-    ]
+    used = [s["spec"].get("clusterIP") for s in services] + [status_of(p.pod).get("podIP") for p in case.pods]
     if len(fitting) != 1 or _network(host) not in {_network(str(a)) for a in used}:
         return
-    name, setting = fitting[0]["metadata"]["name"], written.setting
-    text = f"{setting.place} of {setting.holder} says {host}, which no Service or pod that was read has; Service {name} has port {port}"
-    assessment = assess(case, problem).supports(0.5, text, setting.holder)
+    name, setting = name_of(fitting[0]), written.setting
+    text = f"{setting.where} says {host}, which no Service or pod that was read has; Service {name} has port {port}"
+    assessment = problem.assess().supports(0.5, text, setting.holder)
     assessment.missing("whether something in another namespace, or outside of the cluster, has this address")
     objects = [setting.holder, case.label, *problem.labels]
     yield assessment.finding(
-        f"{state_of_pods(problem)}: {text}", objects=objects, advice=correct_setting(case, setting, host, name)
+        f"{problem.state}: {text}", objects=objects, advice=correct_setting(case, setting, host, name)
     )
 
 
@@ -198,11 +176,11 @@ ADVERTISED = lazy_regex(r"advertis|announce", re.I)
 def localhost_refused(case: Case) -> Hypothesis | None:
     """An application looks for a server in its own pod, where none listens: localhost is the pod itself."""
     for problem in logged_problems(case):
-        if problem.message.kind == "refused" and LOCAL.match(problem.named("host").strip("[]")):
+        if problem.kind == "refused" and LOCAL.match(problem.named("host").strip("[]")):
             # On the network of the node, localhost is the node.
             return None if uses_host_network(problem.first.pod) else _assess(case, problem)
-        for server in (entry.server for entry in catalogue().values() if problem.message.kind == "refused"):
-            if says(problem.message.text, server.socket):
+        for server in (entry.server for entry in catalogue().values() if problem.kind == "refused"):
+            if says(problem.text, server.socket):
                 return _at_socket(case, problem, server)
     return _by_settings(case)
 
@@ -213,8 +191,8 @@ def _by_settings(case: Case) -> Hypothesis | None:
     if not pods or uses_host_network(pods[0].pod) or len(containers_at_work(pods[0].pod)) > 1:
         return None
     container = pods[0].container_spec()
-    own = {p.number for p in declared_ports(pods[0].pod["spec"])}
-    for call in calls_of(case.evidence, case.obj):
+    own = {p.number for p in declared_ports(pods[0].spec)}
+    for call in case.calls:
         software = tuple(name for name in at_port(call.port) if name not in WITHOUT_DATA)
         if (
             not call.is_local
@@ -239,16 +217,16 @@ def _by_settings(case: Case) -> Hypothesis | None:
 
 def _at_socket(case: Case, problem: LoggedProblem, server: Server) -> Hypothesis | None:
     """Without a host, and for MySQL also with the host localhost, a client looks for the socket of a server beside it."""
-    spec, port = problem.first.pod["spec"], str(server.port)
+    spec, port = problem.first.spec, str(server.port)
     service = _fitting(case, port, server.names)
     if not service or len(spec["containers"]) > 1 or runs_one_of(spec["containers"][0], server.names):
         return None
-    call = next((c for c in calls_of(case.evidence, case.obj) if c.is_local), None)
+    call = next((c for c in case.calls if c.is_local), None)
     place = f"{call.where} says {call.text}" if call is not None else "it is given no host"
-    assessment = assess(case, problem).supports(
+    assessment = problem.assess().supports(
         0.5, f"{place}, and no server runs in its pod", f"{problem.first.label} spec"
     )
-    sentence = f"{state_of_pods(problem)}: {place}, so it looks for the socket of a server in its own pod; the server is Service {service}"
+    sentence = f"{problem.state}: {place}, so it looks for the socket of a server in its own pod; the server is Service {service}"
     advice = (
         correct_setting(case, call.address.setting, call.host, service)
         if call is not None
@@ -259,7 +237,7 @@ def _at_socket(case: Case, problem: LoggedProblem, server: Server) -> Hypothesis
 
 def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     port = problem.named("port")
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     objects = [*problem.labels, case.label]
     listening = _container_with(problem, port)
     if listening:
@@ -268,28 +246,30 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
             f"container {listening} of the same pod is there for port {port}",
             f"{problem.first.label} spec.containers",
         )
-        sentence = f"{state_of_pods(problem)}: {problem.container} does not reach container {listening} of its pod on port {port}"
+        sentence = (
+            f"{problem.state}: {problem.container} does not reach container {listening} of its pod on port {port}"
+        )
         advice = Fix(
             f"Let {listening} start first: make it a sidecar, an init container with restartPolicy: Always and a startupProbe. If it runs "
             "and still refuses, see its log",
-            (logs(problem.first.name, case.namespace, listening),),
+            (case.show_logs(problem.first.name, listening),),
         )
         return assessment.finding(sentence, objects=objects, advice=advice)
     assessment.supports(0.3, f"no container of the pod declares port {port}", f"{problem.first.label} spec.containers")
-    call = next((c for c in calls_of(case.evidence, case.obj) if c.is_local and str(c.port) == port), None)
+    call = next((c for c in case.calls if c.is_local and str(c.port) == port), None)
     if call is None and (sender := _sent_by(case, port)) is not None:
         server, setting, own, service = sender
-        assessment.supports(0.8, f"{setting.place} of {setting.holder} says {setting.value}", setting.holder)
+        assessment.supports(0.8, f"{setting.where} says {setting.value}", setting.holder)
         sentence = (
-            f"{state_of_pods(problem)}: {label_of(server)} tells its clients to connect to {problem.named('host')}:{port}, which is their "
-            f"own pod: {setting.place} of {setting.holder} says so"
+            f"{problem.state}: {label_of(server)} tells its clients to connect to {problem.named('host')}:{port}, which is their "
+            f"own pod: {setting.where} says so"
         )
         advice = replace(
-            correct_setting(Case(case.evidence, server), setting, own, f"{service}:{port}"),
+            correct_setting(case.other(server), setting, own, f"{service}:{port}"),
             title=f"Let {label_of(server)} advertise the name under which its clients reach it, {service}:{port}",
         )
         return assessment.finding(sentence, objects=[label_of(server), setting.holder, *objects], advice=advice)
-    service = _fitting(case, port, problem.message.phrase.servers)
+    service = _fitting(case, port, problem.phrase.servers)
     place = (
         f"{call.where} says {call.text}"
         if call is not None
@@ -298,7 +278,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     right = f"; Service {service} has this port" if service else ""
     if call is not None:
         assessment.supports(0.4, place, call.address.setting.holder)
-    sentence = f"{state_of_pods(problem)}: {place}, its own pod, where nothing listens{right}"
+    sentence = f"{problem.state}: {place}, its own pod, where nothing listens{right}"
     misnamed = _misnamed(case, problem, service) if call is None and service and case.kind in ROLLED_OUT else None
     if call is not None:
         advice = correct_setting(case, call.address.setting, call.host, service)
@@ -307,8 +287,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         assessment.supports(0.4, f"there is no ConfigMap {absent}", f"{problem.first.label} spec")
         objects.insert(0, f"ConfigMap/{absent}")
         advice = Fix(
-            f"Create ConfigMap {absent}, or correct its name, and restart {case.label}",
-            (get("configmaps", n=case.namespace),),
+            f"Create ConfigMap {absent}, or correct its name, and restart {case.label}", (case.show("configmaps"),)
         )
     elif misnamed is not None:
         wanted, given, value = misnamed
@@ -325,26 +304,22 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         )
         advice = Fix(
             f"Give it the address of the server{f', {service}:{port}' if service else ''}{beside and '.'}{beside}",
-            (logs(problem.first.name, case.namespace, all_containers=True),) if is_unseen else (list_variables(case),),
+            (case.show_logs(problem.first.name, all_containers=True),) if is_unseen else (list_variables(case),),
         )
     return assessment.finding(sentence, objects=objects, advice=advice)
 
 
 def _absent_source(case: Case, problem: LoggedProblem) -> str:
     """Return the optional ConfigMap with variables that does not exist; "" if there is none."""
-    references = (
-        config_references({"spec": {"containers": [problem.spec]}})
-        if case.evidence.was_read("configmaps", case.namespace)
-        else ()
-    )
+    references = config_references({"spec": {"containers": [problem.spec]}}) if case.was_read("configmaps") else ()
     optional = (r.name for r in references if r.holder == "ConfigMap" and r.optional)
-    return next((name for name in optional if case.evidence.get("configmaps", case.namespace, name) is None), "")
+    return next((name for name in optional if case.config_map_named(name) is None), "")
 
 
 def _misnamed(case: Case, problem: LoggedProblem, service: str) -> tuple[str, str, str] | None:
     """Return the variable of which the log speaks and that is not set, the similar one that has the address, and its value."""
     given = {str(v["name"]): str(v.get("value") or "") for v in problem.spec.get("env") or ()}
-    lines = log_of(case.evidence, problem.first.pod, problem.container)
+    lines = problem.log
     spoken = {w for line in lines for w in VARIABLE.findall(line.text)} - given.keys()
     for name, value in given.items():
         if re.search(rf"(?<![\w.-]){re.escape(service)}(?![\w-])", value) and "@" not in value:
@@ -359,8 +334,8 @@ def _sent_by(case: Case, port: str) -> tuple[Obj, Setting, str, str] | None:
 
     With the setting that says so, the address in it, and the host by which its clients call the server.
     """
-    for call in calls_of(case.evidence, case.obj):
-        for server in servers_of(case.evidence, call.service) if call.service is not None else ():
+    for call in case.calls:
+        for server in case.servers_of(call.service) if call.service is not None else ():
             for setting in settings_of(case.evidence, server):
                 own = re.search(rf"(localhost|127\.0\.0\.1|0\.0\.0\.0):{port}\b", setting.value)
                 if own is not None and ADVERTISED.search(setting.key):
@@ -370,12 +345,12 @@ def _sent_by(case: Case, port: str) -> tuple[Obj, Setting, str, str] | None:
 
 def _container_with(problem: LoggedProblem, port: str) -> str:
     """Return the other container of the pod that declares the port, or has it in its arguments."""
-    spec = problem.first.pod["spec"]
+    spec = problem.first.spec
     declared = next(
         (p.container for p in declared_ports(spec) if str(p.number) == port and p.container != problem.container), ""
     )
-    for container in spec.get("containers") or ():
-        words = " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
+    for container in containers_in(spec):
+        words = " ".join(map(str, command_words(container)))
         if not declared and container["name"] != problem.container and re.search(rf"(?<!\d){port}(?!\d)", words):
             return str(container["name"])
     return declared
@@ -383,14 +358,10 @@ def _container_with(problem: LoggedProblem, port: str) -> str:
 
 def _fitting(case: Case, port: str, software: tuple[str, ...]) -> str:
     """Return the Service of the namespace with this port, if only one can be meant; "" else."""
-    own = {s["metadata"]["name"] for s in case.services}
-    services = [
-        s
-        for s in case.evidence.list("services", case.namespace)
-        if s["metadata"]["name"] not in own and _has_port(s, port)
-    ]
-    fitting = [s for s in services if any(runs(w, software) for w in servers_of(case.evidence, s))] or services
-    return str(fitting[0]["metadata"]["name"]) if len(fitting) == 1 else ""
+    own = {name_of(s) for s in case.services}
+    services = [s for s in case.listed("services") if name_of(s) not in own and _has_port(s, port)]
+    fitting = [s for s in services if any(runs(w, software) for w in case.servers_of(s))] or services
+    return name_of(fitting[0]) if len(fitting) == 1 else ""
 
 
 def _has_port(service: Obj, port: str) -> bool:
@@ -411,9 +382,9 @@ def port_taken(case: Case) -> Hypothesis | None:
     problem = logged(case, "port-taken")
     if problem is None:
         return _declared_twice(case)
-    if socket := _SOCKET.search(problem.message.text):
+    if socket := _SOCKET.search(problem.text):
         return _socket_left(case, problem, socket[1])
-    port, pod, assessment = problem.named("port"), problem.first, assess(case, problem)
+    port, pod, assessment = problem.named("port"), problem.first, problem.assess()
     where = f"{pod.label} spec.containers"
     (other, source), argument = _other_container(case, problem, port), _argument(problem, port)
     holder = (
@@ -426,13 +397,13 @@ def port_taken(case: Case) -> Hypothesis | None:
     if argument:
         assessment.supports(0.3, f"{problem.container} shall listen there: {argument}", where)
     wants = f"container {problem.container} wants {f'port {port}' if port else 'a port'}{f' ({argument})' if argument else ''}"
-    sentence = f"{state_of_pods(problem)}: {wants}{f', and {holder}' if holder else ', which another process has'}"
+    sentence = f"{problem.state}: {wants}{f', and {holder}' if holder else ', which another process has'}"
     if not port:
-        sentence += f": {problem.message.text}"
+        sentence += f": {problem.text}"
     advice, title = _advice(case, problem, port, argument), ""
     if not holder and not argument:
-        sentence, title = sentence_of(problem, sentence), title_of(problem)
-        advice = advice_of(problem, advice.title, *advice.steps, risk=advice.risk)
+        sentence, title = problem.sentence(sentence), problem.title()
+        advice = problem.advice(advice.title, *advice.steps, risk=advice.risk)
     if source and any(str(p.get("containerPort")) == port for p in problem.spec.get("ports") or ()):
         # It is the port that the container declares, so the other one is the intruder.
         advice = Fix(f"Let {other} listen on another port, in {source}: {port} is the port of {problem.container}")
@@ -444,7 +415,7 @@ def _declared_twice(case: Case) -> Hypothesis | None:
     pods = [
         p for p in failing_without_reason(case) if p.exit is not None and p.exit.reason == "Error" and p.exit.code < 126
     ]
-    ports = declared_ports(pods[0].pod["spec"]) if pods else []
+    ports = declared_ports(pods[0].spec) if pods else []
     for own in (p for p in ports if p.container == pods[0].container):
         other = next(
             (p for p in ports if (p.number, p.protocol) == (own.number, own.protocol) and p.container != own.container),
@@ -458,7 +429,7 @@ def _declared_twice(case: Case) -> Hypothesis | None:
                 .missing("no log says that the port is taken")
             )
             sentence = f"{names(pods)} cannot run {own.container}: {text}, and containers of a pod share their ports"
-            advice = Fix("Let one of them listen on another port", (logs(pods[0].name, case.namespace, own.container),))
+            advice = Fix("Let one of them listen on another port", (case.show_logs(pods[0].name, own.container),))
             return assessment.finding(sentence, objects=[*(p.label for p in pods), case.label], advice=advice)
     return None
 
@@ -467,24 +438,26 @@ def _socket_left(case: Case, problem: LoggedProblem, path: str) -> Hypothesis | 
     """A socket is a file: on a volume it outlives the process that was killed before it could remove it."""
     mount, pod = problem.volume_at(path), problem.first
     summary = f"If no other container listens there, remove {path} before the program starts, as in its command or an init container"
-    commands: list[Step] = [log_command(case, problem)]
+    commands: list[Step] = [problem.log_command]
     if mount is not None and "emptyDir" in mount[1] and case.kind != "Pod":
         summary += f". It is in emptyDir {mount[1]['name']}, so a new pod starts again"
-        commands.append(Delete(case.ref_to("Pod", pod.name)))
-    sentence = f"{state_of_pods(problem)}: the socket {path} exists already, mostly of an earlier run that was killed: {problem.message.text}"
+        commands.append(case.delete_pod(pod.name))
+    sentence = (
+        f"{problem.state}: the socket {path} exists already, mostly of an earlier run that was killed: {problem.text}"
+    )
     advice = Fix(
         summary,
         tuple(commands),
         "a new pod has nothing of what is in the emptyDirs of this one" if commands[1:] else "",
     )
-    return assess(case, problem).finding(
+    return problem.assess().finding(
         sentence, title="An old socket is in the way", objects=[*problem.labels, case.label], advice=advice
     )
 
 
 def _other_container(case: Case, problem: LoggedProblem, port: str) -> tuple[str, str]:
     """Return the container that declares the port or is configured to listen there, and where that is written; "" if none is."""
-    spec = problem.first.pod["spec"]
+    spec = problem.first.spec
     for declared in declared_ports(spec):
         if str(declared.number) == port and declared.container != problem.container:
             return declared.container, ""
@@ -502,9 +475,7 @@ def _other_container(case: Case, problem: LoggedProblem, port: str) -> tuple[str
         }
         for setting in settings_of(case.evidence, {**alone, "spec": {"containers": [container], "volumes": volumes}}):
             if listens.search(f"{setting.key} {setting.value}"):
-                at = (
-                    f"{setting.place} of {setting.holder}" if setting.holder.startswith("ConfigMap/") else setting.place
-                )
+                at = f"{setting.where}" if setting.holder.startswith("ConfigMap/") else setting.place
                 return container["name"], at
     return "", ""
 
@@ -521,14 +492,14 @@ def _argument(problem: LoggedProblem, port: str) -> str:
 
 def _on_node(case: Case, problem: LoggedProblem, port: str) -> str:
     """Say which other pod has the port of the node."""
-    spec = problem.first.pod["spec"]
+    spec = problem.first.spec
     if not spec.get("hostNetwork"):
         return ""
     for pod in case.evidence.list("pods"):
-        if pod["spec"].get("nodeName") != spec.get("nodeName") or pod["metadata"]["name"] == problem.first.name:
+        if pod["spec"].get("nodeName") != spec.get("nodeName") or name_of(pod) == problem.first.name:
             continue
         if any(str(p.number) == port for p in declared_ports(pod["spec"])) and pod["spec"].get("hostNetwork"):
-            return f"pod {pod['metadata']['name']} has it on the same node: both use the node's network"
+            return f"pod {name_of(pod)} has it on the same node: both use the node's network"
     return ""
 
 
@@ -539,7 +510,7 @@ def _advice(case: Case, problem: LoggedProblem, port: str, argument: str) -> Fix
     summary = f"Let {problem.container} listen on {f'{own[0]}, as its declared port says' if own else 'a free port'}"
     if not argument or case.kind not in WORKLOADS:
         return Fix(summary)
-    taken = {p.number for p in declared_ports(problem.first.pod["spec"])}
+    taken = {p.number for p in declared_ports(problem.first.spec)}
     right = re.sub(
         rf"{port}$", own[0] if own else str(next(n for n in count(int(port) + 1) if n not in taken)), argument
     )
@@ -586,8 +557,8 @@ def variable_unexpanded(case: Case) -> Hypothesis | None:
     refused = logged(case, "login-denied")
     if refused is not None:
         server = server_of(case, refused.message)
-        return _at_server(Case(case.evidence, server), case, refused, at_client=True) if server is not None else None
-    if any(may_refer(c) for c in pod_spec(case.obj).get("containers") or ()):
+        return _at_server(case.other(server), case, refused, at_client=True) if server is not None else None
+    if any(may_refer(c) for c in containers_in(pod_spec(case.obj))):
         for client, problem in troubled_clients(case, "login-denied"):
             return _at_server(case, client, problem, at_client=False)
     return None
@@ -597,16 +568,16 @@ def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Find $NAME or ${NAME} in the value of a variable, and as it is in the error: Kubernetes knows only $(NAME)."""
     for variable in problem.spec.get("env") or ():
         found = _OF_SHELL.search(str(variable.get("value") or ""))
-        if found is None or found[0] not in problem.message.text:
+        if found is None or found[0] not in problem.text:
             continue
         name, text = found[1] or found[2], f"env {variable['name']} has {found[0]}, which only a shell would replace"
-        assessment = assess(case, problem).supports(
+        assessment = problem.assess().supports(
             0.85, text, f"{problem.first.label} spec.containers[{problem.container}].env"
         )
         advice = advice_with_rollback(
-            case, f"Write $({name}) in {variable['name']}, and set {name} above it", log_command(case, problem)
+            case, f"Write $({name}) in {variable['name']}, and set {name} above it", problem.log_command
         )
-        sentence = f"{state_of_pods(problem)}: {text}: {problem.message.text}"
+        sentence = f"{problem.state}: {text}: {problem.text}"
         title = "It refers to a variable as a shell does"
         return assessment.finding(sentence, title=title, objects=[case.label, *problem.labels], advice=advice)
     return None
@@ -614,30 +585,30 @@ def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
 
 def _explains(case: Case, problem: LoggedProblem, found: Unexpanded) -> bool:
     """Whether the log shows the text, or a server refuses a login that is made of it."""
-    if problem.message.kind == "login-denied" and _LOGIN.search(found.name):
+    if problem.kind == "login-denied" and _LOGIN.search(found.name):
         return True
     text = f"$({found.name})".lower()
-    return any(text in line.text.lower() for line in log_of(case.evidence, problem.first.pod, problem.container))
+    return any(text in line.text.lower() for line in problem.log)
 
 
 def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Hypothesis | None:
     where = f"{problem.first.label} spec.containers[{problem.container}].{found.field}"
-    assessment = assess(case, problem).supports(0.9, found.sentence, where)
-    sentence = f"{state_of_pods(problem)}: {found.sentence}: {problem.message.text}"
+    assessment = problem.assess().supports(0.9, found.sentence, where)
+    sentence = f"{problem.state}: {found.sentence}: {problem.text}"
     objects = [case.label, *problem.labels]
     return assessment.finding(sentence, objects=objects, advice=_variable_unexpanded_advice(case, found))
 
 
 def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client: bool) -> Hypothesis | None:
     """Say that the text has become the password of a server, which refuses clients that know the real one."""
-    containers = pod_spec(server.obj).get("containers") or ()
+    containers = containers_in(pod_spec(server.obj))
     texts = (u for c in containers for u in unexpanded(server.evidence, server.namespace, c))
     found = next((u for u in texts if _LOGIN.search(u.name)), None)
     if found is None:
         return None
     where = f"{server.label} spec.template.spec.containers[{found.container}].{found.field}"
-    assessment = assess_complaint(problem).supports(0.9, found.sentence, where)
-    sentence = f"{server.label} refuses the login of {client.label}: {found.sentence}: {problem.message.text[:300]}"
+    assessment = problem.assess_complaint().supports(0.9, found.sentence, where)
+    sentence = f"{server.label} refuses the login of {client.label}: {found.sentence}: {problem.text[:300]}"
     return assessment.finding(
         sentence,
         objects=[server.label, *(p.label for p in server.pods), client.label, *problem.labels],
@@ -654,5 +625,5 @@ def _variable_unexpanded_advice(case: Case, found: Unexpanded) -> Fix:
         summary = f"Write $({found.meant}) in {holder}"
     else:
         summary = f"Set {found.name} in env of container {found.container}, above what refers to it, or correct its name in {holder}"
-    show = get(case.resource, n=case.namespace, o="jsonpath={.spec.template.spec.containers}")
+    show = case.show(case.resource, o="jsonpath={.spec.template.spec.containers}")
     return advice_with_rollback(case, summary, correction(case, found) or show)

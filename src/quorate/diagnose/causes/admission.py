@@ -7,7 +7,6 @@ from quorate.diagnose.case import Case, CreationFailure
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
 from quorate.diagnose.cluster.admission import (
     advice_for,
-    assess,
     find_creation_failure,
     missing_pods,
     refused_fields,
@@ -15,16 +14,17 @@ from quorate.diagnose.cluster.admission import (
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.network.calls import declared_ports, ready_behind, servers_of
+from quorate.diagnose.network.calls import declared_ports, ready_behind
 from quorate.diagnose.network.policies import closed_from_outside
 from quorate.diagnose.network.ports import ports_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
-from quorate.model.command import VALUE, command, describe, get, grep, placeholder
+from quorate.model.command import VALUE, command, get, grep, placeholder
 from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED
 from quorate.model.fix import Create, Delete, Fix, Manual, ObjectRef, Patch, Step
+from quorate.model.objects import all_containers_in, label_of, labels_of, name_of
 
 KNOWN_MESSAGES = (
     "quota",
@@ -55,13 +55,13 @@ def creation_refused(case: Case) -> Hypothesis | None:
             return _untold(case, refusal)
         assessment = Assessment().supports(0.85, refusal.message.strip(), refusal.where, refusal.first)
         if fields := refused_fields(refusal.message):
-            account = str((case.template.get("spec") or {}).get("serviceAccountName") or "")
+            account = str(case.pod_spec.get("serviceAccountName") or "")
             sentence = f"OpenShift allows its pods no {' and no '.join(fields[:3])}: no SecurityContextConstraints that their service account may use does"
             title = "The security rules of OpenShift refuse the pods"
             advice = advice_for(fields, case.namespace, account)
             return assessment.finding(sentence, title=title, objects=missing_pods(case), advice=advice)
         what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
-        advice = Fix("Correct the template as the message says", (describe(case.resource, n=case.namespace),))
+        advice = Fix("Correct the template as the message says", (case.describe(case.resource),))
         sentence = f"{what} cannot be created: {refusal.message.strip()}"
         return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
     return None
@@ -73,7 +73,7 @@ def _untold(case: Case, refusal: CreationFailure) -> Hypothesis | None:
     assessment.missing("the message of the refusal was not read")
     advice = Fix(
         "Read the reason in the events of its ReplicaSet. Often it is a quota, a LimitRange, a Pod Security level or a webhook",
-        (describe("replicasets", n=case.namespace), get("resourcequotas,limitranges", n=case.namespace)),
+        (case.describe("replicasets"), case.show("resourcequotas,limitranges")),
     )
     sentence = f"the API server refuses the pods of {case.label}, and the reason was not read"
     return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
@@ -104,7 +104,7 @@ def change_refused(case: Case) -> Hypothesis | None:
     meaning = meaning_of(case.evidence, event.message)
     assessment = Assessment().supports(0.88, event.message, "the output of the command", event.last)
     why = f"{meaning.text}: " if meaning is not None else ""
-    commands: tuple[Step, ...] = (get(case.resource, n=case.namespace, o="yaml"),)
+    commands: tuple[Step, ...] = (case.show_yaml(),)
     if OTHER_FIELDS in event.message:
         commands = (Delete(case.ref, orphan=True),)
     advice = Fix(
@@ -131,7 +131,7 @@ def _of_controller(case: Case) -> Hypothesis | None:
     if not events or case.now - events[-1].last > RETRIES:
         return None
     event = events[-1]
-    assessment = Assessment().supports(0.88, event.message, f"event on {event.regarding}", event.first)
+    assessment = Assessment().cites_event(0.88, event)
     advice = Fix(
         "Find out from the owner of this webhook or policy what it protects, and meet its condition, or get it to answer. The controller tries again by itself",
         (get("validatingwebhookconfigurations"),),
@@ -157,12 +157,12 @@ def pod_security_refused(case: Case) -> Hypothesis | None:
     """Pod Security refuses the pods: their namespace enforces a level that they do not meet."""
     failure = find_creation_failure(case, _MESSAGE)
     namespace = case.evidence.get("namespaces", "", case.namespace)
-    level = ((namespace or {"metadata": {}})["metadata"].get("labels") or {}).get(ENFORCE)
+    level = labels_of(namespace or {"metadata": {}}).get(ENFORCE)
     if failure is not None:
-        assessment, message = assess(failure), failure.match[2].strip()
+        assessment, message = failure.assess(case), failure.match[2].strip()
         level = level or failure.match[1].partition(":")[0]
     else:
-        violated = violations(case.template.get("spec") or {}, str(level or "privileged"))
+        violated = violations(case.pod_spec, str(level or "privileged"))
         if not violated or not case.missing_count or case.waits_for_earlier_pod or case.creation_failures:
             return None
         assessment, message = (
@@ -177,7 +177,7 @@ def pod_security_refused(case: Case) -> Hypothesis | None:
     sentence = f"Pod Security ({level}) refuses {failure.subject if failure else 'its pods'}: {message}"
     advice = Fix(
         f"Give the pods the security context that {level} requires, or label the namespace with a level that allows them",
-        (get(case.resource, n=case.namespace, o="yaml"), get("namespace", case.namespace, show_labels=True)),
+        (case.show_yaml(), get("namespace", case.namespace, show_labels=True)),
         "a weaker level applies to every pod of the namespace: whoever answers for its security decides",
     )
     return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
@@ -190,7 +190,7 @@ def violations(spec: Obj, level: str) -> list[str]:
     out = [f"{field}: true" for field in ("hostNetwork", "hostPID", "hostIPC") if spec.get(field)]
     out += [f"a hostPath volume {v.get('name')}" for v in spec.get("volumes") or () if v.get("hostPath")]
     whole = spec.get("securityContext") or {}
-    for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+    for container in all_containers_in(spec):
         own = container.get("securityContext") or {}
         name = container.get("name")
         if own.get("privileged"):
@@ -230,7 +230,7 @@ def policy_refused(case: Case) -> Hypothesis | None:
         "Change the template as the policy requires, or change the policy's binding",
         (get("validatingadmissionpolicy", failure.match[1], o="yaml"),),
     )
-    return assess(failure).finding(sentence, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, objects=missing_pods(case), advice=advice)
 
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
@@ -246,15 +246,11 @@ _PRIORITY_CLASS_MISSING_MESSAGE = lazy_regex(r"no PriorityClass with name (\S+) 
 def priority_class_missing(case: Case) -> Hypothesis | None:
     """The pods name a PriorityClass that does not exist."""
     failure = find_creation_failure(case, _PRIORITY_CLASS_MISSING_MESSAGE)
-    name = (
-        failure.match[1]
-        if failure is not None
-        else str((case.template.get("spec") or {}).get("priorityClassName") or "")
-    )
+    name = failure.match[1] if failure is not None else str(case.pod_spec.get("priorityClassName") or "")
     is_missing = bool(name) and case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", name) is None
     if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
         return None
-    assessment = assess(failure) if failure is not None else Assessment()
+    assessment = failure.assess(case) if failure is not None else Assessment()
     if is_missing:
         assessment.supports(
             0.85, f"there is no priority class {name}", f"{case.label} spec.template.spec.priorityClassName"
@@ -291,13 +287,13 @@ _SERVICE_ACCOUNT_MISSING_MESSAGE = lazy_regex(
 def service_account_missing(case: Case) -> Hypothesis | None:
     """The pods run as a ServiceAccount that does not exist."""
     failure = find_creation_failure(case, _SERVICE_ACCOUNT_MISSING_MESSAGE)
-    spec = case.template.get("spec") or {}
+    spec = case.pod_spec
     name = failure.match[2] if failure is not None else str(spec.get("serviceAccountName") or "default")
-    accounts_read = case.evidence.was_read("serviceaccounts", case.namespace)
-    is_missing = accounts_read and case.evidence.get("serviceaccounts", case.namespace, name) is None
+    accounts_read = case.was_read("serviceaccounts")
+    is_missing = accounts_read and case.find("serviceaccounts", name) is None
     if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
         return None
-    assessment = assess(failure) if failure is not None else Assessment()
+    assessment = failure.assess(case) if failure is not None else Assessment()
     if is_missing:
         assessment.supports(
             0.85,
@@ -311,9 +307,7 @@ def service_account_missing(case: Case) -> Hypothesis | None:
         assessment.contradicts(
             0.4, f"service account {name} exists by now: the next try should succeed", f"ServiceAccount/{name}"
         )
-    suggestions = nearest(
-        name, (s["metadata"]["name"] for s in case.evidence.list("serviceaccounts", case.namespace)), 1
-    )
+    suggestions = nearest(name, (name_of(s) for s in case.listed("serviceaccounts")), 1)
     sentence = f"{failure.subject if failure else 'its pods'} cannot be created: service account {name} does not exist"
     advice = Fix(
         f"Create the service account {name}"
@@ -349,7 +343,7 @@ def webhook_refused(case: Case) -> Hypothesis | None:
         f"Change the template as {webhook} requires, or ask its owner to allow it",
         (get("validatingwebhookconfigurations,mutatingwebhookconfigurations", o="yaml") | grep(webhook, B=20),),
     )
-    return assess(failure).finding(sentence, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, objects=missing_pods(case), advice=advice)
 
 
 _WEBHOOK_UNREACHABLE_MESSAGE = lazy_regex(r'failed calling webhook "([^"]+)": (.*)', re.S)
@@ -426,7 +420,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
     """An admission webhook cannot be called, and nothing is created without its answer."""
     failure = find_creation_failure(case, _WEBHOOK_UNREACHABLE_MESSAGE)
     if failure is not None:
-        assessment, match, subject = assess(failure), failure.match, f"{failure.subject} cannot be created"
+        assessment, match, subject = failure.assess(case), failure.match, f"{failure.subject} cannot be created"
     else:
         event = next(reversed(case.events_of(case.obj, WEBHOOK_FAILED)), None)
         found_message = (
@@ -459,7 +453,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
         for c in case.evidence.list(f"{resource}.admissionregistration.k8s.io")
         if any(w.get("name") == name for w in c.get("webhooks") or ())
     ]
-    commands: list[Step] = [get(c["kind"].lower(), c["metadata"]["name"], o="yaml") for c in found] or [
+    commands: list[Step] = [get(c["kind"].lower(), name_of(c), o="yaml") for c in found] or [
         get(",".join(CONFIGURATIONS), o="yaml") | grep(match[1] or (service[1] if service else ""), B=20)
     ]
     if problem.startswith("does not answer in time") and GKE.search(case.evidence.text):
@@ -467,10 +461,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
     if service:
         commands.insert(0, get("endpoints,pods", n=service[2]) | grep(service[1]))
     sentence = f"webhook {name} {problem}, so {subject}: {message}"
-    objects = [
-        *(missing_pods(case) if failure is not None else [case.label]),
-        *(f"{c['kind']}/{c['metadata']['name']}" for c in found),
-    ]
+    objects = [*(missing_pods(case) if failure is not None else [case.label]), *(label_of(c) for c in found)]
     suspect = _server(case, service[2], service[1]) if service else None
     if (
         failure is not None
@@ -489,7 +480,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
         and problem.startswith("does not answer")
         and (closed := _closed_by(case, called)) is not None
     ):
-        label, port = f"NetworkPolicy/{closed[0]['metadata']['name']}", closed[1]
+        label, port = f"NetworkPolicy/{name_of(closed[0])}", closed[1]
         title, namespace = "A NetworkPolicy keeps the API server from a webhook", called["metadata"]["namespace"]
         sentence = f"{label} in {namespace} does not let the API server reach webhook {name} on port {port}, so {subject}: {message}"
         advice = replace(
@@ -518,10 +509,8 @@ def _server(case: Case, namespace: str, name: str) -> ObjectRef | None:
     if service is None:
         return None
     # If its pods are ready, the Service may lead to the wrong port.
-    server = (
-        service if ready_behind(case.evidence, service) else next(iter(servers_of(case.evidence, service)), service)
-    )
-    return ObjectRef(server["kind"], namespace, server["metadata"]["name"])
+    server = service if ready_behind(case.evidence, service) else next(iter(case.servers_of(service)), service)
+    return ObjectRef(server["kind"], namespace, name_of(server))
 
 
 def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessment) -> Hypothesis | None:
@@ -534,7 +523,7 @@ def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessmen
         tuple(commands),
         "meanwhile everything is created without its check: that is for its owner to decide",
     )
-    objects = [case.label, *(f"{c['kind']}/{c['metadata']['name']}" for c in found)]
+    objects = [case.label, *(label_of(c) for c in found)]
     return assessment.finding(sentence, objects=objects, advice=advice)
 
 
@@ -569,10 +558,10 @@ def name_too_long(case: Case) -> Hypothesis | None:
     )
     advice = Fix(
         f"Create the {case.kind} again with a name of at most {longest} characters: a name cannot be changed",
-        (get(case.resource, n=case.namespace, o="yaml"),),
+        (case.show_yaml(),),
         "claims are named after their StatefulSet: keep those that have data until it is moved",
     )
-    return assess(failure).finding(sentence, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, objects=missing_pods(case), advice=advice)
 
 
 def _with_dot(case: Case) -> Hypothesis | None:
@@ -583,7 +572,7 @@ def _with_dot(case: Case) -> Hypothesis | None:
     sentence = f"the name of {case.label} has a dot, and {failure.subject} cannot be created: its host name {failure.match[1]} must have none"
     advice = Fix(
         f"Create the {case.kind} again with a name without dots, such as {case.name.replace('.', '-')}: a name cannot be changed",
-        (get(case.resource, n=case.namespace, o="yaml"),),
+        (case.show_yaml(),),
     )
     title = "The workload's name is no host name"
-    return assess(failure).finding(sentence, title=title, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, title=title, objects=missing_pods(case), advice=advice)

@@ -4,13 +4,13 @@ import re
 from dataclasses import replace
 
 from quorate.checks.mistakes import RECREATE
+from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import last_error, meaning_of
-from quorate.diagnose.logs.servers import label_of
 from quorate.diagnose.nodes.daemons import missing_driver
-from quorate.diagnose.nodes.scheduling import assess, find_unschedulable
+from quorate.diagnose.nodes.scheduling import find_unschedulable
 from quorate.diagnose.storage import (
     ATTACHMENTS,
     MULTI_ATTACH,
@@ -27,6 +27,7 @@ from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.command import get, grep, kubectl, logs, placeholder
 from quorate.model.components import find_component, pod_down_on, words_of
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
+from quorate.model.objects import label_of, name_of, status_of, uid_of
 from quorate.model.pod_state import PodState, state_of
 
 _FULL = lazy_regex(
@@ -56,7 +57,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
         errors = _errors(case, waiting_pod.pod.node)
         if event is None:
             continue
-        assessment = Assessment().supports(0.88, event.message, f"event on {waiting_pod.pod.label}", event.first)
+        assessment = Assessment().cites_event(0.88, event, waiting_pod.pod)
         if errors:
             assessment.supports(0.5, errors[0], "VolumeAttachment status.attachError")
         named = _NODE.search(event.message)
@@ -106,7 +107,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
 
 def _is_not_installed(case: Case, driver: str) -> bool:
     """Whether other drivers have a CSIDriver object, and this one has none."""
-    drivers = [d["metadata"]["name"] for d in case.evidence.list("csidrivers.storage.k8s.io")]
+    drivers = [name_of(d) for d in case.evidence.list("csidrivers.storage.k8s.io")]
     return bool(drivers) and driver not in drivers
 
 
@@ -134,7 +135,7 @@ def _advice(node: str, message: str, driver: str) -> Fix:
 def _errors(case: Case, node: str) -> list[str]:
     out = []
     for attachment in case.evidence.list("volumeattachments.storage.k8s.io"):
-        error = (attachment.get("status") or {}).get("attachError") or {}
+        error = status_of(attachment).get("attachError") or {}
         if attachment["spec"].get("nodeName") == node and error.get("message"):
             out.append(str(error["message"]))
     return out
@@ -154,13 +155,13 @@ def volume_in_use(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment = assess(case, blocked_pods, REASON)
+    pod = blocked_pods.first
+    assessment = blocked_pods.assess(case)
     users = [
-        p["metadata"]["name"]
+        name_of(p)
         for n in claim_names(pod.pod)
         for p in case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{n}")
-        if p["metadata"]["name"] != pod.name
+        if name_of(p) != pod.name
     ]
     if users:
         assessment.supports(0.5, f"{users[0]} uses it", f"Pod/{users[0]} spec.volumes")
@@ -203,14 +204,14 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
             continue  # No pod holds it, and waiting does not help: volume-attach-failed tells why.
         pod, assessment = waiting_pod.pod, Assessment()
         if event is not None:
-            assessment.supports(0.9, event.message, f"event on {pod.label}", event.first)
+            assessment.cites_event(0.9, event, pod)
         if attachment:
             assessment.supports(
                 0.6, f"volume {attachment[0]} is attached to {attachment[1]}", f"VolumeAttachment of {attachment[0]}"
             )
         elif not case.evidence.was_read(ATTACHMENTS):
             assessment.missing("the VolumeAttachments were not read, so its present node is not known")
-        node = case.evidence.get("nodes", "", attachment[1]) if attachment else None
+        node = case.node_named(attachment[1]) if attachment else None
         lost = node is not None and attachment is not None and attachment[1] in case.unreachable_nodes
         holder_name = attachment[1] if attachment else holder_in(event.message) if event is not None else ""
         problem = f"is still attached to {holder_name or 'another node'}"
@@ -218,7 +219,7 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
             "Wait until the old pod has ended and the volume is detached. If the pod is gone and its node is not "
             "ready, Kubernetes forces this after 6 minutes"
             + (". The node does not answer: fix that first" if lost else ""),
-            (get("volumeattachments"), get("pods", n=case.namespace, o="wide")),
+            (get("volumeattachments"), case.show("pods", o="wide")),
             "a Deployment with a ReadWriteOnce volume needs strategy Recreate: two pods of a rolling update never "
             "share it",
         )
@@ -226,10 +227,7 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
             advice = Fix(
                 f"See which pod on {holder_name} still uses the volume, and let it end: mostly it is the one that this pod replaces. If there is "
                 "none, the old attachment hangs: the log of the attacher of its CSI driver says why",
-                (
-                    get("pods", A=True, o="wide", field_selector=f"spec.nodeName={holder_name}"),
-                    get("volumeattachments"),
-                ),
+                (show_pods_on(holder_name), get("volumeattachments")),
                 advice.risk,
             )
         if lost or _OFF.search(case.evidence.text):
@@ -273,8 +271,8 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
 def _user(case: Case, pod: PodState, message: str) -> PodState | None:
     """Return the pod on another node that has the volume and is not about to end."""
     named, claims = _named_in(message), {*claim_names(pod.pod)}
-    for other in case.evidence.list("pods", case.namespace):
-        if other is not pod.pod and (other["metadata"]["name"] in named or claims & {*claim_names(other)}):
+    for other in case.listed("pods"):
+        if other is not pod.pod and (name_of(other) in named or claims & {*claim_names(other)}):
             state = state_of(other, case.now, case.unreachable_nodes)
             if state.stage in ("ready", "unready", "crashing") and (not state.node or state.node != pod.node):
                 return state
@@ -286,12 +284,12 @@ def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -
     owner = workload_of(case.evidence, user.pod)
     label, there = label_of(owner), f" on {user.node}" if user.node else ""
     assessment.supports(0.4, f"{user.name} runs with it{there}", user.label)
-    commands = [get("pod", user.name, pod.name, n=case.namespace, o="wide")]
-    if owner["metadata"]["uid"] == case.obj["metadata"]["uid"]:
+    commands = [case.show("pod", user.name, pod.name, o="wide")]
+    if uid_of(owner) == uid_of(case.obj):
         summary = "Run one replica (a Deployment with strategy Recreate). For several, give each a claim of its own (volumeClaimTemplates), or use storage that is ReadWriteMany"
     elif owner["kind"] == "Job":
         summary = f"See what {label} does: if it works, let it finish; if it hangs, delete it, which frees the volume. Keep later runs on the node of {pod.name} (podAffinity)"
-        commands.append(logs(user.name, case.namespace, all_containers=True))
+        commands.append(case.show_logs(user.name, all_containers=True))
     else:
         summary = (
             f"Let {case.label} run on the node of {user.name}, by a required podAffinity to its labels with topologyKey kubernetes.io/hostname. Or give it "
@@ -323,7 +321,7 @@ def _held_elsewhere(case: Case, node: str, claims: list[str]) -> tuple[str, str]
     """(volume, node) of an attachment of the pod's volumes to another node."""
     volumes = set()
     for name in claims:
-        claim = case.evidence.get("persistentvolumeclaims", case.namespace, name)
+        claim = case.claim_named(name)
         if claim is not None:
             volumes.add(claim["spec"].get("volumeName"))
     for attachment in case.evidence.list(ATTACHMENTS):

@@ -1,69 +1,86 @@
 """Causes in credentials, certificates and permissions."""
 
-import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
+from collections.abc import Iterator
 from dataclasses import replace
-
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.cluster.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    advice_of,
-    assess,
-    explained,
-    log_command,
-    logged,
-    sentence_of,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.logs.servers import (
-    HANDSHAKES,
-    LOGINS,
-    called_server,
-    label_of,
-    refusing_server,
-    server_behind,
-    server_of,
-    troubled_clients,
-)
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.cluster.rbac import AccessFault
+from quorate.diagnose.cluster.rbac import FORBIDDEN
+from quorate.diagnose.cluster.rbac import GRANT
+from quorate.diagnose.cluster.rbac import RefusedAccess
+from quorate.diagnose.cluster.rbac import access_fault
+from quorate.diagnose.cluster.rbac import grant_advice
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.servers import HANDSHAKES
+from quorate.diagnose.logs.servers import LOGINS
+from quorate.diagnose.logs.servers import called_server
+from quorate.diagnose.logs.servers import refusing_server
+from quorate.diagnose.logs.servers import server_behind
+from quorate.diagnose.logs.servers import server_of
+from quorate.diagnose.logs.servers import troubled_clients
 from quorate.diagnose.network.complaints import logs_were_read
-from quorate.diagnose.network.settings import pod_spec, settings_of, words_of
+from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.pods.configuration import maker_of
 from quorate.diagnose.pods.containers import volatile_place
-from quorate.diagnose.pods.credentials import (
-    GivenPassword,
-    credentials_of,
-    foreign_password,
-    given_to,
-    misspelt_user,
-    password_with_line_break,
-    set_at,
-    take_the_right_one,
-    write_password,
-    write_without_line_break,
-)
-from quorate.diagnose.related import labels_of_pods, services_selecting
+from quorate.diagnose.pods.credentials import GivenPassword
+from quorate.diagnose.pods.credentials import credentials_of
+from quorate.diagnose.pods.credentials import foreign_password
+from quorate.diagnose.pods.credentials import given_to
+from quorate.diagnose.pods.credentials import misspelt_user
+from quorate.diagnose.pods.credentials import password_with_line_break
+from quorate.diagnose.pods.credentials import set_at
+from quorate.diagnose.pods.credentials import take_the_right_one
+from quorate.diagnose.pods.credentials import write_password
+from quorate.diagnose.pods.credentials import write_without_line_break
+from quorate.diagnose.related import labels_of_pods
+from quorate.diagnose.related import services_selecting
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.times import human_duration, time_text
-from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, logs, placeholder
+from quorate.kube.times import time_text
+from quorate.model.command import Command
+from quorate.model.command import VALUE
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import kubectl
+from quorate.model.command import placeholder
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_annotations
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import restart
+from quorate.model.fix import set_annotations
+from quorate.model.objects import annotations_of
+from quorate.model.objects import containers_in
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import status_of
 from quorate.model.operator_status import complaints
 from quorate.software.log_phrases import GENERAL
-from quorate.software.servers import at_port, by_name, has_data
+from quorate.software.servers import at_port
+from quorate.software.servers import by_name
+from quorate.software.servers import has_data
+import re
 
 FORBIDDEN_BEFORE = lazy_regex(
     r'cannot (\w+) ([\w/-]+)\.?([\w.-]*) (?:at the cluster scope|in the namespace "([\w-]+)")'
@@ -86,11 +103,11 @@ def api_access_refused(case: Case) -> Hypothesis | None:
     if problem is None:
         return None
     account = problem.named("user").split(":")
-    refused = FORBIDDEN.search(problem.message.text) or FORBIDDEN_BEFORE.search(problem.message.text)
-    if absent := _NO_ROLE.search(problem.message.text):
+    refused = FORBIDDEN.search(problem.text) or FORBIDDEN_BEFORE.search(problem.text)
+    if absent := _NO_ROLE.search(problem.text):
         return _without_role(case, problem, "ClusterRole" if absent[1] else "Role", absent[2])
     advice = Fix(GRANT)
-    what = problem.message.text
+    what = problem.text
     if refused is not None and len(account) == 4:
         verb, resource, group, namespace = refused.groups()
         what = f"service account {account[3]} may not {verb} {resource}{f' in {namespace}' if namespace else ' in the whole cluster'}"
@@ -100,15 +117,15 @@ def api_access_refused(case: Case) -> Hypothesis | None:
         if fault is not None:
             return _correct(case, problem, fault, what)
     objects = [*problem.labels, case.label, *([f"ServiceAccount/{account[3]}"] if len(account) == 4 else [])]
-    sentence = sentence_of(problem, f"{state_of_pods(problem)}: {what}")
-    if problem.message.phrase.advice:
-        advice = advice_of(problem, "", log_command(case, problem))
-    return assess(case, problem).finding(sentence, title=title_of(problem), objects=objects, advice=advice)
+    sentence = problem.sentence(f"{problem.state}: {what}")
+    if problem.phrase.advice:
+        advice = problem.advice("", problem.log_command)
+    return problem.assess().finding(sentence, title=problem.title(), objects=objects, advice=advice)
 
 
 def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> Hypothesis | None:
     """Blame the role that is missing: further roles for single kinds of objects would only hide that."""
-    assessment = assess(case, problem).supports(
+    assessment = problem.assess().supports(
         0.6, f"a binding gives it {kind} {role}, which does not exist", f"{kind}/{role}"
     )
     summary = (
@@ -116,7 +133,7 @@ def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> H
         "(in charts mostly rbac.create: true). Its binding is there, and holds at once"
     )
     command = get("clusterrolebindings,rolebindings", A=True, o="wide") | grep(role)
-    sentence = f"{state_of_pods(problem)}: its service account is bound to {kind} {role}, which does not exist, so it may do nothing: {problem.message.text}"
+    sentence = f"{problem.state}: its service account is bound to {kind} {role}, which does not exist, so it may do nothing: {problem.text}"
     return assessment.finding(
         sentence,
         title=f"{kind} {role} does not exist",
@@ -131,11 +148,11 @@ def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) 
     path, value = fault.patch
     body = [{"op": "add" if path.endswith("/-") else "replace", "path": path, "value": value}]
     label = f"{kind}/{meta['name']}"
-    assessment = assess(case, problem).supports(0.8, fault.text, label)
+    assessment = problem.assess().supports(0.8, fault.text, label)
     command = Patch(ObjectRef.of(fault.obj), body, "json")
     advice = Fix(fault.summary, (command,), "others may use the same role: grant no more than is needed")
     objects = [label, *problem.labels, case.label]
-    sentence = f"{state_of_pods(problem)}: {what}: {fault.text}"
+    sentence = f"{problem.state}: {what}: {fault.text}"
     return assessment.finding(sentence, objects=objects, advice=advice)
 
 
@@ -177,17 +194,15 @@ def certificate_refused(case: Case) -> Hypothesis | None:
     problem = logged(case, "certificate")
     if problem is None:
         return refusing_server(case, HANDSHAKES)
-    if (finding := explained(case, problem, RISK)) is not None:
+    if (finding := problem.explained(RISK)) is not None:
         return finding
-    reason, summary = next((r, s) for pattern, r, s in REASONS if pattern.search(problem.message.text))
+    reason, summary = next((r, s) for pattern, r, s in REASONS if pattern.search(problem.text))
     call = called_server(case, problem.message)
     host = problem.named("host") or (call.text if call is not None else "")
-    sentence = (
-        f"{state_of_pods(problem)}: the certificate{f' of {host}' if host else ' of a server that it calls'} {reason}"
-    )
+    sentence = f"{problem.state}: the certificate{f' of {host}' if host else ' of a server that it calls'} {reason}"
     port = problem.named("port") or (str(call.port) if call is not None and call.port else "443")
     address = host if ":" in host else f"{host or placeholder('server')}:{port}"
-    names = (problem.message.phrase.software.lower(), *at_port(int(port)))
+    names = (problem.phrase.software.lower(), *at_port(int(port)))
     protocol = next((by_name()[name].server.starttls for name in names if name in by_name()), "")
     starttls = ("-starttls", protocol) if protocol else ()
     debug = kubectl("debug", problem.first.name, n=case.namespace, it=True, image="alpine/openssl")
@@ -209,12 +224,9 @@ def certificate_refused(case: Case) -> Hypothesis | None:
     source = _source(case.evidence, server, secret) if server is not None and secret else None
     suspect = None
     if source is not None:
-        label, until = (
-            f"Certificate/{source['metadata']['name']}",
-            instant((source.get("status") or {}).get("notAfter")),
-        )
+        label, until = (f"Certificate/{name_of(source)}", instant(status_of(source).get("notAfter")))
         if complaints(source):
-            suspect = ObjectRef("Certificate", source["metadata"]["namespace"], source["metadata"]["name"])
+            suspect = ObjectRef("Certificate", source["metadata"]["namespace"], name_of(source))
             sentence += f"; {label}, from which it is made, is not ready"
         elif reason == "has expired" and until is not None and until > case.now and server is not None:
             sentence += (
@@ -223,7 +235,7 @@ def certificate_refused(case: Case) -> Hypothesis | None:
             summary = "Let the server read the new certificate: restart it, or let it watch the files. A further renewal does not help"
             command = restart(ObjectRef.of(server))
     advice = Fix(summary, (command,), RISK)
-    return assess(case, problem).finding(sentence, objects=objects, advice=advice, suspect=suspect)
+    return problem.assess().finding(sentence, objects=objects, advice=advice, suspect=suspect)
 
 
 def _source(evidence: Evidence, server: Obj, secret: str) -> Obj | None:
@@ -289,27 +301,22 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
     problem = problem or refused
     if problem is None:
         return None
-    is_plain = problem.first.stage == "unseen" and not NODE_ROLE.search(problem.message.text)
-    if is_plain and (finding := explained(case, problem)) is not None:
+    is_plain = problem.first.stage == "unseen" and not NODE_ROLE.search(problem.text)
+    if is_plain and (finding := problem.explained()) is not None:
         return finding
-    name = str(problem.first.pod["spec"].get("serviceAccountName") or "default")
+    name = str(problem.first.spec.get("serviceAccountName") or "default")
     is_unseen = problem.first.stage == "unseen"  # then nothing tells its name
-    account = case.evidence.get("serviceaccounts", case.namespace, name)
+    account = case.find("serviceaccounts", name)
     notes = (account or {}).get("metadata", {}).get("annotations") or {}
-    others = [
-        a
-        for o in case.evidence.list("serviceaccounts")
-        for a in IDENTITIES
-        if a in (o["metadata"].get("annotations") or {})
-    ]
+    others = [a for o in case.evidence.list("serviceaccounts") for a in IDENTITIES if a in annotations_of(o)]
     identity = next((a for a in IDENTITIES if a in notes), "")
-    usual = identity or SOFTWARE.get(problem.message.phrase.software) or next(iter(others), "")
+    usual = identity or SOFTWARE.get(problem.phrase.software) or next(iter(others), "")
     variables = {str(v.get("name")) for v in problem.spec.get("env") or ()}
     lacks = account is not None and not identity and not any(map(KEYS.search, variables))
     if problem is refused and not (lacks and others):
         return None  # Nothing shows that it should have an identity.
     commands: list[Step]
-    assessment, commands = assess(case, problem), [log_command(case, problem)]
+    assessment, commands = problem.assess(), [problem.log_command]
     if lacks and usual:
         why = f"ServiceAccount {name} has no annotation {usual}, so its pods have no identity of their own"
         assessment.supports(0.6, why, f"ServiceAccount/{name} metadata.annotations")
@@ -323,19 +330,19 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
         )
         summary = "Replace its pods: they are given the identity when they are created"
         commands = [restart(case.ref)] if case.kind in WORKLOADS and case.kind != "Job" else commands
-    elif (node_role := NODE_ROLE.search(problem.message.text)) is not None:
+    elif (node_role := NODE_ROLE.search(problem.text)) is not None:
         why = f"it comes with the role of its node ({node_role[1]}), as it gets none of its own, and that role may not do this"
         summary = (
             "Give its ServiceAccount a role that may do what the message names (eks.amazonaws.com/role-arn, or a pod identity association), "
             "and replace the pods. To allow it to the role of the nodes gives it to all their pods"
         )
-    elif not identity and NO_IDENTITY.search(problem.message.text):
+    elif not identity and NO_IDENTITY.search(problem.text):
         why = "its pods get no identity of the cloud at all"
         summary = (
             f"Give its ServiceAccount one ({usual or ' or '.join(IDENTITIES)}), see that the pods use this ServiceAccount (serviceAccountName), and replace "
             "them: they are given it when they are created"
         )
-        commands = [get("serviceaccounts", n=case.namespace, o="yaml") | grep("annotations", B=3, A=6), *commands]
+        commands = [case.show("serviceaccounts", o="yaml") | grep("annotations", B=3, A=6), *commands]
     else:
         who = (
             f"the identity {notes[identity]} of ServiceAccount {name}"
@@ -345,7 +352,7 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
         why = f"{who} is not trusted or not allowed to do this"
         summary = "In the cloud, let the identity trust this ServiceAccount (namespace and name), and allow it what the message names"
     return assessment.finding(
-        f"{state_of_pods(problem)}: {why}: {problem.message.text}",
+        f"{problem.state}: {why}: {problem.text}",
         objects=[*problem.labels, case.label, *([] if is_unseen else [f"ServiceAccount/{name}"])],
         advice=Fix(summary, tuple(commands), "allow it no more than it needs"),
     )
@@ -365,12 +372,12 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
     problem = logged(case, "signature", "login-denied")
     if problem is None:
         return None
-    is_token = problem.message.kind == "signature"
+    is_token = problem.kind == "signature"
     server = None if is_token else server_of(case, problem.message)
     if not is_token and (server is None or server["kind"] not in ROLLED_OUT or server is case.obj):
         return None
     # A database takes the password of its settings only if it begins without data.
-    newer = None if server is None else Case(case.evidence, server)
+    newer = None if server is None else case.other(server)
     if newer is not None and not all(volatile_place(p) for p in newer.in_stage("ready")):
         return None
     others = [newer] if newer is not None else _neighbours(case)
@@ -385,10 +392,10 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
         return None
     advice = Fix(
         "Compare the key with which the tokens are signed with the one that checks them, and restart whoever has read it before it was changed",
-        (log_command(case, problem),),
+        (problem.log_command,),
     )
-    return assess(case, problem).finding(
-        f"{_refusal(problem)}: {problem.message.text[:300]}",
+    return problem.assess().finding(
+        f"{_refusal(problem)}: {problem.text[:300]}",
         title="It refuses tokens that were signed with another key",
         objects=[*problem.labels, case.label],
         advice=advice,
@@ -398,20 +405,20 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
 def _refusal(problem: LoggedProblem) -> str:
     what = (
         "it refuses tokens, as they were signed with another key"
-        if problem.message.kind == "signature"
+        if problem.kind == "signature"
         else "its login is refused"
     )
-    return f"{state_of_pods(problem)}: {what}"
+    return f"{problem.state}: {what}"
 
 
 def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hypothesis | None:
-    since, is_token = _started(newer), problem.message.kind == "signature"
+    since, is_token = _started(newer), problem.kind == "signature"
     users = [u for u in (case, *_neighbours(case)) if source in credentials_of(case.evidence, u.obj, keys=is_token)]
     older = [u for u in users if u.obj is not newer.obj and _is_older(u, newer) and not _is_database(u)]
     if not older:
         return None
-    started = f"{newer.label} has started later{f', {human_duration(case.now - since)} ago' if since else ''}"
-    assessment = assess(case, problem)
+    started = f"{newer.label} has started later{f', {case.age(since)} ago' if since else ''}"
+    assessment = problem.assess()
     assessment.supports(0.75, f"{_names(older)} and {newer.label} take it from {source}; {started}", newer.label, since)
     advice = Fix(
         f"If {source} was changed, restart all that still have what it said before",
@@ -419,7 +426,7 @@ def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hy
         "tokens that were signed with the old key are no longer valid" if is_token else "",
     )
     return assessment.finding(
-        f"{_refusal(problem)}: {problem.message.text[:300]}. {started}, and has read {source} again",
+        f"{_refusal(problem)}: {problem.text[:300]}. {started}, and has read {source} again",
         objects=[source, *problem.labels, case.label, newer.label],
         advice=advice,
     )
@@ -427,7 +434,7 @@ def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hy
 
 def _is_database(case: Case) -> bool:
     """Whether it runs a server with data: a new start does not give that another password, and may cost what no volume keeps."""
-    containers = (case.template.get("spec") or {}).get("containers") or ()
+    containers = containers_in(case.pod_spec)
     return any(has_data(c) for c in containers)
 
 
@@ -436,7 +443,7 @@ def _names(users: Iterable[Case]) -> str:
 
 
 def _neighbours(case: Case) -> list[Case]:
-    found = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+    found = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
     return [c for c in found if c.kind in ROLLED_OUT]
 
 
@@ -452,7 +459,7 @@ def _started(case: Case) -> Instant | None:
 
 
 def _starts(pod: Obj) -> Iterable[Instant]:
-    for status in (pod.get("status") or {}).get("containerStatuses") or ():
+    for status in status_of(pod).get("containerStatuses") or ():
         at = instant(((status.get("state") or {}).get("running") or {}).get("startedAt"))
         if at is not None:
             yield at
@@ -499,44 +506,42 @@ def login_refused(case: Case) -> Hypothesis | None:
     problem = logged(case, "login-denied", "key-refused")
     if problem is None:
         return refusing_server(case, LOGINS)
-    if problem.message.kind == "key-refused":
+    if problem.kind == "key-refused":
         is_alone = problem.first.stage == "unseen"  # Else its containers may name the Secret.
-        return (explained(case, problem) if is_alone else None) or _key_refused(case, problem)
+        return (problem.explained() if is_alone else None) or _key_refused(case, problem)
     if (broken := password_with_line_break(case, _credentials([problem.spec]))) is not None:
         secret, key_ = broken
-        sentence = f"{state_of_pods(problem)}: {key_} of Secret {secret} ends with a line break, which became a part of the password, and the log says: {problem.message.text}"
-        assessment = assess(case, problem).supports(
-            0.6, f"the value of {key_} ends with a line break", f"Secret/{secret}"
-        )
+        sentence = f"{problem.state}: {key_} of Secret {secret} ends with a line break, which became a part of the password, and the log says: {problem.text}"
+        assessment = problem.assess().supports(0.6, f"the value of {key_} ends with a line break", f"Secret/{secret}")
         advice, objects = (
             write_without_line_break(case, secret, key_),
             [f"Secret/{secret}", *problem.labels, case.label],
         )
         return assessment.finding(sentence, title="A password ends with a line break", objects=objects, advice=advice)
     server, user = server_of(case, problem.message), problem.named("user")
-    if (finding := explained(case, problem, server=label_of(server) if server else "")) is not None:
+    if (finding := problem.explained(server=label_of(server) if server else "")) is not None:
         return finding
     if server is not None and (slip := misspelt_user(case, server, user)) is not None:
         setting, right = slip
-        text = f"{setting.place} of {setting.holder} says {user}, and the user of {label_of(server)} is {right}"
-        sentence = f"{state_of_pods(problem)}: {label_of(server)} refuses the login: {text}"
+        text = f"{setting.where} says {user}, and the user of {label_of(server)} is {right}"
+        sentence = f"{problem.state}: {label_of(server)} refuses the login: {text}"
         assessment, advice = (
-            assess(case, problem).supports(0.6, text, setting.holder),
+            problem.assess().supports(0.6, text, setting.holder),
             correct_setting(case, setting, user, right),
         )
         return assessment.finding(sentence, objects=[setting.holder, *problem.labels, case.label], advice=advice)
     call = called_server(case, problem.message)
-    phrase = problem.message.phrase
+    phrase = problem.phrase
     # Software without servers of its own, such as a language or Argo CD, is the one that is refused.
     software = phrase.software if phrase.servers or phrase.software in PROVIDERS else "a server"
     who = label_of(server) if server is not None else problem.named("host") or software
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     key = _credential(problem, words_of(call.address.setting.key)[:1] if call is not None else ())
     secret = f"Secret {key[0]}" if key else ""
     given, at_server = _readable(case, server, user) if server is not None and not key else (None, None)
     differ = given is not None and at_server is not None and given.password != at_server.password
     login = f"the login of user {user}" if user else "its login"
-    sentence = f"{state_of_pods(problem)}: {who} refuses {login}{f', with the password in {secret}' if secret else ''}"
+    sentence = f"{problem.state}: {who} refuses {login}{f', with the password in {secret}' if secret else ''}"
     objects = [*problem.labels, case.label, *([f"Secret/{key[0]}"] if key else [])]
     if given is not None:
         objects.insert(0, given.setting.holder)
@@ -594,7 +599,7 @@ def login_refused(case: Case) -> Hypothesis | None:
 def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """The key of an account at a provider, such as for payments or mail. Its Secret is known by the provider's name, or is the only one."""
     keys = _credentials([problem.spec])
-    message = problem.message.text.lower()
+    message = problem.text.lower()
     named = [
         k
         for k, variable in keys.items()
@@ -603,18 +608,16 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     holder = (named or [k for k, variable in keys.items() if KEY.search(f"{variable} {k[1]}")])[:1]
     secret = f"Secret {holder[0][0]}" if holder else ""
     place = f"{secret}, key {holder[0][1]}" if holder and holder[0][1] else secret
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     if holder:
         assessment.supports(0.4, f"{case.label} takes the key from {place}", f"{problem.first.label} spec.containers")
     else:
         assessment.missing("no Secret with the key is named in its containers")
-    sentence = (
-        f"{state_of_pods(problem)}: a provider refuses the key{f' in {place}' if place else ''}: {problem.message.text}"
-    )
+    sentence = f"{problem.state}: a provider refuses the key{f' in {place}' if place else ''}: {problem.text}"
     advice = Fix(
         f"Make a new key at the provider, put it into {place or 'the setting that holds it'}, then restart all that use it. "
         "What has failed meanwhile may have to be repeated: delete no queue",
-        (_write(case, *holder[0]), *_restarts(case, holder[0][0])) if holder else (log_command(case, problem),),
+        (_write(case, *holder[0]), *_restarts(case, holder[0][0])) if holder else (problem.log_command,),
         "if an operator, Helm or GitOps writes the Secret, change it there" if holder else "",
     )
     objects = [*([f"Secret/{holder[0][0]}"] if holder else []), *problem.labels, case.label]
@@ -624,7 +627,7 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
 def _write(case: Case, secret: str, key: str) -> Step:
     """Return the command that writes a key of a Secret, or lists its keys if it is not known which one it is."""
     if not key:
-        return describe("secret", secret, n=case.namespace)
+        return case.describe("secret", secret)
     return Patch(case.ref_to("Secret", secret), {"stringData": {key: VALUE}})
 
 
@@ -640,25 +643,25 @@ def _unseen_password(
     case: Case, problem: LoggedProblem, assessment: Assessment, sentence: str, objects: list[str]
 ) -> Hypothesis | None:
     """Say where passwords differ most often, as nothing that was read tells where this one comes from."""
-    software, user = problem.message.phrase.software, problem.named("user")
+    software, user = problem.phrase.software, problem.named("user")
     assessment.missing("no Secret with the password is named in its containers")
     summary = f"Correct the user and password that {case.label} is given"
-    command, risk = log_command(case, problem), ""
+    command, risk = problem.log_command, ""
     entry = by_name().get(software.lower())
-    if entry is not None and "passwords" in entry.server.keeps and not problem.message.phrase.advice:
+    if entry is not None and "passwords" in entry.server.keeps and not problem.phrase.advice:
         sentence += f". Most often the volume of {software} still has the password of an earlier installation"
         summary = (
             f"{software} takes passwords from its settings only when it starts with an empty volume. If the Secret is newer than its claim, as "
             f"after an upgrade or a new installation of a chart that makes passwords: put the old password back, or give {user or 'the user'} the "
             f"new one in {software} itself"
         )
-        command = get("secrets,pvc", n=case.namespace, sort_by=".metadata.creationTimestamp")
+        command = case.show("secrets,pvc", sort_by=".metadata.creationTimestamp")
         risk = "a new volume would lose the data: do not delete the claim for this"
     return assessment.finding(
-        sentence_of(problem, sentence),
-        title=title_of(problem),
+        problem.sentence(sentence),
+        title=problem.title(),
         objects=objects,
-        advice=advice_of(problem, summary, command, risk=risk),
+        advice=problem.advice(summary, command, risk=risk),
     )
 
 
@@ -671,8 +674,8 @@ KEPT = (
 def _readable(case: Case, server: Obj, user: str) -> tuple[GivenPassword | None, GivenPassword | None]:
     """Return the passwords that a client and its server take from settings that can be read."""
     labels = labels_of_pods(server)
-    services = services_selecting(case.evidence, server["metadata"].get("namespace", ""), labels)
-    hosts = {server["metadata"]["name"], *(s["metadata"]["name"] for s in services)}
+    services = services_selecting(case.evidence, own_namespace(server), labels)
+    hosts = {name_of(server), *(name_of(s) for s in services)}
     return given_to(case.evidence, case.obj, user, hosts), set_at(case.evidence, server, user)
 
 
@@ -683,7 +686,7 @@ def _served_with(case: Case, key: tuple[str, str], server: Obj | None) -> list[s
         taken = _credentials(pod_spec(workload).get("containers") or [])
         if workload is case.obj or workload is server or not any(n == key[0] and k in ("", key[1]) for n, k in taken):
             continue
-        user = Case(case.evidence, workload)
+        user = case.other(workload)
         serves = user.ready and not user.unhealthy_pods and logs_were_read(case.evidence, workload)
         if serves and logged(user, "login-denied") is None:
             out.append(user.label)
@@ -708,7 +711,7 @@ def _advice(
         return Fix(
             f"See whether {label_of(maker)} has brought the present password of {user} into Secret {key[0]}, and correct it there. Then restart "
             f"{case.label}",
-            (describe(f"{maker['kind'].lower()}.{group}/{maker['metadata']['name']}", n=case.namespace), *restarts),
+            (case.describe(f"{maker['kind'].lower()}.{group}/{name_of(maker)}"), *restarts),
             "its operator would overwrite a Secret that is changed by hand",
         )
     summary = (
@@ -721,8 +724,8 @@ def _advice(
             f"old password back, or give {user} the new one in {who}"
         )
     changes = r'{range .metadata.managedFields[*]}{.time} {.manager}{"\n"}{end}'
-    commands = (get("secret", key[0], n=case.namespace, o=f"jsonpath={changes}"), *restarts)
-    secret = case.evidence.get("secrets", case.namespace, key[0])
+    commands = (case.show("secret", key[0], o=f"jsonpath={changes}"), *restarts)
+    secret = case.find("secrets", key[0])
     owner = owner_of_object(secret, case.evidence) if secret is not None else None
     risk = f"{owner.name} writes the Secret: change it there" if owner is not None else "others may use the same Secret"
     return Fix(summary, commands, risk)
@@ -730,7 +733,7 @@ def _advice(
 
 def _credential(problem: LoggedProblem, prefix: tuple[str, ...]) -> tuple[str, str] | None:
     """Return (Secret, key) of the password, rather one whose variable begins like that of the address: DB_HOST, DB_PASSWORD."""
-    found = _credentials([problem.spec, *(problem.first.pod["spec"].get("containers") or ())])
+    found = _credentials([problem.spec, *problem.first.containers])
     return next((ref for ref, name in found.items() if words_of(name)[:1] == prefix), next(iter(found), None))
 
 
@@ -765,27 +768,29 @@ def privilege_missing(case: Case) -> Hypothesis | None:
     problem = logged(case, "no-privilege")
     if problem is None:
         return None
-    if (finding := explained(case, problem)) is not None:
+    if (finding := problem.explained()) is not None:
         return finding
     server = server_of(case, problem.message)
     return _assess(case, problem, server, None if server is None else ObjectRef.of(server))
 
 
 def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: ObjectRef | None) -> Hypothesis | None:
-    software, what = problem.message.phrase.software, problem.named("name")
+    software, what = problem.phrase.software, problem.named("name")
     user = problem.named("user") or _user(client)
     who = label_of(server) if server is not None else "the server" if software == GENERAL else software
-    assessment = assess(client, problem)
+    assessment = problem.assess()
     if server is not None:
         assessment.supports(0.3, f"{client.label} calls {who}, which lets it in", who)
     right = f"the rights of user {user}" if user else "the rights of its user"
-    sentence = f"{who} lets {client.label} in, but {right}{f' on {what}' if what else ''} do not suffice: {problem.message.text}"
+    sentence = (
+        f"{who} lets {client.label} in, but {right}{f' on {what}' if what else ''} do not suffice: {problem.text}"
+    )
     entry = by_name().get(software.lower())
     show, grant = (entry.clients.show_grants, entry.clients.grant) if entry is not None else ("", "")
-    command = logs(problem.first.name, client.namespace, problem.container)
+    command = client.show_logs(problem.first.name, problem.container)
     pods = pods_of(client.evidence, server) if server is not None else []
     if pods and show and (user or "{user}" not in show):
-        namespace, pod = pods[0]["metadata"]["namespace"], pods[0]["metadata"]["name"]
+        namespace, pod = pods[0]["metadata"]["namespace"], name_of(pods[0])
         # The name comes from a log, and a shell in the pod reads it.
         script = show.replace("{user}", user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user"))
         command = kubectl("exec", pod, n=namespace).running("sh", "-c", script)
@@ -802,7 +807,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: O
 
 def _user(client: Case) -> str:
     """Return the user with which the application logs in, as far as its settings tell."""
-    for setting in settings_of(client.evidence, client.obj):
+    for setting in client.settings:
         if words_of(setting.key)[-1:] in (("user",), ("username",)) and re.fullmatch(r"[\w.-]+", setting.value):
             return setting.value
         if (match := USER.search(setting.value)) and "$" not in match[1]:

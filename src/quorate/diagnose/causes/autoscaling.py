@@ -1,64 +1,83 @@
 """Causes in the number of replicas."""
 
-import json
-import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
+from collections.abc import Sequence
 from dataclasses import replace
-
 from quorate.diagnose.advice.settings import set_value
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, cause
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.api_servers import service_of_group
-from quorate.diagnose.cluster.autoscaling import (
-    AUTOSCALERS,
-    failing,
-    made_by_keda,
-    target_object,
-    target_of,
-    target_subject,
-)
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
+from quorate.diagnose.cluster.autoscaling import failing
+from quorate.diagnose.cluster.autoscaling import made_by_keda
+from quorate.diagnose.cluster.autoscaling import target_object
+from quorate.diagnose.cluster.autoscaling import target_of
+from quorate.diagnose.cluster.autoscaling import target_subject
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Severity
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.logs.servers import full_broker
-from quorate.diagnose.network.calls import callers_of, ready_behind
-from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
+from quorate.diagnose.network.calls import callers_of
+from quorate.diagnose.network.calls import ready_behind
+from quorate.diagnose.network.complaints import complaining_callers
+from quorate.diagnose.network.complaints import complaints_naming
 from quorate.diagnose.network.names import is_unserved
-from quorate.diagnose.network.settings import Setting, pod_spec, settings_of
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.nodes.scheduling import selector_text
 from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT, desired_pods
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import desired_pods
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import condition
+from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
-from quorate.model.command import describe, get, grep, kubectl, placeholder
+from quorate.model.command import describe
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import kubectl
+from quorate.model.command import placeholder
 from quorate.model.components import component_down
-from quorate.model.events import instant
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import (
-    ALL_CONTAINERS,
-    Delete,
-    Fix,
-    ObjectRef,
-    Patch,
-    Remedy,
-    patch_pod_spec,
-    patch_template,
-    restart,
-    scale,
-)
+from quorate.model.fix import ALL_CONTAINERS
+from quorate.model.fix import Delete
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Remedy
+from quorate.model.fix import patch_pod_spec
+from quorate.model.fix import patch_template
+from quorate.model.fix import restart
+from quorate.model.fix import scale
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import log_of, may_say, messages_of
+from quorate.model.logs.messages import may_say
+from quorate.model.logs.messages import messages_of
 from quorate.model.managed_fields import spec_writes
+from quorate.model.objects import containers_in
+from quorate.model.objects import is_true
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import spec_of
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
+from quorate.model.objects import uid_of
 from quorate.model.pod_state import PodState
-from quorate.model.replication import members_needed, quorum_word
+from quorate.model.replication import members_needed
+from quorate.model.replication import quorum_word
 from quorate.model.unseen import AT_LEAST
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
+from quorate.model.wording import verb
+import json
+import re
 
 EXHAUSTED = ("too-many-connections", "pool-empty", "too-many-requests", "full", "locked", "deadlock")
 """What pods log whose load comes from a server that has nothing left for them."""
@@ -81,7 +100,7 @@ def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
     if share <= TOLERANCE:
         return None
     target = target_object(case)
-    if target is not None and logged(Case(case.evidence, target), *EXHAUSTED) is not None:
+    if target is not None and logged(case.other(target), *EXHAUSTED) is not None:
         return None  # More pods would take still more of what a server lacks.
     needed = -int(-max_ * share // 1)
     kind, name = target_of(case.obj)
@@ -92,7 +111,7 @@ def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
     )
     limited = condition(case.obj, "ScalingLimited")
     if limited is not None and limited.get("status") == "True":
-        since = instant(limited.get("lastTransitionTime"))
+        since = transition_at(limited)
         assessment.supports(0.5, str(limited.get("message")), f"{case.label} condition ScalingLimited", since)
     advice = Fix(
         f"By its load {name} needs {needed} pods. Allow them if the nodes have room and what it calls can serve them; or find out why each request costs so much",
@@ -139,7 +158,7 @@ def autoscaler_target_wrong(case: Case) -> Hypothesis | None:
     kind, name = target_of(case.obj)
     target, unable = target_object(case), failing(case, "AbleToScale", "FailedGetScale")
     resource = WORKLOADS.get(kind, "")
-    is_absent = target is None and bool(resource) and case.evidence.was_read(resource, case.namespace)
+    is_absent = target is None and bool(resource) and case.was_read(resource)
     if is_absent or unable is not None:
         return _unreachable(case, kind, name, is_absent, unable[1] if unable is not None else "")
     disabled = failing(case, "ScalingActive", "ScalingDisabled")
@@ -165,18 +184,14 @@ def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str
         assessment.supports(
             0.85, f"there is no {kind.lower()} {name} in {case.namespace}", f"{case.label} spec.scaleTargetRef"
         )
-    here = [
-        (k, str(o["metadata"]["name"]))
-        for k in ("Deployment", "StatefulSet")
-        for o in case.evidence.list(WORKLOADS[k], case.namespace)
-    ]
+    here = [(k, name_of(o)) for k in ("Deployment", "StatefulSet") for o in case.listed(WORKLOADS[k])]
     of_name = [k for k, n in here if n == name]
     similar = nearest(name, (n for _, n in here), 1)
     found = (of_name[0], name) if of_name else next((h for h in here if similar and h[1] == similar[0]), None)
     if found is None:
         advice = Fix(
             f"Create {kind.lower()} {name}, or delete the autoscaler if its target is gone for good",
-            (get("deployments,statefulsets", n=case.namespace), describe("hpa", case.name, n=case.namespace)),
+            (case.show("deployments,statefulsets"), case.describe("hpa", case.name)),
         )
     else:
         ref = {"apiVersion": "apps/v1", "kind": found[0], "name": found[1]}
@@ -247,24 +262,18 @@ def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
         advice = Fix(f"Install {SERVED_BY[group]}", (get(raw=f"/apis/{group}"), get("apiservices")))
     elif "pods might be unready" in message or "no pods returned" in message:
         problem, by = f"no pod of {target} is ready", target_subject(case)
-        advice = Fix(
-            f"Get the pods of {target} ready: an autoscaler does not measure the others",
-            (get("pods", n=case.namespace),),
-        )
+        advice = Fix(f"Get the pods of {target} ready: an autoscaler does not measure the others", (case.show("pods"),))
     elif metric:
         problem = f"there is no metric {metric}"
         advice = Fix(
             "Correct the name of the metric, or let its adapter provide it",
-            (
-                get(raw=f"/apis/{group or 'custom.metrics.k8s.io'}/v1beta1"),
-                describe("hpa", case.name, n=case.namespace),
-            ),
+            (get(raw=f"/apis/{group or 'custom.metrics.k8s.io'}/v1beta1"), case.describe("hpa", case.name)),
         )
     else:
         problem = message
         advice = Fix(
             "See whether metrics-server answers (kubectl top), and whether each container of the pods has a request for what is measured",
-            (describe("hpa", case.name, n=case.namespace), kubectl("top", "pods", n=case.namespace)),
+            (case.describe("hpa", case.name), kubectl("top", "pods", n=case.namespace)),
         )
     sentence = f"autoscaler {case.name} does not scale {target}: {problem}"
     return assessment.finding(sentence, objects=[case.label], advice=advice, suspect=by)
@@ -310,12 +319,10 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
     if case.kind != "HorizontalPodAutoscaler":
         return None
     kind, name = target_of(case.obj)
-    same = [
-        a for a in case.evidence.list(AUTOSCALERS, case.namespace) if a is not case.obj and target_of(a) == (kind, name)
-    ]
+    same = [a for a in case.listed(AUTOSCALERS) if a is not case.obj and target_of(a) == (kind, name)]
     ambiguous = failing(case, "ScalingActive", "AmbiguousSelector")
     named = _NAMED.search(ambiguous[1]) if ambiguous is not None else None
-    others = [str(a["metadata"]["name"]) for a in same]
+    others = [name_of(a) for a in same]
     names = [go or path for go, path in _KEY.findall(named[1] if named else "")]
     others += [n for n in names if n not in (*others, case.name)]
     if not others:
@@ -334,17 +341,15 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
         advice = Fix(
             "Their targets are different, but the selector of one also matches the pods of the other: give each workload a label of its own "
             "in its selector and template. A selector cannot be changed: the workload has to be created again",
-            (get("hpa", *pair, n=case.namespace), get("deployments", n=case.namespace, o="wide")),
+            (case.show("hpa", *pair), case.show("deployments", o="wide")),
         )
         sentence = f"autoscalers {' and '.join(pair)} find the same pods, so neither scales"
         return assessment.finding(sentence, objects=[f"HorizontalPodAutoscaler/{n}" for n in pair], advice=advice)
-    newest = max(
-        (case.obj, *same), key=lambda a: (str(a["metadata"].get("creationTimestamp") or ""), a["metadata"]["name"])
-    )
-    extra = str(newest["metadata"]["name"])
+    newest = max((case.obj, *same), key=lambda a: (str(a["metadata"].get("creationTimestamp") or ""), name_of(a)))
+    extra = name_of(newest)
     advice = Fix(
         f"Keep the one that is meant, with the metrics and limits of both if they are needed, and delete the other. {extra} is the newer one",
-        (get("hpa", *pair, n=case.namespace, o="yaml"), Delete(case.ref_to("HorizontalPodAutoscaler", extra))),
+        (case.show("hpa", *pair, o="yaml"), Delete(case.ref_to("HorizontalPodAutoscaler", extra))),
         "without any autoscaler the number of pods stays as it is",
     )
     effect = "so neither does" if ambiguous is not None else "and each undoes what the other does"
@@ -355,7 +360,7 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
 def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
     """Find a VerticalPodAutoscaler that changes the requests by which this one measures the load."""
     by = {(m.get("resource") or {}).get("name") for m in case.spec.get("metrics") or () if m.get("type") == "Resource"}
-    for vertical in case.evidence.list(VERTICAL, case.namespace):
+    for vertical in case.listed(VERTICAL):
         spec: Obj = vertical["spec"]
         ref = spec.get("targetRef") or {}
         policies = (spec.get("resourcePolicy") or {}).get("containerPolicies") or [{}]
@@ -368,7 +373,7 @@ def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
             or not by & controlled
         ):
             continue
-        other, shared = vertical["metadata"]["name"], " and ".join(sorted(map(str, by & controlled)))
+        other, shared = name_of(vertical), " and ".join(sorted(map(str, by & controlled)))
         assessment = Assessment().supports(
             0.85,
             f"it changes the requests for {shared}, by which {case.name} measures the load",
@@ -413,7 +418,7 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
     # The steps of a rollout concern two ReplicaSets.
     if not own or times < OFTEN or len(replica_sets) != 1:
         return None
-    label = f"{target['kind']}/{target['metadata']['name']}"
+    label = label_of(target)
     wanted = ", ".join(map(str, sorted(own)))
     assessment = Assessment().supports(
         0.75, f"it was set to {size} pods {times} times, and the autoscaler wants {wanted}", f"events on {label}", since
@@ -439,14 +444,7 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
     advice = Fix(
         f"Leave out `replicas` in the manifest of {label} that {writer} applies: then the autoscaler alone decides it. Of a GitOps tool also "
         "ignore differences in this field",
-        (
-            get(
-                f"{target['kind'].lower()}/{target['metadata']['name']}",
-                n=case.namespace,
-                o="yaml",
-                show_managed_fields=True,
-            ),
-        ),
+        (case.show(f"{target['kind'].lower()}/{name_of(target)}", o="yaml", show_managed_fields=True),),
         "apply a manifest without the field only when the autoscaler has written it, or the number falls to 1 for a moment",
     )
     sentence = f"{writer} sets {label} to {size} pods again and again, and autoscaler {case.name} to {wanted}"
@@ -457,7 +455,7 @@ def _applied_replicas(target: dict[str, object]) -> int | None:
     meta = target["metadata"]
     text = (meta.get("annotations") or {}).get(APPLIED) if isinstance(meta, dict) else None
     try:
-        replicas = (json.loads(text).get("spec") or {}).get("replicas") if isinstance(text, str) else None
+        replicas = spec_of(json.loads(text)).get("replicas") if isinstance(text, str) else None
     except ValueError:
         return None
     return int(replicas) if replicas is not None else None
@@ -487,7 +485,7 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
     """A group runs fewer members than it knows: it was scaled down, but its configuration or its data still counts the others."""
     if case.kind != "StatefulSet" or not case.desired:
         return None
-    if case.status.get(AT_LEAST) and not case.evidence.was_read("pods", case.namespace):
+    if case.status.get(AT_LEAST) and not case.was_read("pods"):
         return None  # The others may only have been left out.
     name = re.compile(ORDINALS.format(name=re.escape(case.name)))
     known, place = _named(case, name)
@@ -519,10 +517,10 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
     needed = members_needed(case.application.workloads[0], members) if case.application else 0
     lacks = f", and a {quorum_word(needed, members)} of {needed} is needed" if case.desired < needed else ""
     sentence = f"{case.label} was scaled to {case.desired}, but its group has {members} members{lacks}"
-    templates = [t["metadata"]["name"] for t in case.spec.get("volumeClaimTemplates") or ()]
+    templates = [name_of(t) for t in case.spec.get("volumeClaimTemplates") or ()]
     claims = [f"{t}-{case.name}-{o}" for t in templates for o in sorted(beyond)]
-    were_read = case.evidence.was_read("persistentvolumeclaims", case.namespace)
-    gone = [c for c in claims if were_read and case.evidence.get("persistentvolumeclaims", case.namespace, c) is None]
+    were_read = case.was_read("persistentvolumeclaims")
+    gone = [c for c in claims if were_read and case.claim_named(c) is None]
     smaller = (
         "To make the group smaller, remove members from it first, one after the other, with the tool of the software, and correct its "
         "configuration"
@@ -533,14 +531,14 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
             f"Do not scale it back: the claims of the missing members are gone ({', '.join(gone[:3])}), so they would start empty, and "
             "could found a group without the data. Save the data of the members that are left first. Then restore the group from "
             "these, or from a backup, as its software describes",
-            (get("pvc", n=case.namespace),),
+            (case.show("pvc"),),
             "delete no claim of a member",
         )
     else:
         data = "" if not claims else ", which still have their data" if were_read else ", if their claims still exist"
         advice = Fix(
             f"Scale it back to {members}, so that the missing members return{data}. {smaller}",
-            (scale(case.ref, members),) if were_read or not claims else (get("pvc", n=case.namespace),),
+            (scale(case.ref, members),) if were_read or not claims else (case.show("pvc"),),
             "delete no claim of a member",
         )
     return assessment.finding(sentence, objects=[case.label, *(p.label for p in case.unhealthy_pods)], advice=advice)
@@ -554,7 +552,7 @@ def _main(pod: dict[str, object]) -> str:
 
 def _named(case: Case, name: re.Pattern[str]) -> tuple[set[int], str]:
     """Return the ordinals in the setting that names the most members of the set, and where it is."""
-    found = [(_ordinals(name, s.value), f"{s.place} of {s.holder}") for s in settings_of(case.evidence, case.obj)]
+    found = [(_ordinals(name, s.value), f"{s.where}") for s in case.settings]
     # A row from the first member on: "db-15" alone is a version.
     rows = [f for f in found if len(f[0]) > 1 and f[0] == set(range(case.start, case.start + len(f[0])))]
     return max(rows, key=lambda f: len(f[0]), default=(set(), ""))
@@ -607,10 +605,10 @@ LONG = 5
 def switched_off(case: Case) -> Hypothesis | None:
     """A setting switches off what users or other services ask for: the server says so in its log, and the setting can be named."""
     for pod in case.in_stage("ready")[:2]:
-        for container in pod.pod["spec"].get("containers") or ():
+        for container in pod.containers:
             if not may_say(case.evidence, pod.pod, container["name"], ("abled", "ed off", "deactivated")):
                 continue
-            finding = _assess(case, pod, container["name"], log_of(case.evidence, pod.pod, container["name"]))
+            finding = _assess(case, pod, container["name"], case.log_of(pod, container["name"]))
             if finding is not None:
                 return finding
     return None
@@ -630,7 +628,7 @@ def _assess(case: Case, pod: PodState, container: str, lines: Sequence[LogLine])
             line.at,
         )
         within = "" if setting.container or setting.key == setting.place else f"{setting.key} in "
-        place = f"{within}{setting.place} of {setting.holder}"
+        place = f"{within}{setting.where}"
         assessment.supports(0.5, f"{place} is {setting.value}", setting.holder)
         advice = _advice(case, setting, place)
         sentence = f"{pod.name} refuses what {place} switches off ({setting.value}): {line.text[:300]}"
@@ -646,14 +644,12 @@ def _advice(case: Case, setting: Setting, place: str) -> Fix:
     if setting.container or setting.key == setting.place:
         return replace(set_value(case, setting, new), title=summary)
     name = setting.holder.partition("/")[2]
-    text = str(
-        ((case.evidence.get("configmaps", case.namespace, name) or {}).get("data") or {}).get(setting.place) or ""
-    )
+    text = str(((case.config_map_named(name) or {}).get("data") or {}).get(setting.place) or "")
     written = re.findall(
         rf"\b{re.escape(setting.key.rpartition('.')[2])}\b[\"']? ?[:=] ?{re.escape(setting.value)}\b", text
     )
     if len(written) != 1:
-        return Fix(summary, (get("configmap", name, n=case.namespace, o="yaml"),))
+        return Fix(summary, (case.show("configmap", name, o="yaml"),))
     right = written[0][: -len(setting.value)] + new
     restarts = (restart(case.ref),) if case.kind in ROLLED_OUT else ()
     edit = Patch(case.ref_to("ConfigMap", name), (written[0], right), "text")
@@ -669,7 +665,7 @@ def _setting(case: Case, about: frozenset[str]) -> Setting | None:
     """Return the setting that is off and named as what the line is about; None if several are."""
     found = [
         s
-        for s in settings_of(case.evidence, case.obj)
+        for s in case.settings
         if s.value.lower() in (_YES if _DISABLES.search(s.key) else _NO) and _is_about(s.key.rpartition(".")[2], about)
     ]
     return found[0] if len({(s.holder, s.key) for s in found}) == 1 else None
@@ -698,16 +694,16 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
     """The workload behind a Service is scaled to 0 while others still call it, so their connections are refused."""
     if case.kind == "DaemonSet" and case.status.get("desiredNumberScheduled") == 0:
         return _on_no_node(case)
-    if case.kind not in SCALABLE or case.desired or case.obj["metadata"].get("deletionTimestamp"):
+    if case.kind not in SCALABLE or case.desired or is_terminating(case.obj):
         return None
     if (broker := full_broker(case)) is not None:
         return _missed(case, broker)
     services = [s for s in case.services if not ready_behind(case.evidence, s)]
     if not services:
         return _stopped(case) if not case.services else None
-    service = services[0]["metadata"]["name"]
+    service = name_of(services[0])
     callers = {
-        w["metadata"]["uid"]: w
+        uid_of(w): w
         for s in services
         for w, _ in callers_of(case.evidence, s)
         if w is not case.obj and _needs_servers(w)
@@ -716,7 +712,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
     if not callers:
         running = [w for w in workloads(case.evidence, case.namespace) if desired_pods(w)]
         by_log = [found for s in services for found in complaints_naming(case.evidence, running, s)]
-        callers, complaints = {w["metadata"]["uid"]: w for w, _ in by_log}, [c for _, c in by_log]
+        callers, complaints = {uid_of(w): w for w, _ in by_log}, [c for _, c in by_log]
     routes = _routes_to(case, services)
     assessment = Assessment().supports(
         0.4,
@@ -724,7 +720,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         f"{case.label} spec.replicas",
     )
     if callers:
-        named = ", ".join(w["metadata"]["name"] for w in list(callers.values())[:3])
+        named = ", ".join(name_of(w) for w in list(callers.values())[:3])
         assessment.supports(
             0.7,
             f"{plural(len(callers), 'workload')} still {verb(len(callers), 'calls')} it: {named}",
@@ -733,8 +729,8 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
     for route in routes[:1]:
         assessment.supports(0.6, f"{route} sends requests to it", route)
     for complaint in complaints[:1]:
-        assessment.supports(0.6, complaint.text, complaint.where, complaint.message.since)
-    containers = pod_spec(case.obj).get("containers") or ()
+        assessment.cites(0.6, complaint)
+    containers = containers_in(pod_spec(case.obj))
     if not complaints and any(TRACING.search(str(c.get("image"))) for c in containers):
         return None  # Applications do without their traces and statistics.
     scaler = _scaler(case)
@@ -777,7 +773,7 @@ def _needs_servers(caller: Obj) -> bool:
     """Whether it runs, will run, or has failed."""
     if caller["kind"] == "CronJob":
         return not caller["spec"].get("suspend")
-    return bool(desired_pods(caller) or (condition(caller, "Failed") or {}).get("status") == "True")
+    return bool(desired_pods(caller) or is_true(caller, "Failed"))
 
 
 def _on_no_node(case: Case) -> Hypothesis | None:
@@ -790,9 +786,9 @@ def _on_no_node(case: Case) -> Hypothesis | None:
     wanted = selector_text(case.template)
     why = f"no node fits its {f'nodeSelector {wanted}' if wanted else 'affinity'} and tolerations"
     assessment = Assessment().supports(0.7, why, f"{case.label} status.desiredNumberScheduled")
-    assessment.supports(0.6, complaint.text, complaint.where, complaint.message.since)
-    name = service["metadata"]["name"]
-    sentence = f"{case.label} has no pods, as {why}, so Service {name} has no endpoint, and {caller['metadata']['name']} calls it"
+    assessment.cites(0.6, complaint)
+    name = name_of(service)
+    sentence = f"{case.label} has no pods, as {why}, so Service {name} has no endpoint, and {name_of(caller)} calls it"
     advice = Fix(
         "Label the nodes on which it is to run, or correct what it asks of them", (get("nodes", show_labels=True),)
     )
@@ -802,24 +798,24 @@ def _on_no_node(case: Case) -> Hypothesis | None:
 
 def _routes_to(case: Case, services: list[Obj]) -> list[str]:
     """Return the Ingresses that send requests to one of these Services."""
-    names, found = {s["metadata"]["name"] for s in services}, []
-    for ingress in case.evidence.list("ingresses.networking.k8s.io", case.namespace):
+    names, found = {name_of(s) for s in services}, []
+    for ingress in case.listed("ingresses.networking.k8s.io"):
         paths = [p for rule in ingress["spec"].get("rules") or () for p in (rule.get("http") or {}).get("paths") or ()]
         backends = [ingress["spec"].get("defaultBackend") or {}, *(p.get("backend") or {} for p in paths)]
         if any((b.get("service") or {}).get("name") in names for b in backends):
-            found.append(f"Ingress/{ingress['metadata']['name']}")
+            found.append(f"Ingress/{name_of(ingress)}")
     return found
 
 
 def _successor(case: Case, service: Obj) -> tuple[str, str, str] | None:
     """Return the other colour or version of a Deployment that runs and has no Service, with the label in which it differs."""
     selector = service["spec"].get("selector") or {}
-    for other in case.evidence.list("deployments.apps", case.namespace) if len(selector) > 1 else ():
+    for other in case.listed("deployments.apps") if len(selector) > 1 else ():
         labels = labels_of_pods(other)
         differing = [k for k, v in selector.items() if labels.get(k) != v]
         is_release = len(differing) == 1 and differing[0] in labels and RELEASE.search(differing[0])
-        if is_release and (other.get("status") or {}).get("readyReplicas") and is_unserved(case.evidence, other):
-            return f"Deployment/{other['metadata']['name']}", differing[0], labels[differing[0]]
+        if is_release and status_of(other).get("readyReplicas") and is_unserved(case.evidence, other):
+            return f"Deployment/{name_of(other)}", differing[0], labels[differing[0]]
     return None
 
 
@@ -828,7 +824,7 @@ def _missed(case: Case, broker: Case) -> Hypothesis | None:
     problem = logged(broker, "full")
     assessment = Assessment().supports(0.5, f"{case.label} is scaled to 0", f"{case.label} spec.replicas")
     if problem is not None:
-        text = f"{broker.label} is full: {problem.message.text[:200]}"
+        text = f"{broker.label} is full: {problem.text[:200]}"
         assessment.supports(0.6, text, problem.where, problem.message.since)
     replicas = _earlier_replicas(case) or 1
     return assessment.finding(
@@ -870,7 +866,7 @@ def _earlier_replicas(case: Case) -> int:
 def _scaler(case: Case) -> str:
     """Return the custom resource that scales it to 0 on purpose, such as KEDA's ScaledObject; "" if there is none."""
     for resource in custom_resources(case.evidence):
-        for obj in case.evidence.list(resource, case.namespace):
+        for obj in case.listed(resource):
             if (obj["spec"].get("scaleTargetRef") or {}).get("name") == case.name:
-                return f"{obj['kind']}/{obj['metadata']['name']}"
+                return label_of(obj)
     return ""

@@ -1,38 +1,54 @@
 """Causes for which no node has room for a pod."""
 
-import re
 from dataclasses import dataclass
-
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.nodes.scheduling import (
-    assess,
-    find_unschedulable,
-    node_names,
-    scheduling_failure,
-    volume_affinity_text,
-    volumes_of,
-)
-from quorate.diagnose.nodes.shortage import end_old_pod_first, kept_old_pods, shortage
-from quorate.diagnose.nodes.states import awaited_devices, format_quantity, is_plugin_of, nodes_without, requested
+from quorate.diagnose.nodes.scheduling import find_unschedulable
+from quorate.diagnose.nodes.scheduling import node_names
+from quorate.diagnose.nodes.scheduling import scheduling_failure
+from quorate.diagnose.nodes.scheduling import volume_affinity_text
+from quorate.diagnose.nodes.scheduling import volumes_of
+from quorate.diagnose.nodes.shortage import end_old_pod_first
+from quorate.diagnose.nodes.shortage import kept_old_pods
+from quorate.diagnose.nodes.shortage import shortage
+from quorate.diagnose.nodes.states import awaited_devices
+from quorate.diagnose.nodes.states import format_quantity
+from quorate.diagnose.nodes.states import is_plugin_of
+from quorate.diagnose.nodes.states import nodes_without
+from quorate.diagnose.nodes.states import requested
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
-from quorate.kube.pod import condition, is_finished, totals
+from quorate.kube.pod import condition
+from quorate.kube.pod import is_finished
+from quorate.kube.pod import totals
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, get, grep, logs
+from quorate.model.command import describe
+from quorate.model.command import get
+from quorate.model.command import grep
 from quorate.model.components import component_down
 from quorate.model.events import Event
-from quorate.model.fix import Fix, Patch, Step, patch_pod_spec
-from quorate.model.logs.messages import log_of
+from quorate.model.fix import Fix
+from quorate.model.fix import Step
+from quorate.model.fix import patch_pod_spec
+from quorate.model.fix import remove_field
+from quorate.model.objects import containers_in
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
+import re
 
 
 @cause("insufficient-cpu", "Not enough CPU on the nodes", needs=("pods", "nodes", "events"), explains=ROLLOUT_STALLS)
@@ -88,9 +104,9 @@ def host_port_taken(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
+    pod = blocked_pods.first
     ports = sorted(_host_ports(pod.pod))
-    assessment = assess(case, blocked_pods, REASON)
+    assessment = blocked_pods.assess(case)
     if ports:
         assessment.supports(
             0.4, f"it needs the host port(s) {', '.join(ports)}", f"{pod.label} spec.containers[].ports[].hostPort"
@@ -100,17 +116,15 @@ def host_port_taken(case: Case) -> Hypothesis | None:
         "every node that could run it"
     )
     summary = "Use a Service instead of a host port: a host port allows only one such pod on a node, and no surge"
-    there = [
-        p for n in blocked_pods.nodes for p in case.evidence.objects.indexed("pods", "node", n["metadata"]["name"])
-    ]
-    holders = [p["metadata"]["name"] for p in there if not is_finished(p) and _host_ports(p) & {*ports}]
+    there = [p for n in blocked_pods.nodes for p in case.evidence.objects.indexed("pods", "node", name_of(n))]
+    holders = [name_of(p) for p in there if not is_finished(p) and _host_ports(p) & {*ports}]
     sentence += f", by {', '.join(holders[:3])}" if holders else ""
     pinned = next((v for v in volumes_of(case, pod.pod) if volume_affinity_text(v)), None)
     if pinned is not None and blocked_pods.nodes:
-        sentence += f": its volume {pinned['metadata']['name']} lets it run only on {node_names(blocked_pods.nodes)}"
+        sentence += f": its volume {name_of(pinned)} lets it run only on {node_names(blocked_pods.nodes)}"
         summary += f". Or add a node where its volume is ({volume_affinity_text(pinned)}), or move what has the port"
     advice = advice_with_rollback(case, summary)
-    if any("klipper-lb" in str(c.get("image")) for c in pod.pod["spec"].get("containers") or ()):
+    if any("klipper-lb" in str(c.get("image")) for c in pod.containers):
         sentence += ". k3s makes these pods for a Service of type LoadBalancer, with its ports as host ports"
         advice = Fix(
             "Give that Service another port, or make it a ClusterIP behind the ingress controller if that has the port. For two Services on one "
@@ -125,7 +139,7 @@ def host_port_taken(case: Case) -> Hypothesis | None:
 
 
 def _host_ports(pod: Obj) -> set[str]:
-    containers = pod["spec"].get("containers") or ()
+    containers = containers_in(pod["spec"])
     return {str(p["hostPort"]) for c in containers for p in c.get("ports") or () if p.get("hostPort")}
 
 
@@ -254,7 +268,7 @@ def _no_nodes(case: Case, waiting: list[PodState]) -> Hypothesis | None:
     """Find that the cluster has no node at all."""
     pod = waiting[0]
     messages = [e for e in case.events_of(pod.pod, "FailedScheduling") if _NONE in e.message]
-    if not (messages or _NONE in pod.message or (case.evidence.was_read("nodes") and not case.evidence.list("nodes"))):
+    if not (messages or _NONE in pod.message or (case.evidence.was_read("nodes") and not case.all_nodes)):
         return None
     assessment = Assessment().supports(
         0.93, messages[-1].message if messages else "there is no node", "Nodes", pod.since
@@ -277,7 +291,7 @@ def _explained(case: Case, waiting: list[PodState], event: Event) -> Hypothesis 
         return None
     best = min(known, key=lambda m: "taint" in m.text)
     assessment = Assessment().supports(0.93, event.message, f"event of {who} on {event.regarding}", event.first)
-    assessment.supports(0.3, f"{names(waiting)} {verb(waiting, 'waits')} for a node", f"{waiting[0].label} condition")
+    assessment.supports(0.3, f"{clause(waiting, 'waits')} for a node", f"{waiting[0].label} condition")
     texts = dict.fromkeys([best.text, *(m.text for m in known)])
     sentence = f"{names(waiting)} cannot be scheduled, and {who} adds no node: {'; '.join(texts)}"
     advice = Fix(best.advice, best.commands, best.risk)
@@ -310,7 +324,7 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
     """Find a pool whose limits leave no room, or machines that cannot be created, where no event is left."""
     kinds = kinds_of_custom_resources(case.evidence)
     for pool in (o for r in kinds.get("nodepool", ()) for o in case.evidence.list(r)):
-        limits, used = pool["spec"].get("limits") or {}, (pool.get("status") or {}).get("resources") or {}
+        limits, used = pool["spec"].get("limits") or {}, status_of(pool).get("resources") or {}
         for resource, limit in limits.items():
             need = requested(waiting[0].pod, resource) if resource in ("cpu", "memory") else 0
             if (
@@ -320,13 +334,13 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
                 and parse(str(used[resource])) + need > parse(str(limit))
             ):
                 text = f"has reached its limit of {format_quantity(resource, parse(str(limit)))} {resource}"
-                where = f"NodePool/{pool['metadata']['name']} spec.limits"
+                where = f"NodePool/{name_of(pool)} spec.limits"
                 assessment = Assessment().supports(0.93, f"{used[resource]} of {limit} {resource} are in use", where)
-                return _finding(case, assessment, waiting, f"NodePool/{pool['metadata']['name']}", text, _LIMIT, pool)
+                return _finding(case, assessment, waiting, f"NodePool/{name_of(pool)}", text, _LIMIT, pool)
     for machine in (o for k in _MACHINES for r in kinds.get(k, ()) for o in case.evidence.list(r)):
         failed = [c for c in complaints(machine) if c.kind == "failed" and c.message]
         if failed:
-            label = f"{machine['kind']}/{machine['metadata']['name']}"
+            label = label_of(machine)
             assessment = Assessment().supports(0.9, failed[0].message, f"{label} {failed[0].where}", failed[0].since)
             return _finding(
                 case,
@@ -343,16 +357,14 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
 def _finding(
     case: Case, assessment: Assessment, waiting: list[PodState], who: str, text: str, summary: str, pool: Obj | None
 ) -> Hypothesis | None:
-    assessment.supports(
-        0.3, f"{names(waiting)} {verb(waiting, 'waits')} for a node", f"{waiting[0].label} condition PodScheduled"
-    )
+    assessment.supports(0.3, f"{clause(waiting, 'waits')} for a node", f"{waiting[0].label} condition PodScheduled")
     commands = [
         get("events", A=True, field_selector="reason=NotTriggerScaleUp"),
         get("configmap", "cluster-autoscaler-status", n="kube-system", o="yaml"),
     ]
     if pool is not None:
         group = pool["apiVersion"].rpartition("/")[0]
-        commands = [describe(f"{pool['kind'].lower()}.{group}/{pool['metadata']['name']}")]
+        commands = [describe(f"{pool['kind'].lower()}.{group}/{name_of(pool)}")]
     sentence = f"{names(waiting)} cannot be scheduled, and no node is added: {who} {text}"
     advice = Fix(summary, tuple(commands), "" if summary is not _LIMIT else "further nodes cost money")
     down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
@@ -367,7 +379,7 @@ def _pool(case: Case, name: str) -> Obj | None:
         for r in kinds_of_custom_resources(case.evidence).get(k, ())
         for o in case.evidence.list(r)
     ]
-    return next((o for o in found if o["metadata"]["name"] == name), None)
+    return next((o for o in found if name_of(o) == name), None)
 
 
 _BY = lazy_regex(r"Preempted by (?:a )?pod (\S+)|Preempted by (\S+/\S+)")
@@ -403,7 +415,7 @@ def preempted(case: Case) -> Hypothesis | None:
     if victims:
         assessment.supports(
             0.85,
-            f"{names(victims)} {verb(victims, 'was')} preempted",
+            f"{clause(victims, 'was')} preempted",
             f"{victims[0].label} condition DisruptionTarget",
             victims[0].since,
         )
@@ -413,13 +425,9 @@ def preempted(case: Case) -> Hypothesis | None:
         )
     if waiting:
         assessment.supports(
-            0.3,
-            f"{names(waiting)} {verb(waiting, 'has')} found no node since",
-            f"{waiting[0].label} condition PodScheduled",
+            0.3, f"{clause(waiting, 'has')} found no node since", f"{waiting[0].label} condition PodScheduled"
         )
-    priority = (
-        (waiting or victims or case.pods)[0].pod["spec"].get("priority", 0) if (waiting or victims or case.pods) else 0
-    )
+    priority = (waiting or victims or case.pods)[0].spec.get("priority", 0) if (waiting or victims or case.pods) else 0
     victim = names(victims) or events[-1].name
     sentence = f"pods of higher priority preempted {victim}; its own priority is {priority}"
     summary = (
@@ -429,14 +437,12 @@ def preempted(case: Case) -> Hypothesis | None:
     objects = [p.label for p in (*victims, *waiting)] or [case.label]
     if by is not None:
         workload, spec = workload_of(case.evidence, by), by["spec"]
-        label, space = f"{workload['kind']}/{workload['metadata']['name']}", by["metadata"]["namespace"]
+        label, space = label_of(workload), by["metadata"]["namespace"]
         of_class = f" by PriorityClass {spec['priorityClassName']}" if spec.get("priorityClassName") else ""
         need = ", ".join(f"{v} {k}" for k, v in sorted(totals(spec, "requests").items()) if k in ("cpu", "memory"))
         rank = f"priority {spec.get('priority', 0)}{of_class}{f'; each pod requests {need}' if need else ''}"
         sentence = f"{label} in {space} preempted {victim}: it has {rank}; {case.label} has priority {priority}"
-        assessment.supports(
-            0.5, f"{by['metadata']['name']} runs in its place: {rank}", f"Pod/{by['metadata']['name']} spec.priority"
-        )
+        assessment.supports(0.5, f"{name_of(by)} runs in its place: {rank}", f"Pod/{name_of(by)} spec.priority")
         objects = [label, *objects]
         summary = f"Give {label} a lower PriorityClass or nodes of its own if it matters less than {case.label}, or add nodes for both"
     advice = Fix(
@@ -494,24 +500,20 @@ def devices_not_found(case: Case) -> Hypothesis | None:
         return None
     where = node_names(nodes)
     assessment = Assessment().supports(
-        0.85,
-        f"it runs on {where}, but no node there offers {resource}",
-        f"Node/{nodes[0]['metadata']['name']} status.allocatable",
+        0.85, f"it runs on {where}, but no node there offers {resource}", f"Node/{name_of(nodes[0])} status.allocatable"
     )
     waiting = awaited_devices(case.evidence)[resource]
     assessment.supports(0.4, f"{waiting} waits for {resource}", f"Pod/{waiting}")
     sentence = f"{case.label} finds no device on {where}, so the node offers no {resource}, and {waiting} waits for it"
-    lines = [
-        w.text for p in case.pods for c in p.pod["spec"]["containers"] for w in log_of(case.evidence, p.pod, c["name"])
-    ]
+    lines = [w.text for p in case.pods for c in p.spec["containers"] for w in case.log_of(p, c["name"])]
     if reported := next((text for text in reversed(lines) if SAYS.search(text)), ""):
         assessment.supports(0.5, f"its log says: {reported[:300]}", f"log of {case.pods[0].label}")
         sentence += f": {reported}"
     vendor = resource.partition(".")[0]
-    classes = [c["metadata"]["name"] for c in case.evidence.list("runtimeclasses.node.k8s.io")]
+    classes = [name_of(c) for c in case.evidence.list("runtimeclasses.node.k8s.io")]
     runtime = next((name for name in classes if vendor in name), "")
-    spec = case.template.get("spec") or {}
-    command = logs(case.resource, case.namespace)
+    spec = case.pod_spec
+    command = case.show_logs(case.resource)
     if runtime and not spec.get("runtimeClassName"):
         assessment.supports(
             0.5,
@@ -526,9 +528,9 @@ def devices_not_found(case: Case) -> Hypothesis | None:
     else:
         advice = Fix(
             f"Check the driver and the container runtime of {where}: the plugin has to see the devices. Further nodes of this kind would not offer {resource} either",
-            (command, describe("node", nodes[0]["metadata"]["name"])),
+            (command, describe("node", name_of(nodes[0]))),
         )
-    objects = [case.label, *(f"Node/{n['metadata']['name']}" for n in nodes)]
+    objects = [case.label, *(f"Node/{name_of(n)}" for n in nodes)]
     return assessment.finding(sentence, objects=objects, advice=advice)
 
 
@@ -546,15 +548,15 @@ def volume_limit(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, VOLUME_LIMIT_REASON)
     if blocked_pods is None:
         return None
-    assessment = assess(case, blocked_pods, VOLUME_LIMIT_REASON)
+    assessment = blocked_pods.assess(case)
     for node in case.evidence.list("csinodes.storage.k8s.io"):
         for driver in node["spec"].get("drivers") or ():
             count = (driver.get("allocatable") or {}).get("count")
             if count is not None:
                 assessment.supports(
                     0.3,
-                    f"{driver['name']} attaches at most {plural(count, 'volume')} to {node['metadata']['name']}",
-                    f"CSINode/{node['metadata']['name']} spec.drivers",
+                    f"{driver['name']} attaches at most {plural(count, 'volume')} to {name_of(node)}",
+                    f"CSINode/{name_of(node)} spec.drivers",
                 )
                 break
         if len(assessment.supporting) > 2:
@@ -605,15 +607,15 @@ def rejected_by_node(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(
         0.92, f"{names(rejected)}: {last.reason}: {message}", f"{last.label} status.reason", last.since
     )
-    node = last.pod["spec"].get("nodeName", "")
-    pinned = bool((case.template.get("spec") or {}).get("nodeName"))
+    node = last.spec.get("nodeName", "")
+    pinned = bool(case.pod_spec.get("nodeName"))
     if pinned:
         assessment.supports(0.5, f"the template names {node} itself, so no scheduler checks the node", case.label)
     sentence = f"{node} rejects each pod of {case.label}: {message}"
     commands: list[Step] = [describe("node", node)]
     if pinned and case.kind != "Pod":
         summary = "Take nodeName out of the pod template, so that the scheduler chooses a node with room"
-        commands.insert(0, Patch(case.ref, [{"op": "remove", "path": "/spec/template/spec/nodeName"}], "json"))
+        commands.insert(0, remove_field(case.ref, "/spec/template/spec/nodeName"))
     else:
         summary = next(
             (text for reason, text in SUMMARIES.items() if last.reason.startswith(reason)), "Find why on the node"

@@ -1,44 +1,55 @@
 """Causes for which a PVC has no volume."""
 
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Severity
 from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.storage import (
-    CLASSES,
-    NO_PROVISIONER,
-    PendingClaim,
-    assess,
-    concerned_objects,
-    list_names,
-    pending_claims,
-    waits_for_node,
-)
+from quorate.diagnose.storage import CLASSES
+from quorate.diagnose.storage import NO_PROVISIONER
+from quorate.diagnose.storage import PendingClaim
+from quorate.diagnose.storage import concerned_objects
+from quorate.diagnose.storage import list_names
+from quorate.diagnose.storage import pending_claims
+from quorate.diagnose.storage import waits_for_node
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
-from quorate.kube.claims import (
-    access_modes_match,
-    capacity,
-    default_class,
-    has_class,
-    is_volume_bound_to,
-    requested_storage,
-    storage_class_name,
-    volume_mode,
-)
-from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.claims import access_modes_match
+from quorate.kube.claims import capacity
+from quorate.kube.claims import default_class
+from quorate.kube.claims import has_class
+from quorate.kube.claims import is_volume_bound_to
+from quorate.kube.claims import requested_storage
+from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import volume_mode
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
 from quorate.kube.pod import claim_names
+from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import selector, text
+from quorate.kube.selectors import selector
+from quorate.kube.selectors import text
 from quorate.kube.suggestions import nearest
-from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, grep, placeholder
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import placeholder
 from quorate.model.components import operator_down
 from quorate.model.events import instant
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, set_annotations
+from quorate.model.fix import Delete
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import remove_field
+from quorate.model.fix import set_annotations
+from quorate.model.objects import annotations_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.unseen import is_from_text
 
 
@@ -60,18 +71,18 @@ from quorate.model.unseen import is_from_text
 )
 def claim_lost(case: Case) -> Hypothesis | None:
     """A claim has lost its volume: the PersistentVolume was deleted."""
-    volumes = case.evidence.was_read("persistentvolumes") and case.evidence.list("persistentvolumes")
+    volumes = case.evidence.was_read("persistentvolumes") and case.all_volumes
     lost = []
     for claim in case.claims:
         volume = claim["spec"].get("volumeName")
-        is_missing = bool(volumes) and bool(volume) and case.evidence.get("persistentvolumes", "", volume) is None
-        phase = (claim.get("status") or {}).get("phase")
+        is_missing = bool(volumes) and bool(volume) and case.volume_named(volume) is None
+        phase = status_of(claim).get("phase")
         if phase == "Lost" or (is_missing and phase == "Bound"):
             lost.append((claim, phase == "Lost", is_missing))
     if not lost:
         return _told_alone(case)
     claim, is_lost, is_missing = lost[0]
-    name, assessment = claim["metadata"]["name"], Assessment()
+    name, assessment = name_of(claim), Assessment()
     if is_lost:
         assessment.supports(0.9, f"claim {name} is Lost", f"PersistentVolumeClaim/{name} status.phase")
     if is_missing:
@@ -85,36 +96,31 @@ def claim_lost(case: Case) -> Hypothesis | None:
         assessment.supports(0.5, events[-1].message, f"event on PersistentVolumeClaim/{name}", events[-1].first)
     users = [p.label for c, _, _ in lost for p in case.pods_using(c)]
     sentence = (
-        f"claim {', '.join(c['metadata']['name'] for c, _, _ in lost)} has lost its volume: its data "
+        f"claim {', '.join(name_of(c) for c, _, _ in lost)} has lost its volume: its data "
         "can no longer be reached through the cluster"
     )
     advice = Fix(
         "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a "
         "claimRef to this claim. If not, "
         "restore a backup, or let the peers copy the data to a new claim",
-        (
-            get("pvc", name, n=case.namespace, o="yaml"),
-            get("events", n=case.namespace, field_selector=f"involvedObject.name={name}"),
-        ),
+        (case.show("pvc", name, o="yaml"), case.show("events", field_selector=f"involvedObject.name={name}")),
         "if you delete the claim, the pod gets an empty volume: for a member of a quorum do that only while the others are healthy",
     )
     return assessment.finding(
-        sentence,
-        objects=[*(f"PersistentVolumeClaim/{c['metadata']['name']}" for c, _, _ in lost), *users],
-        advice=advice,
+        sentence, objects=[*(f"PersistentVolumeClaim/{name_of(c)}" for c, _, _ in lost), *users], advice=advice
     )
 
 
 def _told_alone(case: Case) -> Hypothesis | None:
     """Return what the scheduler says of a claim that was not read."""
     pods = [p for p in case.in_stage("unscheduled") if "bound to non-existent " in p.message]
-    if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):
+    if not pods or case.was_read("persistentvolumeclaims"):
         return None
     assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
     advice = Fix(
         "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a claimRef to this claim. If not, restore a "
         "backup, or let the peers copy the data to a new claim",
-        (get("pvc", n=case.namespace), get("pv")),
+        (case.show("pvc"), get("pv")),
         "if you delete the claim, the pod gets an empty volume",
     )
     sentence = f"{names(pods)} cannot be scheduled: the volume of its claim no longer exists"
@@ -134,12 +140,12 @@ _ORDINAL = lazy_regex(r"-\d+$")
 )
 def claim_missing(case: Case) -> Hypothesis | None:
     """A pod needs a claim that does not exist."""
-    claims_read = case.evidence.was_read("persistentvolumeclaims", case.namespace)
+    claims_read = case.was_read("persistentvolumeclaims")
     for pod in case.in_stage("unscheduled", "creating"):
         # Of a pod that only an event tells of, the message is all that names its claims.
         in_message = _NOT_FOUND.findall(pod.message) if is_from_text(pod.pod) else []
         mounted = claim_names(pod.pod) or in_message
-        missing = [n for n in mounted if case.evidence.get("persistentvolumeclaims", case.namespace, n) is None]
+        missing = [n for n in mounted if case.claim_named(n) is None]
         missing = [n for n in missing if claims_read or f'"{n}" not found' in pod.message]
         if not missing:
             continue
@@ -158,12 +164,10 @@ def claim_missing(case: Case) -> Hypothesis | None:
             )
         owner = owner_of_object(case.obj, case.evidence)
         # A claim that another pod uses, or that belongs to another member, is never a substitute.
-        claims = [c["metadata"]["name"] for c in case.evidence.list("persistentvolumeclaims", case.namespace)]
+        claims = [name_of(c) for c in case.listed("persistentvolumeclaims")]
         free = [c for c in claims if not case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{c}")]
         suggestions = [c for c in nearest(name, free, 1) if not _ORDINAL.search(c)] if owner is None else []
-        templated = any(
-            name == f"{t['metadata']['name']}-{pod.name}" for t in case.spec.get("volumeClaimTemplates") or ()
-        )
+        templated = any(name == f"{name_of(t)}-{pod.name}" for t in case.spec.get("volumeClaimTemplates") or ())
         deletion = []
         if templated:
             instruction = (
@@ -171,7 +175,7 @@ def claim_missing(case: Case) -> Hypothesis | None:
                 "the StatefulSet creates it again, with a new, empty claim"
             )
             if claims_read and pod.stage == "unscheduled" and _has_no_volume(case, name):
-                deletion = [Delete(case.ref_to("Pod", pod.name))]
+                deletion = [case.delete_pod(pod.name)]
         elif owner is not None and owner.label:
             instruction = (
                 f"{owner.label} owns {pod.name}, and its operator has to make the claim: see its status and the log of the operator. A "
@@ -183,10 +187,10 @@ def claim_missing(case: Case) -> Hypothesis | None:
         advice = Fix(
             f"Claim {name}: {instruction}",
             (
-                get("pvc", n=case.namespace),
+                case.show("pvc"),
                 get("pv") | grep("Released"),
                 *deletion,
-                *((describe(owner.resource, n=case.namespace),) if owner is not None and owner.label else ()),
+                *((case.describe(owner.resource),) if owner is not None and owner.label else ()),
             ),
             "a new claim gets a new, empty volume. The claim of another member is no substitute: two would write to one volume",
         )
@@ -204,7 +208,7 @@ def claim_missing(case: Case) -> Hypothesis | None:
 
 def _has_no_volume(case: Case, claim: str) -> bool:
     """Whether it is known that no volume of a deleted claim is left."""
-    owners = (v["spec"].get("claimRef") or {} for v in case.evidence.list("persistentvolumes"))
+    owners = (v["spec"].get("claimRef") or {} for v in case.all_volumes)
     is_left = any((ref.get("namespace"), ref.get("name")) == (case.namespace, claim) for ref in owners)
     return case.evidence.was_read("persistentvolumes") and not is_left
 
@@ -250,7 +254,7 @@ def claim_outdated(case: Case) -> Hypothesis | None:
 
 def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
     templates = case.spec.get("volumeClaimTemplates") or ()
-    template = next((t for t in templates if claim.name.startswith(f"{t['metadata']['name']}-{case.name}-")), None)
+    template = next((t for t in templates if claim.name.startswith(f"{name_of(t)}-{case.name}-")), None)
     wanted = storage_class_name(template) if template is not None else ""
     if (
         not wanted
@@ -261,10 +265,10 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
     if case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", wanted) is None:
         return None  # A new claim would not be bound either.
     has = f"class {claim.class_name}" if claim.class_name else "no class"
-    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
+    assessment = claim.assess(0.4, f"claim {claim.name} is Pending")
     assessment.supports(0.85, f"it has {has}, and the template {wanted}", f"{case.label} spec.volumeClaimTemplates")
     sentence = f"claim {claim.name} cannot be bound: it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
-    pods = [Delete(case.ref_to("Pod", p.name)) for p in case.pods_using(claim.obj)]
+    pods = [case.delete_pod(p.name) for p in case.pods_using(claim.obj)]
     advice = Fix(
         f"Delete the claim and its pod: {case.label} creates both again, from its template",
         (Delete(case.ref_to("PersistentVolumeClaim", claim.name)), *pods),
@@ -274,13 +278,13 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
 
 
 def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
-    node = (claim.obj["metadata"].get("annotations") or {}).get(SELECTED_NODE)
-    nodes = case.evidence.list("nodes") if case.evidence.was_read("nodes") else []
+    node = annotations_of(claim.obj).get(SELECTED_NODE)
+    nodes = case.all_nodes if case.evidence.was_read("nodes") else []
     is_told = any(f'"{node}" not found' in event.message for event in claim.events)
-    is_gone = bool(nodes) and not is_from_text(claim.obj) and case.evidence.get("nodes", "", str(node)) is None
+    is_gone = bool(nodes) and not is_from_text(claim.obj) and case.node_named(str(node)) is None
     if not node or not (is_told or is_gone):
         return None
-    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
+    assessment = claim.assess(0.4, f"claim {claim.name} is Pending")
     assessment.supports(
         0.85,
         f"its volume is to be created for {node}, which does not exist",
@@ -323,7 +327,7 @@ def claim_pending(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     if waiting:
         claim = waiting[0]
-        age = f" for {human_duration(case.now - claim.since)}" if claim.since is not None else ""
+        age = case.lasting(claim.since)
         assessment.supports(
             0.5, f"claim {list_names(waiting)} is Pending{age}", f"{claim.label} status.phase", claim.since
         )
@@ -334,7 +338,7 @@ def claim_pending(case: Case) -> Hypothesis | None:
             f"{pods[0].label} condition PodScheduled",
             pods[0].since,
         )
-    if not case.evidence.was_read("persistentvolumeclaims", case.namespace):
+    if not case.was_read("persistentvolumeclaims"):
         assessment.missing("the claims were not read")
     if not case.evidence.was_read("storageclasses.storage.k8s.io"):
         assessment.missing("the storage classes were not read")
@@ -346,7 +350,7 @@ def claim_pending(case: Case) -> Hypothesis | None:
             if waiting
             else ": mostly it names no class and none is the default, or the driver that makes its volumes does not run"
         ),
-        (describe("pvc", *(claim.name for claim in waiting[:1]), n=case.namespace), get("storageclass")),
+        (case.describe("pvc", *(claim.name for claim in waiting[:1])), get("storageclass")),
     )
     concerned_objects = [*(p.label for p in waiting), *(p.label for p in pods)]
     sentence = f"{subject} is not bound, so its pod cannot be scheduled"
@@ -356,8 +360,8 @@ def claim_pending(case: Case) -> Hypothesis | None:
 
 def _only_pending_claim(case: Case) -> ObjectRef | None:
     """Return the claim that the pod must mean, where a table does not show its volumes."""
-    claims = case.evidence.list("persistentvolumeclaims", case.namespace)
-    pending = [c for c in claims if (c.get("status") or {}).get("phase") == "Pending"]
+    claims = case.listed("persistentvolumeclaims")
+    pending = [c for c in claims if status_of(c).get("phase") == "Pending"]
     return ObjectRef.of(pending[0]) if len(pending) == 1 else None
 
 
@@ -369,12 +373,12 @@ def _only_pending_claim(case: Case) -> ObjectRef | None:
 )
 def claim_terminating(case: Case) -> Hypothesis | None:
     """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
-    terminating = [c for c in case.claims if c["metadata"].get("deletionTimestamp")]
+    terminating = [c for c in case.claims if is_terminating(c)]
     if not terminating:
         return None
     claim = terminating[0]
-    name, at = claim["metadata"]["name"], instant(claim["metadata"]["deletionTimestamp"])
-    age = f" for {human_duration(case.now - at)}" if at is not None else ""
+    name, at = name_of(claim), instant(claim["metadata"]["deletionTimestamp"])
+    age = case.lasting(at)
     assessment = Assessment().supports(
         0.85, f"claim {name} has a deletionTimestamp{age}", f"PersistentVolumeClaim/{name} metadata", at
     )
@@ -393,7 +397,7 @@ def claim_terminating(case: Case) -> Hypothesis | None:
     waiting = [p for p in users if not p.is_healthy and p.stage != "terminating"]
     if waiting:
         assessment.supports(0.4, f"{waiting[0].name} cannot start with it", waiting[0].label)
-    volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+    volume = case.volume_named(claim["spec"].get("volumeName") or "")
     policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
     fate = (
         "is kept"
@@ -403,7 +407,7 @@ def claim_terminating(case: Case) -> Hypothesis | None:
         else "follows its reclaim policy"
     )
     sentence = (
-        f"claim {', '.join(c['metadata']['name'] for c in terminating)} is being deleted{age}: when its pod ends, "
+        f"claim {', '.join(name_of(c) for c in terminating)} is being deleted{age}: when its pod ends, "
         f"the claim is removed, and its volume {fate}"
     )
     keep_volume = Patch(
@@ -415,13 +419,13 @@ def claim_terminating(case: Case) -> Hypothesis | None:
         "A deletion cannot be undone. To keep the data, set the reclaim policy of its volume to Retain now, before "
         "the pod ends. Then let the claim be deleted, and "
         "bind the volume to the new claim",
-        (keep_volume, get("pvc", name, n=case.namespace, o="yaml")),
+        (keep_volume, case.show("pvc", name, o="yaml")),
         "removing the finalizers by hand deletes the claim (and, with the policy Delete, its data) while a pod still "
         "writes to it",
     )
     # Who deletes a namespace wants its claims gone. If it does not go, that is a finding of its own.
     namespace = case.evidence.get("namespaces", "", case.namespace) or {"metadata": {}}
-    severity: Severity = "notice" if namespace["metadata"].get("deletionTimestamp") else "problem"
+    severity: Severity = "notice" if is_terminating(namespace) else "problem"
     objects = [f"PersistentVolumeClaim/{name}", *(p.label for p in waiting)]
     stuck = [p.label for p in users if p.stage == "terminating" and overdue(case, p)]
     return assessment.finding(sentence, objects=objects, advice=advice, severity=severity, waits_for=stuck)
@@ -455,12 +459,12 @@ def _named(case: Case) -> Hypothesis | None:
         if not claim.volume_name:
             continue
         name, event = claim.volume_name, claim.newest_event("FailedBinding", "VolumeMismatch")
-        volume, former = case.evidence.get("persistentvolumes", "", name), False
-        assessment = assess(claim, 0.4, f"claim {claim.name} is Pending, and names the volume {name}")
+        volume, former = case.volume_named(name), False
+        assessment = claim.assess(0.4, f"claim {claim.name} is Pending, and names the volume {name}")
         if volume is not None:
             ref = volume["spec"].get("claimRef")
             # A table does not show the uid of the claim that had it.
-            is_released = (volume.get("status") or {}).get("phase") == "Released"
+            is_released = status_of(volume).get("phase") == "Released"
             if ref and (is_released or not is_volume_bound_to(volume, claim.obj)):
                 former = (ref.get("namespace"), ref.get("name")) == (case.namespace, claim.name)
                 message = (
@@ -478,11 +482,11 @@ def _named(case: Case) -> Hypothesis | None:
             continue
         assessment.supports(0.85, message, f"PersistentVolume/{name}")
         if event is not None:
-            assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
+            assessment.cites_event(0.5, event, claim)
         advice = Fix(
             f"Create the volume {name}, or free it for this claim. To use another volume, create the claim again: "
             "volumeName is immutable",
-            (get("pv", name, o="yaml"), describe("pvc", claim.name, n=case.namespace)),
+            (get("pv", name, o="yaml"), case.describe("pvc", claim.name)),
             "a Released volume still holds the data of its previous claim",
         )
         if former:
@@ -499,21 +503,17 @@ def _released(case: Case) -> Hypothesis | None:
         is_provisioned = claim.storage_class is not None and claim.storage_class.get("provisioner") != NO_PROVISIONER
         if claim.volume_name or is_provisioned or claim.newest_event("Provisioning", "ExternalProvisioning"):
             continue
-        for volume in case.evidence.list("persistentvolumes"):
-            name, ref = volume["metadata"]["name"], volume["spec"].get("claimRef") or {}
+        for volume in case.all_volumes:
+            name, ref = name_of(volume), volume["spec"].get("claimRef") or {}
             is_former = (ref.get("namespace"), ref.get("name")) == (case.namespace, claim.name)
             # Provisioners call their volumes pvc-UID, and make a new one for a new claim.
             is_kept = volume["spec"].get("persistentVolumeReclaimPolicy") in (None, "", "Retain")
-            if (
-                not (is_former and is_kept)
-                or name.startswith("pvc-")
-                or (volume.get("status") or {}).get("phase") != "Released"
-            ):
+            if not (is_former and is_kept) or name.startswith("pvc-") or status_of(volume).get("phase") != "Released":
                 continue
             message = (
                 f"volume {name} is Released: it is still reserved for an earlier claim of this name, which was deleted"
             )
-            assessment = assess(claim, 0.4, f"claim {claim.name} is Pending").supports(
+            assessment = claim.assess(0.4, f"claim {claim.name} is Pending").supports(
                 0.9, message, f"PersistentVolume/{name} status.phase"
             )
             objects = [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"]
@@ -526,10 +526,7 @@ def _released(case: Case) -> Hypothesis | None:
 def _bind_again(claim: PendingClaim, volume: str) -> Fix:
     return Fix(
         f"If the data of the earlier claim is wanted here, take its uid out of the volume: then {claim.name} is bound to it",
-        (
-            get("pv", volume, o="yaml"),
-            Patch(ObjectRef("PersistentVolume", "", volume), [{"op": "remove", "path": "/spec/claimRef/uid"}], "json"),
-        ),
+        (get("pv", volume, o="yaml"), remove_field(ObjectRef("PersistentVolume", "", volume), "/spec/claimRef/uid")),
         "the volume still holds the data of the earlier claim",
     )
 
@@ -545,10 +542,10 @@ def _free(case: Case) -> Hypothesis | None:
     claim = claims[0]
     if not case.evidence.was_read("persistentvolumes"):
         return _unseen(case, claims)
-    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
-    volumes = case.evidence.list("persistentvolumes")
+    assessment = claim.assess(0.4, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
+    volumes = case.all_volumes
     free = [v for v in volumes if not v["spec"].get("claimRef") or is_volume_bound_to(v, claim.obj)]
-    mismatches = [(v["metadata"]["name"], message) for v in free for message in [_mismatch(claim.obj, v)] if message]
+    mismatches = [(name_of(v), message) for v in free for message in [_mismatch(claim.obj, v)] if message]
     if len(mismatches) < len(free):
         return None  # One does fit: the claim is being bound, or another cause prevents it.
     if not free:
@@ -563,7 +560,7 @@ def _free(case: Case) -> Hypothesis | None:
         )
     event = claim.newest_event("FailedBinding")
     if event is not None:
-        assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
+        assessment.cites_event(0.5, event, claim)
     sentence = f"claim {list_names(claims)} cannot be bound: {message}"
     requirements = (
         f"{requested_storage(claim.obj)}, {'/'.join(claim.obj['spec'].get('accessModes') or ())}, class "
@@ -572,7 +569,7 @@ def _free(case: Case) -> Hypothesis | None:
     advice = Fix(
         f"Create a volume that fits the claim ({requirements})"
         + (f", or change what the claim asks for: {_closest(mismatches)[1]}" if mismatches else ""),
-        (get("pv"), describe("pvc", claim.name, n=case.namespace)),
+        (get("pv"), case.describe("pvc", claim.name)),
     )
     return assessment.finding(sentence, objects=concerned_objects(case, claims), advice=advice)
 
@@ -580,9 +577,9 @@ def _free(case: Case) -> Hypothesis | None:
 def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
     claim = claims[0]
     event = claim.newest_event("FailedBinding", "ProvisioningFailed")
-    assessment = assess(claim, 0.5, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
+    assessment = claim.assess(0.5, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
     if event is not None:
-        assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
+        assessment.cites_event(0.5, event, claim)
     if claim.storage_class is not None and claim.storage_class.get("provisioner") == NO_PROVISIONER:
         text = f"class {claim.class_name} has the provisioner {NO_PROVISIONER}, which creates none"
         assessment.supports(0.5, text, f"StorageClass/{claim.class_name}")
@@ -599,7 +596,7 @@ def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
 def _no_matching_volume_told_alone(case: Case) -> Hypothesis | None:
     """Return what the scheduler says of a claim that was not read: its class makes no volume for it, and none of the existing ones fits."""
     pods = [p for p in case.in_stage("unscheduled") if NO_VOLUME in p.message]
-    if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):
+    if not pods or case.was_read("persistentvolumeclaims"):
         return None
     assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
     assessment.missing("the claims and volumes were not read, so the mismatch is not known")
@@ -609,7 +606,7 @@ def _no_matching_volume_told_alone(case: Case) -> Hypothesis | None:
     advice = Fix(
         "Compare the free volumes (Available) with the claim: class, size, access mode, selector, and for local disks the node. Create one that fits, or "
         "use a class with a provisioner",
-        (get("pv"), describe("pvc", n=case.namespace), get("storageclass")),
+        (get("pv"), case.describe("pvc"), get("storageclass")),
         "a Released volume still holds the data of its previous claim",
     )
     return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
@@ -627,9 +624,9 @@ def _static(case: Case, claim: PendingClaim) -> bool:
     if claim.class_name:
         # A class name without a StorageClass object marks volumes that were created by hand.
         return case.evidence.was_read(CLASSES) and any(
-            storage_class_name(v) == claim.class_name for v in case.evidence.list("persistentvolumes")
+            storage_class_name(v) == claim.class_name for v in case.all_volumes
         )
-    volumes = case.evidence.list("persistentvolumes")
+    volumes = case.all_volumes
     if has_class(claim.obj):
         return bool(volumes)
     # Without a default class it takes a volume that has none: somebody has made those for it.

@@ -6,23 +6,11 @@ from posixpath import dirname
 from typing import Any
 
 from quorate.diagnose.advice.settings import correct_setting, patch_config_map
-from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, names
+from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import ADVICE, meaning_of
-from quorate.diagnose.logs.problems import (
-    TOKEN,
-    LoggedProblem,
-    advice_of,
-    assess,
-    log_command,
-    logged,
-    read_without_value,
-    sentence_of,
-    state_of_pods,
-    title_of,
-    without_token,
-)
+from quorate.diagnose.logs.problems import TOKEN, LoggedProblem, logged, read_without_value, without_token
 from quorate.diagnose.logs.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, pod_spec, setting_in, settings_of
 from quorate.diagnose.pods.configuration import find_missing_key, find_missing_object
@@ -46,11 +34,10 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt, nearest
-from quorate.kube.times import human_duration, time_text
-from quorate.model.command import describe, get
-from quorate.model.events import instant
+from quorate.kube.times import time_text
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_env
-from quorate.model.logs.messages import PEER_KINDS, log_of
+from quorate.model.logs.messages import PEER_KINDS
+from quorate.model.objects import containers_in, created_at, label_of, name_of, spec_of
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import may_be_secret
 from quorate.model.wording import verb
@@ -93,7 +80,7 @@ def config_error(case: Case) -> Hypothesis | None:
     pod = pods[0]
     assessment = Assessment().supports(
         0.8,
-        f"{names(pods)} {verb(pods, 'waits')} with {pod.reason}: {pod.message or 'no message'}",
+        f"{clause(pods, 'waits')} with {pod.reason}: {pod.message or 'no message'}",
         f"{pod.status_path}.state.waiting",
         pod.since,
     )
@@ -111,7 +98,7 @@ def config_error(case: Case) -> Hypothesis | None:
             (text for pattern, text in _SUMMARIES if re.search(pattern, pod.message, re.I)),
             f"Correct the configuration of container {pod.container}",
         ),
-        describe("pod", pod.name, n=case.namespace),
+        case.describe("pod", pod.name),
     )
     title = "" if meaning is None else meaning.title()
     return assessment.finding(sentence, title=title, objects=[p.label for p in pods], advice=advice)
@@ -129,7 +116,7 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
     }
     if found is None or not wrong:
         return None
-    there = [c["name"] for c in pod.pod["spec"]["containers"]]
+    there = [c["name"] for c in pod.spec["containers"]]
     text = f"the resourceFieldRef of {' and '.join(wrong)} names container {found[1]}, and the pod has only {' and '.join(there)}"
     assessment.supports(0.7, text, f"{pod.label} env of container {pod.container}")
     patch = [
@@ -139,7 +126,7 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
             "value": there[0],
         }
         for field in ("initContainers", "containers")
-        for i, container in enumerate((case.template.get("spec") or {}).get(field) or ())
+        for i, container in enumerate(case.pod_spec.get(field) or ())
         for j, variable in enumerate(container.get("env") or ())
         if ((variable.get("valueFrom") or {}).get("resourceFieldRef") or {}).get("containerName") == found[1]
     ]
@@ -147,7 +134,7 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
     advice = advice_with_rollback(
         case,
         f"Correct containerName in the resourceFieldRef of {' and '.join(wrong)}: {' or '.join(there)}",
-        Patch(case.ref, patch, "json") if is_clear else get(case.resource, n=case.namespace, o="yaml"),
+        Patch(case.ref, patch, "json") if is_clear else case.show_yaml(),
     )
     title = "A variable refers to a container that does not exist"
     return assessment.finding(
@@ -240,10 +227,10 @@ def setting_changed(case: Case) -> Hypothesis | None:
     revision = newest(case)
     if problem is None or revision is None or not all(case.updated(p) for p in problem.pods):
         return None
-    since, first = instant(revision.obj["metadata"].get("creationTimestamp")), problem.message.first_at
+    since, first = created_at(revision.obj), problem.message.first_at
     changes = latest_changes(case)
     change = (
-        next((c for c in changes if _is_about(problem, c) and not is_raised_limit(problem.message.kind, c)), None)
+        next((c for c in changes if _is_about(problem, c) and not is_raised_limit(problem.kind, c)), None)
         if len(changes) <= MAX_CHANGES
         else None
     )
@@ -252,16 +239,14 @@ def setting_changed(case: Case) -> Hypothesis | None:
     name, old, new = change.what.split()[1], _given(change.old), _given(change.new)
     shown = not change.is_secret or bool(_reference(change.old) and _reference(change.new))
     what = f"changed variable {name} from {old} to {new}" if shown else f"changed variable {name}"
-    assessment = assess(case, problem).supports(
+    assessment = problem.assess().supports(
         0.6, f"revision {revision.number} {what}", f"revisions of {case.label}", since
     )
     others = _others_with(case, name, change.old) if _reference(change.old) else []
     if others:
-        assessment.supports(
-            0.4, f"{', '.join(others[:3])} still {'has' if len(others) == 1 else 'have'} {old}", others[0]
-        )
-    ago = human_duration(case.now - since)
-    sentence = f"{state_of_pods(problem)}: revision {revision.number} {what} {ago} ago, and its log says that {problem.message.meaning}: {problem.message.text}"
+        assessment.supports(0.4, f"{', '.join(others[:3])} still {verb(others, 'has')} {old}", others[0])
+    ago = case.age(since)
+    sentence = f"{problem.state}: revision {revision.number} {what} {ago} ago, and its log says that {problem.message.meaning}: {problem.text}"
     return assessment.finding(
         sentence,
         objects=[case.label, *problem.labels],
@@ -275,7 +260,7 @@ def _is_about(problem: LoggedProblem, change: TemplateChange) -> bool:
     if not change.what.startswith("variable ") or not change.old or not change.new:
         return False
     words = {w.lower() for w in WORDS.findall(change.what.split()[1].replace("_", " "))}
-    text = f"{problem.message.text} {problem.message.meaning}".lower()
+    text = f"{problem.text} {problem.message.meaning}".lower()
     return any(len(w) >= SHORTEST and w in text and not SAYS_NOTHING.fullmatch(w) for w in words)
 
 
@@ -300,10 +285,10 @@ def _given(value: str) -> str:
 def _others_with(case: Case, name: str, value: str) -> list[str]:
     """Return the workloads beside this one that still take the variable from where it came before."""
     return [
-        f"{w['kind']}/{w['metadata']['name']}"
+        label_of(w)
         for w in workloads(case.evidence, case.namespace)
         if w is not case.obj
-        for c in ((w["spec"].get("template") or {}).get("spec") or {}).get("containers") or ()
+        for c in containers_in(spec_of(w["spec"].get("template") or {}))
         if any(v["name"] == name and v.get("valueFrom") == _reference(value) for v in c.get("env") or ())
     ]
 
@@ -340,48 +325,46 @@ def setting_wrong(case: Case) -> Hypothesis | None:
 
 def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Hypothesis | None:
     """Say which setting is meant. `in_message`: the log says that it is missing or wrong; else the program only read it before it ended."""
-    assessment, variable = assess(case, problem), problem.named("variable")
+    assessment, variable = problem.assess(), problem.named("variable")
     if caused_by_update(case, [p.name for p in problem.pods]):
         assessment.supports(0.3, "only pods of the newest revision say so", f"{case.label} status.updateRevision")
     objects = [*problem.labels, case.label]
-    if problem.message.kind == "invalid-setting" or not variable:
-        settings = settings_of(case.evidence, case.obj)
+    if problem.kind == "invalid-setting" or not variable:
+        settings = case.settings
         place = next((s for s in settings if variable and variable in (s.key, s.key.lstrip("-"))), None)
-        place = place or setting_in(settings, problem.message.text)
-        if problem.named("value") and not variable and place is None and not problem.message.phrase.advice:
+        place = place or setting_in(settings, problem.text)
+        if problem.named("value") and not variable and place is None and not problem.phrase.advice:
             return None  # What it does not understand may be data as well.
         return _invalid(case, problem, assessment, place, variable)
     if (renamed := _renamed(case, problem, variable)) is not None:
         holder, present, wanted = renamed
         has = f"which has {present} instead" if present else "which has no such key"
-        sentence = f"{state_of_pods(problem)}: container {problem.container} needs {wanted} from {holder}, {has}"
+        sentence = f"{problem.state}: container {problem.container} needs {wanted} from {holder}, {has}"
         assessment.supports(0.5, f"{holder} has {f'{present}, not' if present else 'no'} {wanted}", holder)
         advice = _name_again(case, holder, present, wanted)
         return assessment.finding(sentence, objects=[holder, *objects], advice=advice)
-    if problem.message.phrase.advice:
-        exact = advice_of(problem, "")
-        more = exact.steps or (log_command(case, problem),)
+    if problem.phrase.advice:
+        exact = problem.advice("")
+        more = exact.steps or (problem.log_command,)
         advice = advice_with_rollback(case, exact.title, *more, risk=exact.risk)
-        return assessment.finding(sentence_of(problem, ""), title=title_of(problem), objects=objects, advice=advice)
+        return assessment.finding(problem.sentence(""), title=problem.title(), objects=objects, advice=advice)
     if (removed := _removed(case, problem)) is not None:
         name = removed.what.partition(" ")[2]
         assessment.supports(0.5, f"its newest revision removed the variable {name}", f"revisions of {case.label}")
-        sentence = f"{state_of_pods(problem)}: container {problem.container} lacks the variable {name}, which its newest revision removed: {problem.message.text}"
+        sentence = f"{problem.state}: container {problem.container} lacks the variable {name}, which its newest revision removed: {problem.text}"
         return assessment.finding(sentence, objects=objects, advice=_put_back(case, problem, name, removed))
     given = [v["name"] for v in problem.spec.get("env") or ()]
     similar = next(iter(nearest(variable, [g for g in given if g != variable], 1)), "")
     if not in_message and not similar:
         return None  # It may do without, or the image has a value.
     hint = f"; it is given {similar}" if similar else ", which has no value" if variable in given else ""
-    sentence = (
-        f"{state_of_pods(problem)}: container {problem.container} needs the setting {variable} and has none{hint}"
-    )
+    sentence = f"{problem.state}: container {problem.container} needs the setting {variable} and has none{hint}"
     return assessment.finding(sentence, objects=objects, advice=_give(case, problem, variable, similar))
 
 
 def _removed(case: Case, problem: LoggedProblem) -> TemplateChange | None:
     """Return the variable that the newest revision removed and that the log names: often it is one of several that would do."""
-    log = " ".join(w.text for w in log_of(case.evidence, problem.first.pod, problem.container))
+    log = " ".join(w.text for w in problem.log)
     gone = [c for c in latest_changes(case) if c.what.startswith("variable ") and c.old and not c.new]
     return next((c for c in gone if re.search(rf"(?<!\w){re.escape(c.what.partition(' ')[2])}(?!\w)", log)), None)
 
@@ -400,23 +383,23 @@ def _renamed(case: Case, problem: LoggedProblem, variable: str) -> tuple[str, st
     for given in problem.spec.get("env") or ():
         for field, resource in (("configMapKeyRef", "configmaps"), ("secretKeyRef", "secrets")):
             ref = (given.get("valueFrom") or {}).get(field) if given["name"] == variable else None
-            source = case.evidence.get(resource, case.namespace, str(ref.get("name"))) if ref else None
+            source = case.find(resource, str(ref.get("name"))) if ref else None
             if ref and source is not None and ref["key"] not in (keys := _data(source)):
-                label = f"{source['kind']}/{source['metadata']['name']}"
+                label = label_of(source)
                 return label, next((k for k in keys if is_respelt(k, ref["key"])), ""), ref["key"]
     for whole in problem.spec.get("envFrom") or ():
         for field, resource in (("configMapRef", "configmaps"), ("secretRef", "secrets")):
-            source = case.evidence.get(resource, case.namespace, str((whole.get(field) or {}).get("name")))
+            source = case.find(resource, str((whole.get(field) or {}).get("name")))
             wanted = variable.removeprefix(whole.get("prefix") or "")
             present = next((k for k in _data(source or {}) if is_respelt(k, wanted)), "")
             if source is not None and present:
-                return f"{source['kind']}/{source['metadata']['name']}", present, wanted
+                return label_of(source), present, wanted
     return None
 
 
 def _name_again(case: Case, holder: str, present: str, wanted: str) -> Fix:
     kind, _, name = holder.partition("/")
-    value = str(_data(case.evidence.get("configmaps", case.namespace, name) or {}).get(present, ""))
+    value = str(_data(case.config_map_named(name) or {}).get(present, ""))
     summary = (
         f"Give {holder} the key {wanted}{f' with the value of {present}' if present else ''}: the next start reads it"
     )
@@ -430,17 +413,17 @@ def _invalid(
     case: Case, problem: LoggedProblem, assessment: Assessment, place: Setting | None, variable: str
 ) -> Hypothesis | None:
     """Name the setting that the application does not understand, where it is written, and what it was before."""
-    value, text = problem.named("value"), problem.message.text
+    value, text = problem.named("value"), problem.text
     if place is None:
         what = f"the setting {variable} is not valid" if variable else "a setting is not right"
     else:
         given = f" is {place.value}, which" if value and place.value == value else ""
-        what = f"{place.place} of {place.holder}{given} is not valid"
+        what = f"{place.where}{given} is not valid"
         if given:
             assessment.supports(0.4, f"{place.place} is {place.value}", place.holder)
     commands: list[Step] = []
     change = next((c for c in latest_changes(case) if place is not None and c.what == f"variable {place.key}"), None)
-    summary = f"Correct {'the setting that the log names' if place is None else f'{place.place} of {place.holder}'}"
+    summary = f"Correct {'the setting that the log names' if place is None else f'{place.where}'}"
     if change is not None and change.old and not change.is_secret and place is not None and place.container:
         # The value that ran before is known to be valid.
         summary = f"Set {place.key} back to {change.old}"
@@ -448,24 +431,24 @@ def _invalid(
     elif place is not None and place.holder.startswith("ConfigMap/"):
         summary += ", and restart its pods"
     objects = [*([place.holder] if place is not None else []), *problem.labels, case.label]
-    if place is None and (file := given_file(problem.first.pod["spec"], problem.spec, text)) is not None:
+    if place is None and (file := given_file(problem.first.spec, problem.spec, text)) is not None:
         what += f" in {file[0]}, which comes from {file[1]}"
         summary, objects = f"{summary} in {file[1]}, and restart its pods", [file[1], *objects]
-    exact = advice_of(problem, summary)
+    exact = problem.advice(summary)
     if exact.title != summary and not commands:
-        summary = f"{exact.title}{f'. It is {place.place} of {place.holder}' if place is not None else ''}"
-        commands += exact.steps or (log_command(case, problem),)
+        summary = f"{exact.title}{f'. It is {place.where}' if place is not None else ''}"
+        commands += exact.steps or (problem.log_command,)
     advice = advice_with_rollback(case, summary, *commands, risk=exact.risk)
-    sentence = sentence_of(problem, f"{state_of_pods(problem)}: {what}: {text}")
+    sentence = problem.sentence(f"{problem.state}: {what}: {text}")
     if program := _program_with_usage(case, problem):
         sentence += f". The program that says so is {program}"
-    return assessment.finding(sentence, title=title_of(problem), objects=objects, advice=advice)
+    return assessment.finding(sentence, title=problem.title(), objects=objects, advice=advice)
 
 
 def _program_with_usage(case: Case, problem: LoggedProblem) -> str:
     """Return the program that prints its usage below an option that it does not know; "" if none does. It may be another one than is meant."""
-    lines = [w.text for w in log_of(case.evidence, problem.first.pod, problem.container)]
-    below = lines[lines.index(problem.message.text) + 1 :][:3] if problem.message.text in lines else []
+    lines = [w.text for w in problem.log]
+    below = lines[lines.index(problem.text) + 1 :][:3] if problem.text in lines else []
     return next((m[1] for line in below if (m := USAGE.match(line.strip()))), "")
 
 
@@ -474,9 +457,9 @@ def _give(case: Case, problem: LoggedProblem, variable: str, similar: str) -> Fi
     if case.kind not in WORKLOADS or not re.fullmatch(r"[A-Z_][A-Z0-9_]*", variable):
         return Fix(f"Give container {problem.container} the setting {variable}")
     for resource in ("configmaps", "secrets"):
-        for source in case.evidence.list(resource, case.namespace):
+        for source in case.listed(resource):
             if variable in _data(source):
-                name, field = source["metadata"]["name"], "secretKeyRef" if resource == "secrets" else "configMapKeyRef"
+                name, field = name_of(source), "secretKeyRef" if resource == "secrets" else "configMapKeyRef"
                 entry = {"name": variable, "value": None, "valueFrom": {field: {"name": name, "key": variable}}}
                 return Fix(
                     f"{source['kind']} {name} has {variable}: give it to container {problem.container}",
@@ -547,7 +530,7 @@ def connection_settings_differ(case: Case) -> Hypothesis | None:
     if problem is None or _is_of_its_probe(case, problem):
         return None
     obj = server_of(case, problem.message)
-    server = Case(case.evidence, obj) if obj is not None else None
+    server = case.other(obj) if obj is not None else None
     blamed = server if server is not None and _server_changed_last(case, server) else None
     return _assess(
         case, problem, server, None if blamed is None else ObjectRef(blamed.kind, blamed.namespace, blamed.name)
@@ -567,14 +550,14 @@ def _server_changed_last(client: Case, server: Case) -> bool:
 
 
 def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: ObjectRef | None) -> Hypothesis | None:
-    kind, text = problem.message.kind, problem.message.text
-    software = problem.message.phrase.software
+    kind, text = problem.kind, problem.text
+    software = problem.phrase.software
     address = f"{problem.named('host')}:{problem.named('port')}".strip(":")
     who = server.label if server is not None else address or (software if software != GENERAL else "a server")
-    assessment = assess(client, problem)
+    assessment = problem.assess()
     at_server = server is not None and _server_changed_last(client, server)
     blamed = server if server is not None and at_server else client
-    names = [x["metadata"]["name"] for x in server.services] if server is not None else []
+    names = [name_of(x) for x in server.services] if server is not None else []
     scheme = (
         _scheme(client, names, demanded=bool(DEMANDS.search(text)))
         if blamed is client and kind == CONNECTION_SETTINGS_DIFFER_KINDS[0]
@@ -583,7 +566,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
     setting = scheme[0] if scheme is not None else _setting(blamed, kind)
     if setting is not None:
         statement = f" says {setting.value[:80]}" if "@" not in setting.value else " says so"
-        assessment.supports(0.4, f"{setting.place} of {setting.holder}{statement}", setting.holder)
+        assessment.supports(0.4, f"{setting.where}{statement}", setting.holder)
     if at_server and (at := configured_at(blamed)) is not None:
         assessment.supports(0.3, f"{who} was changed after {client.label}, at {time_text(at)}", who, at)
     if kind == "auth-method":
@@ -600,9 +583,9 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
             else setting.key
         )
         place = f" ({setting.place.replace('its ', 'the ')} of {setting.holder}: {value})"
-    sentence, title = f"{state_of_pods(problem)}: {what}{place}: {text}", ""
+    sentence, title = f"{problem.state}: {what}{place}: {text}", ""
     if server is None and setting is None:
-        sentence, title = sentence_of(problem, sentence), title_of(problem)
+        sentence, title = problem.sentence(sentence), problem.title()
     objects = [blamed.label, *([setting.holder] if setting is not None else []), client.label, *problem.labels]
     if server is not None and not at_server:
         objects.append(server.label)
@@ -611,8 +594,8 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
         if scheme is not None
         else _connection_settings_differ_advice(blamed, setting, at_server, client)
     )
-    if setting is None and problem.message.phrase.advice:
-        advice = advice_of(problem, advice.title, log_command(client, problem))
+    if setting is None and problem.phrase.advice:
+        advice = problem.advice(advice.title, problem.log_command)
     return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=suspect)
 
 
@@ -620,7 +603,7 @@ def _scheme(client: Case, services: list[str], *, demanded: bool) -> tuple[Setti
     """Return the URL of the client with the wrong scheme, that scheme and the right one; None if there is none."""
     schemes = [(plain, f"{plain}s") for plain in usual_ports() if f"{plain}s" in usual_ports()]
     pairs = [(plain, tls) if demanded else (tls, plain) for plain, tls in schemes]
-    for setting in settings_of(client.evidence, client.obj):
+    for setting in client.settings:
         for wrong, right in pairs:
             if setting.value.startswith(f"{wrong}://") and (not services or any(n in setting.value for n in services)):
                 return setting, wrong, right
@@ -631,7 +614,7 @@ def _setting(case: Case, kind: str) -> Setting | None:
     """Return where the TLS or login method of a workload is set, rather what its last change brought."""
     found = [
         s
-        for s in settings_of(case.evidence, case.obj)
+        for s in case.settings
         if CONNECTION_SETTINGS_DIFFER_WORDS[kind].search(
             s.key if s.key and "://" not in s.value else f"{s.key} {s.value}"
         )
@@ -649,7 +632,7 @@ def _texts_before(case: Case) -> str:
 
 def _connection_settings_differ_advice(blamed: Case, setting: Setting | None, at_server: bool, client: Case) -> Fix:
     kind, _, name = (setting.holder if setting is not None else blamed.label).partition("/")
-    command: Step = get(f"{kind.lower()}/{name}", n=blamed.namespace, o="yaml")
+    command: Step = blamed.show(f"{kind.lower()}/{name}", o="yaml")
     if not at_server:
         return Fix(f"Let {client.label} connect in the way that the server wants", (command,))
     earlier = [r for r in blamed.revisions if r.hash != blamed.update_hash]
@@ -678,16 +661,16 @@ def file_missing(case: Case) -> Hypothesis | None:
     if problem is None or (problem.first.exit is not None and problem.first.exit.reason == "StartError"):
         return None  # The container runtime says that, not the application: its command is wrong.
     file, image = problem.named("file") or problem.named("name"), problem.spec.get("image")
-    if problem.message.kind == "missing-setting":
+    if problem.kind == "missing-setting":
         file = f"{TOKEN}/serviceaccount/token"
-    if not file and (given := given_file(problem.first.pod["spec"], problem.spec, problem.message.text)) is not None:
+    if not file and (given := given_file(problem.first.spec, problem.spec, problem.text)) is not None:
         file = given[0]
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     if caused_by_update(case, [p.name for p in problem.pods]):
         assessment.supports(0.3, "only pods of the newest revision lack it", f"{case.label} status.updateRevision")
     mount = problem.volume_at(file)
     objects = [*problem.labels, case.label]
-    misplaced = misplaced_file(case, problem.first.pod["spec"], problem.spec, file) if file else None
+    misplaced = misplaced_file(case, problem.first.spec, problem.spec, file) if file else None
     gets_no_token = file.startswith(TOKEN) and mount is None and case.kind in LONG_RUNNING_KINDS
     if file.startswith(TOKEN) and mount is None:
         where, summary = (
@@ -719,7 +702,7 @@ def file_missing(case: Case) -> Hypothesis | None:
             f"{path} is the mount of {source}",
             f"{problem.first.label} spec.containers[{problem.container}].volumeMounts",
         )
-        hidden = file.rstrip("/") == path.rstrip("/") or is_hidden(case, problem.first.pod["spec"], problem.spec, file)
+        hidden = file.rstrip("/") == path.rstrip("/") or is_hidden(case, problem.first.spec, problem.spec, file)
         where, summary = (
             (
                 f"{source} is mounted at {path} and hides what the image has there",
@@ -732,9 +715,9 @@ def file_missing(case: Case) -> Hypothesis | None:
             )
         )
         objects.append(source.replace(" ", "/"))
-    elif problem.message.kind == "wrong-runtime":
+    elif problem.kind == "wrong-runtime":
         where, summary = (
-            f"{image} has another version of its runtime or libraries: {problem.message.text}",
+            f"{image} has another version of its runtime or libraries: {problem.text}",
             "Build the image on the runtime that the program was made for",
         )
     else:
@@ -742,19 +725,17 @@ def file_missing(case: Case) -> Hypothesis | None:
             f"it is not in {image or 'its image'}",
             f"Correct the path, build an image that has {file or 'the file'}, or mount it",
         )
-    lacks = (
-        f"container {problem.container} lacks {file or 'a file'}: " if problem.message.kind != "wrong-runtime" else ""
-    )
-    exact = advice_of(problem, summary)
-    is_exact = mount is None and misplaced is None and bool(problem.message.phrase.advice)
-    sentence = f"{state_of_pods(problem)}: {lacks}{where}"
+    lacks = f"container {problem.container} lacks {file or 'a file'}: " if problem.kind != "wrong-runtime" else ""
+    exact = problem.advice(summary)
+    is_exact = mount is None and misplaced is None and bool(problem.phrase.advice)
+    sentence = f"{problem.state}: {lacks}{where}"
     if is_exact:
-        sentence, summary = sentence_of(problem, sentence), exact.title
+        sentence, summary = problem.sentence(sentence), exact.title
     commands = [Patch(case.ref, GIVE_TOKEN, "strategic")] if gets_no_token else []
     if misplaced is not None and misplaced.wanted and case.kind in LONG_RUNNING_KINDS:
         commands = [_move(case, misplaced)]
     advice = advice_with_rollback(case, summary, *commands)
-    title = title_of(problem) if is_exact else ""
+    title = problem.title() if is_exact else ""
     return assessment.finding(sentence, title=title, objects=objects, advice=advice)
 
 
@@ -764,7 +745,7 @@ def _absent_part(case: Case, problem: LoggedProblem, path: str, volume: Obj) -> 
     source = volume.get("configMap") or volume.get("secret")
     if not part or not source:
         return ""
-    config = case.evidence.get("configmaps", case.namespace, str(source.get("name") or "")) or {}
+    config = case.config_map_named(str(source.get("name") or "")) or {}
     keys = [i.get("path") for i in source.get("items") or ()] or [
         *(config.get("data") or ()),
         *(config.get("binaryData") or ()),
@@ -772,7 +753,7 @@ def _absent_part(case: Case, problem: LoggedProblem, path: str, volume: Obj) -> 
     is_absent = (
         not any(f"{k}/".startswith(f"{part}/") for k in keys)
         if keys
-        else "is a directory" in problem.message.text.lower() or "EISDIR" in problem.message.text
+        else "is a directory" in problem.text.lower() or "EISDIR" in problem.text
     )
     return str(part) if is_absent else ""
 
@@ -781,9 +762,7 @@ def _move(case: Case, file: MisplacedFile) -> Patch:
     """Return the command that mounts a file, or the folder with it, where it is looked for."""
     old, new = file.path, file.wanted
     if not any(
-        m.get("mountPath") == old
-        for c in pod_spec(case.obj).get("containers") or ()
-        for m in c.get("volumeMounts") or ()
+        m.get("mountPath") == old for c in containers_in(pod_spec(case.obj)) for m in c.get("volumeMounts") or ()
     ):
         old, new = dirname(old), dirname(new)
     return Patch(case.ref, (f"mountPath: {old}\n", f"mountPath: {new}\n"), "text")

@@ -1,57 +1,78 @@
 """Causes in how a client uses its connections to a server."""
 
-import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable
+from collections.abc import Iterator
+from collections.abc import Mapping
 from dataclasses import dataclass
-
 from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scaled_up, target_of
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
+from quorate.diagnose.cluster.autoscaling import scaled_up
+from quorate.diagnose.cluster.autoscaling import target_of
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.messages import own_frame
-from quorate.diagnose.logs.problems import (
-    MANY,
-    STILL,
-    LoggedProblem,
-    advice_of,
-    assess,
-    assess_complaint,
-    log_command,
-    logged,
-    logged_problems,
-    sentence_of,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.logs.servers import (
-    called_server,
-    label_of,
-    possible_servers,
-    runs,
-    server_behind,
-    server_of,
-    troubled_callers,
-)
-from quorate.diagnose.network.calls import Call, callers_of, calls_of, servers_of
-from quorate.diagnose.network.complaints import complaints_of, repeated_error
-from quorate.diagnose.network.settings import Setting, settings_of
-from quorate.diagnose.rollouts import latest_changes, newest, undo_patch
-from quorate.diagnose.workload import ROLLED_OUT, desired_pods
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import MANY
+from quorate.diagnose.logs.problems import STILL
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.logs.servers import called_server
+from quorate.diagnose.logs.servers import possible_servers
+from quorate.diagnose.logs.servers import runs
+from quorate.diagnose.logs.servers import server_behind
+from quorate.diagnose.logs.servers import server_of
+from quorate.diagnose.logs.servers import troubled_callers
+from quorate.diagnose.network.calls import Call
+from quorate.diagnose.network.calls import callers_of
+from quorate.diagnose.network.complaints import complaints_of
+from quorate.diagnose.network.complaints import repeated_error
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.rollouts import latest_changes
+from quorate.diagnose.rollouts import newest
+from quorate.diagnose.rollouts import undo_patch
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import desired_pods
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
+from quorate.kube.clock import HOUR
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
 from quorate.kube.objects import controller_of
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.times import human_duration
-from quorate.model.command import get, placeholder
-from quorate.model.events import instant
+from quorate.model.command import placeholder
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale, set_annotations, set_env
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import patch_pod_spec
+from quorate.model.fix import restart
+from quorate.model.fix import scale
+from quorate.model.fix import set_annotations
+from quorate.model.fix import set_env
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import LogMessage, has_ended, log_of, may_say, messages_of
+from quorate.model.logs.messages import LogMessage
+from quorate.model.logs.messages import has_ended
+from quorate.model.logs.messages import log_of
+from quorate.model.logs.messages import may_say
+from quorate.model.logs.messages import messages_of
+from quorate.model.objects import annotations_of
+from quorate.model.objects import containers_in
+from quorate.model.objects import created_at
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import uid_of
 from quorate.model.wording import plural
 from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import is_named_after
+import re
 
 
 @cause(
@@ -65,26 +86,26 @@ def connection_stale(case: Case) -> Hypothesis | None:
     problem = logged(case, "connection-gone", "gave-up")
     if problem is None or not problem.is_running:
         return None
-    message, assessment = problem.message, assess(case, problem)
+    message, assessment = problem.message, problem.assess()
     servers = possible_servers(case, message)
     server = servers[0] if len(servers) == 1 else None
     name = label_of(server) if server is not None else "its server"
     if server is not None:
-        at = Case(case.evidence, server)
+        at = case.other(server)
         back = max((p.since for p in at.in_stage("ready") if p.since is not None), default=None)
         if at.unhealthy_pods or not at.ready:
             return None  # There is nothing to connect to.
         if back is not None and message.kind == "connection-gone":
             if message.at is not None and message.at < back + 30 * SECOND:
                 return None  # It said so while the server was away.
-            assessment.supports(0.6, f"{name} is ready for {human_duration(case.now - back)}", f"{name} status", back)
+            assessment.supports(0.6, f"{name} is ready for {case.age(back)}", f"{name} status", back)
         else:
             assessment.supports(0.4, f"{name} is ready", f"{name} status")
     what = "has stopped trying to connect" if message.kind == "gave-up" else "still uses a connection that was closed"
     is_back = f", though {name} is ready" if server is not None else ""
     advice = Fix(
         f"Restart {case.name}, not {name}: it does not connect again by itself. Its developers should let it reconnect",
-        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (problem.log_command,),
     )
     return assessment.finding(
         f"{case.label} {what}{is_back}: {message.text[:300]}", objects=[case.label, *problem.labels], advice=advice
@@ -109,26 +130,26 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
     problem = logged(case, "too-many-connections")
     if problem is None:
         return _of_server(case) or _by_numbers(case)
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     call = called_server(case, problem.message)
     server = server_behind(case, call)
     if call is None or server is None:
         servers = possible_servers(case, problem.message)
-        who = label_of(servers[0]) if len(servers) == 1 else problem.message.phrase.software
-        if is_named_after(case.name, problem.message.phrase.servers):
+        who = label_of(servers[0]) if len(servers) == 1 else problem.phrase.software
+        if is_named_after(case.name, problem.phrase.servers):
             who = case.label  # It is the server itself that says so.
-        sentence = f"{state_of_pods(problem)}: {who} takes no further connections"
+        sentence = f"{problem.state}: {who} takes no further connections"
         scaled = _scaled_up(case, case.obj)
         if scaled is not None:
             assessment.supports(0.2, *scaled)
             sentence += f"; {scaled[0]}"
         objects = [*([who] if len(servers) == 1 else []), *problem.labels, case.label]
-        sentence += f": {problem.message.text}"
+        sentence += f": {problem.text}"
         title = "" if who == GENERAL else f"{who} has no connection left"
         return assessment.finding(sentence, title=title, objects=objects, advice=_advice(case, None, []))
     limit, who = _number(case, server, LIMIT), label_of(server)
     if limit is not None:
-        assessment.supports(0.4, f"{limit.place} of {limit.holder} sets {limit.key} to {limit.value}", limit.holder)
+        assessment.supports(0.4, f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
     holders = _holders(case, call)
     for text, size, place in holders:
         assessment.supports(0.2 if size else 0.1, text, place)
@@ -138,7 +159,7 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
         if limit is not None
         else f"{who} takes no further connections"
     )
-    sentence = f"{state_of_pods(problem)}: {sentence}{f'; {wanted}' if wanted else ''}"
+    sentence = f"{problem.state}: {sentence}{f'; {wanted}' if wanted else ''}"
     return assessment.finding(
         sentence,
         objects=[who, *problem.labels, case.label],
@@ -157,7 +178,7 @@ def _of_server(case: Case) -> Hypothesis | None:
     callers = (
         [c for s in case.services for c in callers_of(case.evidence, s) if c[0] is not case.obj] if refusals else []
     )
-    if not refusals or any(logged(Case(case.evidence, w), "too-many-connections") for w, _ in callers):
+    if not refusals or any(logged(case.other(w), "too-many-connections") for w, _ in callers):
         return None  # The diagnosis of that client says it.
     assessment = Assessment().supports(
         0.8, f"{refusals[0].text} ({refusals[0].message.count} times)", refusals[0].where, refusals[0].message.since
@@ -171,7 +192,7 @@ def _of_server(case: Case) -> Hypothesis | None:
 
 def _by_numbers(case: Case) -> Hypothesis | None:
     """Find it where the words are unknown: an error speaks of connections, and the pools together want more than the server takes."""
-    for call in (c for c in calls_of(case.evidence, case.obj) if c.service is not None):
+    for call in (c for c in case.calls if c.service is not None):
         server = server_behind(case, call)
         limit = _number(case, server, LIMIT) if server is not None and server is not case.obj else None
         holders = _holders(case, call) if limit is not None and not logged_problems(case) else []
@@ -179,11 +200,7 @@ def _by_numbers(case: Case) -> Hypothesis | None:
             continue
         if (error := repeated_error(case.evidence, case.obj, CONNECTIONS.search)) is not None:
             wanted = f"{label_of(server)} takes no more than {limit.value} connections; {', '.join(text for text, _, _ in holders[:3])}"
-            assessment = (
-                Assessment()
-                .supports(0.5, wanted, limit.holder)
-                .supports(0.5, error.text, error.where, error.message.since)
-            )
+            assessment = Assessment().supports(0.5, wanted, limit.holder).cites(0.5, error)
             advice = _advice(case, limit, callers_of(case.evidence, call.service or {}))
             return assessment.finding(wanted, objects=[label_of(server), case.label], advice=advice)
     return None
@@ -193,7 +210,7 @@ def _holders(case: Case, call: Call) -> list[tuple[str, int, str]]:
     """Return who calls the same server, with the size of its pools, the largest first: (text, connections, where)."""
     out = []
     for workload, _ in callers_of(case.evidence, call.service or {}):
-        if call.service is not None and workload in servers_of(case.evidence, call.service):
+        if call.service is not None and workload in case.servers_of(call.service):
             continue  # Its own settings name its address, too.
         pods, pool = desired_pods(workload), _number(case, workload, POOL)
         if pods:
@@ -207,16 +224,16 @@ def _holders(case: Case, call: Call) -> list[tuple[str, int, str]]:
 
 def _scaled_up(case: Case, workload: Obj) -> tuple[str, str] | None:
     """Say that the number of pods was raised, and where that is seen; None if it was not."""
-    for scaler in case.evidence.list(AUTOSCALERS, workload["metadata"].get("namespace", "")):
+    for scaler in case.evidence.list(AUTOSCALERS, own_namespace(workload)):
         pods, least = desired_pods(workload), int(scaler["spec"].get("minReplicas") or 1)
-        if target_of(scaler) == (workload["kind"], workload["metadata"]["name"]) and pods > least:
-            name = scaler["metadata"]["name"]
+        if target_of(scaler) == (workload["kind"], name_of(workload)) and pods > least:
+            name = name_of(scaler)
             text = (
                 f"autoscaler {name} has raised {label_of(workload)} to {plural(pods, 'pod')} (its minimum is {least})"
             )
             return text, f"HorizontalPodAutoscaler/{name}"
-    if scaled := scaled_up(Case(case.evidence, workload)):
-        ago = human_duration(case.now - scaled[2])
+    if scaled := scaled_up(case.other(workload)):
+        ago = case.age(scaled[2])
         return f"{label_of(workload)} was scaled up from {scaled[0]} to {scaled[1]} pods {ago} ago", label_of(workload)
     return None
 
@@ -273,15 +290,15 @@ def connections_leaked(case: Case) -> Hypothesis | None:
     leak = next((m for m in found if m.kind == "leak"), None)
     if leak is None:
         return None
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     assessment.supports(0.6, f"its log says {leak.count} times: {leak.text[:200]}", problem.where, leak.at)
-    place = own_frame(log_of(case.evidence, problem.first.pod, problem.container), leak.text)
+    place = own_frame(problem.log, leak.text)
     if place:
         assessment.supports(0.4, f"the stack trace leads to {place}", problem.where)
     advice = Fix(
         f"Close the connections {f'in {place}' if place else 'where the stack trace of the leak says'}, whatever happens there. Until then a restart "
         "gives them back; a larger pool only delays it",
-        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (problem.log_command,),
     )
     sentence = f"{case.label} has no connection left in its pool, because {place or 'it'} does not give them back"
     return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
@@ -348,11 +365,11 @@ def client_floods(case: Case) -> Hypothesis | None:
 
 def _servers(client: Case) -> Iterator[Case]:
     """Yield the servers of a client, and then those behind them: the one that does not keep up may be further back."""
-    return _along(client, lambda c: [w for s in _called(c) for w in servers_of(c.evidence, s)])
+    return _along(client, lambda c: [w for s in _called(c) for w in c.servers_of(s)])
 
 
 def _called(client: Case) -> list[Obj]:
-    return [c.service for c in calls_of(client.evidence, client.obj) if c.service is not None]
+    return [c.service for c in client.calls if c.service is not None]
 
 
 def _clients(server: Case) -> Iterator[Case]:
@@ -361,10 +378,10 @@ def _clients(server: Case) -> Iterator[Case]:
 
 
 def _along(case: Case, step: Callable[[Case], list[Obj]]) -> Iterator[Case]:
-    seen, now = {case.obj["metadata"]["uid"]}, [case]
+    seen, now = {uid_of(case.obj)}, [case]
     for _ in range(DEPTH):
-        found = {w["metadata"]["uid"]: w for c in now for w in step(c) if w["kind"] in ROLLED_OUT}
-        now = [Case(case.evidence, w) for uid, w in found.items() if uid not in seen]
+        found = {uid_of(w): w for c in now for w in step(c) if w["kind"] in ROLLED_OUT}
+        now = [case.other(w) for uid, w in found.items() if uid not in seen]
         seen |= found.keys()
         yield from now
 
@@ -372,7 +389,7 @@ def _along(case: Case, step: Callable[[Case], list[Obj]]) -> Iterator[Case]:
 def _rise(client: Case) -> Rise | None:
     """Return what lets a client do many times as much since its last change; None if nothing does."""
     revision = newest(client)
-    since = instant(revision.obj["metadata"].get("creationTimestamp")) if revision is not None else None
+    since = created_at(revision.obj) if revision is not None else None
     for change in latest_changes(client):
         old, new = _client_floods_number(change.old), _client_floods_number(change.new)
         if revision is not None and since is not None and LOAD.search(change.what) and old and new >= MORE * old:
@@ -404,13 +421,13 @@ def _strain(server: Case, since: Instant) -> str | None:
     first = problem.message.first_at if problem is not None else None
     if problem is None or first is None or not since - MINUTE <= first <= since + SOON:
         return None
-    return f"{problem.first.name} says: {problem.message.text[:200]}"
+    return f"{problem.first.name} says: {problem.text[:200]}"
 
 
 def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: bool) -> Hypothesis | None:
     assessment = Assessment().supports(0.7, rise.what, rise.where, rise.since)
     assessment.supports(0.6, f"since then {strain}", server.label)
-    ago = human_duration(server.now - rise.since)
+    ago = server.age(rise.since)
     advice = Fix(
         f"Let {client.name} do less again, or stop it if it is a test. If it is to stay so, give {server.name} more replicas first",
         (rise.undo,),
@@ -435,13 +452,13 @@ def client_version_wrong(case: Case) -> Hypothesis | None:
     problem = logged(case, "other-release")
     if problem is None:
         return None
-    assessment, image = assess(case, problem), str(problem.spec.get("image") or "its image")
+    assessment, image = problem.assess(), str(problem.spec.get("image") or "its image")
     server, version, expected = server_of(case, problem.message), problem.named("version"), problem.named("expected")
-    who = label_of(server) if server is not None else problem.message.phrase.software
+    who = label_of(server) if server is not None else problem.phrase.software
     has = f"{image} has {version}" if version else f"the programs of {image} have another version"
     is_ = f"{who} is {expected}" if expected else f"they do not fit {who}"
     owner = controller_of(case.obj) or {}
-    commands: list[Step] = [log_command(case, problem)]
+    commands: list[Step] = [problem.log_command]
     maker = case.label
     if owner.get("kind") == "CronJob":
         # A Job cannot change its image: the next one has that of its CronJob.
@@ -451,10 +468,10 @@ def client_version_wrong(case: Case) -> Hypothesis | None:
             patch_pod_spec(cron_job, containers=[{"name": problem.container, "image": image}]),
             run_now(cron_job, f"{name}-again"),
         ]
-    advice = advice_of(problem, "Run it from an image whose client programs fit the version of the server", *commands)
+    advice = problem.advice("Run it from an image whose client programs fit the version of the server", *commands)
     return assessment.finding(
-        sentence_of(problem, f"{state_of_pods(problem)}: {has}, and {is_}: {problem.message.text}"),
-        title=title_of(problem),
+        problem.sentence(f"{problem.state}: {has}, and {is_}: {problem.text}"),
+        title=problem.title(),
         objects=[*problem.labels, case.label, maker, *([label_of(server)] if server is not None else [])],
         advice=advice,
     )
@@ -482,7 +499,7 @@ def rate_limited(case: Case) -> Hypothesis | None:
     if (problem := logged(case, KIND)) is not None:
         for server in _rate_limited_servers(case):
             if (limit := _limit(case, server, problem.message)) is not None:
-                return _rate_limited_finding(case, Case(case.evidence, server), problem, limit, at_client=True)
+                return _rate_limited_finding(case, case.other(server), problem, limit, at_client=True)
     for client, complaint in troubled_callers(case, KIND):
         if (limit := _limit(case, case.obj, complaint.message)) is not None:
             return _rate_limited_finding(client, case, complaint, limit, at_client=False)
@@ -490,8 +507,8 @@ def rate_limited(case: Case) -> Hypothesis | None:
 
 
 def _rate_limited_servers(client: Case) -> Iterator[Obj]:
-    for call in calls_of(client.evidence, client.obj):
-        for server in servers_of(client.evidence, call.service) if call.service is not None else ():
+    for call in client.calls:
+        for server in client.servers_of(call.service) if call.service is not None else ():
             if server is not client.obj:
                 yield server
 
@@ -516,11 +533,13 @@ def _rate_limited_finding(
     client: Case, server: Case, problem: LoggedProblem, limit: Setting, *, at_client: bool
 ) -> Hypothesis | None:
     key = re.sub(r"\.value$", "", limit.key)
-    place = f"{key} in {limit.place} of {limit.holder}" if key != limit.place else f"{key} of {limit.holder}"
-    assessment = assess_complaint(problem).supports(0.6, f"{place} is {limit.value}", limit.holder)
-    sentence = f"{server.label} refuses requests of {client.label}: {place} allows only {limit.value}: {problem.message.text[:300]}"
+    place = f"{key} in {limit.where}" if key != limit.place else f"{key} of {limit.holder}"
+    assessment = problem.assess_complaint().supports(0.6, f"{place} is {limit.value}", limit.holder)
+    sentence = (
+        f"{server.label} refuses requests of {client.label}: {place} allows only {limit.value}: {problem.text[:300]}"
+    )
     kind, _, name = limit.holder.partition("/")
-    command = get(kind.lower(), name, n=server.namespace, o="yaml")
+    command = server.show(kind.lower(), name, o="yaml")
     advice = Fix(
         f"Raise {place}, unless it is meant to protect the server: then let its clients ask less often",
         (command,),
@@ -564,7 +583,7 @@ def request_too_large(case: Case) -> Hypothesis | None:
         assessment = Assessment().supports(
             0.85, f"the ingress controller says: {last.text[:300]} ({times})", where, last.at
         )
-        notes = case.obj["metadata"].get("annotations") or {}
+        notes = annotations_of(case.obj)
         limit = next((str(v) for k, v in notes.items() if k.endswith(f"/{annotation}")), "")
         if limit:
             assessment.contradicts(
@@ -594,11 +613,11 @@ def _refused(evidence: Evidence) -> Mapping[tuple[str, str], list[tuple[str, Log
     if "too large requests" not in evidence.cache:
         found: dict[tuple[str, str], list[tuple[str, LogLine]]] = {}
         for pod in evidence.list("pods"):
-            for container in pod["spec"].get("containers") or ():
-                is_proxy = "ingress" in f"{pod['metadata']['name']} {container.get('image')}"
+            for container in containers_in(pod["spec"]):
+                is_proxy = "ingress" in f"{name_of(pod)} {container.get('image')}"
                 if not is_proxy or not may_say(evidence, pod, container["name"], LIMITS):
                     continue
-                where = f"log of Pod/{pod['metadata']['name']} ({container['name']})"
+                where = f"log of Pod/{name_of(pod)} ({container['name']})"
                 for line in log_of(evidence, pod, container["name"]):
                     message, host = next((m for m in LIMITS if m in line.text), ""), HOST.search(line.text)
                     if message and host:

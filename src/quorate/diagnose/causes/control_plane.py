@@ -1,41 +1,58 @@
 """Causes in the control plane."""
 
-import re
-
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.cluster.api_servers import api_service, control_plane_pods
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.cluster.api_servers import api_service
+from quorate.diagnose.cluster.api_servers import control_plane_pods
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
-from quorate.diagnose.cluster.controllers import (
-    MANAGER,
-    OBSERVE_LIMIT,
-    SCHEDULER,
-    last_controller_event,
-    leader_of,
-    manager_writes_after,
-    missing_since,
-    peers,
-    unobserved_for,
-)
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.cluster.controllers import MANAGER
+from quorate.diagnose.cluster.controllers import OBSERVE_LIMIT
+from quorate.diagnose.cluster.controllers import SCHEDULER
+from quorate.diagnose.cluster.controllers import last_controller_event
+from quorate.diagnose.cluster.controllers import leader_of
+from quorate.diagnose.cluster.controllers import manager_writes_after
+from quorate.diagnose.cluster.controllers import missing_since
+from quorate.diagnose.cluster.controllers import peers
+from quorate.diagnose.cluster.controllers import unobserved_for
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
+from quorate.diagnose.workload import CERTIFICATE_REQUESTS
+from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
 from quorate.kube.pod import condition
+from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, grep, kubectl, logs
-from quorate.model.components import component_down, matches
-from quorate.model.events import instant
+from quorate.model.command import describe
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import kubectl
+from quorate.model.command import logs
+from quorate.model.components import component_down
+from quorate.model.components import matches
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix, Manual, ObjectRef
+from quorate.model.fix import Fix
+from quorate.model.fix import Manual
+from quorate.model.fix import ObjectRef
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import log_of
+from quorate.model.objects import annotations_of
+from quorate.model.objects import created_at
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
+from quorate.model.wording import verb
+import re
 
 
 @cause(
@@ -63,7 +80,7 @@ def api_service_down(case: Case) -> Hypothesis | None:
         pods = [p for p in case.evidence.list("pods", space) if picks.matches(p["metadata"].get("labels"))]
         if pods:
             workload = workload_of(case.evidence, pods[0])
-            by = ObjectRef(workload["kind"], space, workload["metadata"]["name"])
+            by = ObjectRef(workload["kind"], space, name_of(workload))
             commands = [describe(by.kind.lower(), by.name, n=space), logs(f"{by.kind.lower()}/{by.name}", space)]
         elif case.evidence.was_read("pods", space):
             problem = f"no pod runs behind its Service {space}/{name}"
@@ -83,9 +100,7 @@ def api_service_down(case: Case) -> Hypothesis | None:
 def _broken(case: Case, group: str) -> list[str]:
     """Say what cannot work without the group."""
     out = []
-    namespaces = [
-        n["metadata"]["name"] for n in case.evidence.list("namespaces") if n["metadata"].get("deletionTimestamp")
-    ]
+    namespaces = [name_of(n) for n in case.evidence.list("namespaces") if is_terminating(n)]
     if namespaces:
         out.append(f"{plural(len(namespaces), 'namespace')} cannot be deleted: {', '.join(namespaces[:3])}")
     if group.endswith("metrics.k8s.io") and (found := len(case.evidence.list(AUTOSCALERS))):
@@ -106,7 +121,7 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
     if leader is not None and not leader.is_healthy:
         return None
     namespace = case.evidence.get("namespaces", "", case.namespace)
-    if namespace is not None and namespace["metadata"].get("deletionTimestamp"):
+    if namespace is not None and is_terminating(namespace):
         return None  # Nothing is created there any more, and no event says so.
     if case.unobserved:
         unobserved = unobserved_for(case)
@@ -133,9 +148,7 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
         if deleted_at is not None and case.now - deleted_at < 30 * SECOND:
             return None
         detail = (
-            f", the last event about {case.missing[0]} was {human_duration(case.now - deleted_at)} ago"
-            if deleted_at is not None
-            else ""
+            f", the last event about {case.missing[0]} was {case.age(deleted_at)} ago" if deleted_at is not None else ""
         )
         assessment.supports(
             0.55,
@@ -144,7 +157,7 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
             f"{case.label} spec.replicas",
             deleted_at,
         )
-        if not case.evidence.list("events", case.namespace):
+        if not case.listed("events"):
             assessment.contradicts(0.3, "no events are left, and only they would show a refusal")
     else:
         return None
@@ -258,7 +271,7 @@ def controller_down(case: Case) -> Hypothesis | None:
     since = case.spec_changed_at
     event = last_controller_event(case, own=False) if leader is None else None
     if event is not None:
-        ago = human_duration(case.now - event.last)
+        ago = case.age(event.last)
         assessment.contradicts(
             0.6,
             f"{event.source} reported an event about {event.regarding} {ago} ago, so the manager works",
@@ -326,7 +339,7 @@ def etcd_full(case: Case) -> Hypothesis | None:
     if not text:
         return None
     assessment = Assessment().supports(0.93, text, where)
-    at = str(servers[0]["metadata"]["name"]) if servers else ""
+    at = name_of(servers[0]) if servers else ""
     label = f"Pod/{at}" if at else "etcd"
     folder = "/etc/kubernetes/pki/etcd"
     login = (f"--cacert={folder}/ca.crt", f"--cert={folder}/server.crt", f"--key={folder}/server.key")
@@ -346,7 +359,7 @@ def etcd_full(case: Case) -> Hypothesis | None:
 def _said(case: Case) -> tuple[str, str]:
     """Return what a log of its pods or an event about it says of the alarm, if that still holds, and where."""
     for pod in case.pods if case.template or case.kind == "Pod" else ():
-        for container in pod.pod["spec"].get("containers") or ():
+        for container in pod.containers:
             for previous in (False, True):
                 lines = parse_lines(case.evidence.timed_log(pod.pod, container["name"], previous))
                 last = next((w for w in reversed(lines) if _FULL.search(w.text) or _SOLVED.search(w.text)), None)
@@ -362,9 +375,7 @@ CHOSEN = "volume.kubernetes.io/selected-node"
 
 def _waits_for_volume(case: Case, pod: PodState) -> bool:
     """Whether the scheduler has chosen a node and waits until the pod's claims are bound there (ten minutes by default)."""
-    return any(
-        CHOSEN in (c["metadata"].get("annotations") or {}) for c in case.pending_claims if pod in case.pods_using(c)
-    )
+    return any(CHOSEN in annotations_of(c) for c in case.pending_claims if pod in case.pods_using(c))
 
 
 @cause(
@@ -396,13 +407,13 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
         return None
     pods = ignored or pods
     pod = pods[0]
-    scheduler = str(pod.pod["spec"].get("schedulerName") or DEFAULT)
+    scheduler = str(pod.spec.get("schedulerName") or DEFAULT)
     assessment = Assessment()
     if ignored:
-        age = human_duration(case.now - pod.since) if pod.since is not None else "some time"
+        age = case.age(pod.since) if pod.since is not None else "some time"
         assessment.supports(
             0.7,
-            f"{names(pods)} {verb(pods, 'is')} {age} old, and no scheduler has reported on it",
+            f"{clause(pods, 'is')} {age} old, and no scheduler has reported on it",
             f"{pod.label} status.conditions",
             pod.since,
         )
@@ -422,11 +433,11 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
             0.2, f"{leader.holder} renews the Lease kube-scheduler", f"{leader.label} spec.renewTime"
         )
     sentence = (
-        f"{names(pods)} {verb(pods, 'is')} not scheduled: scheduler {scheduler} "
+        f"{clause(pods, 'is')} not scheduled: scheduler {scheduler} "
         f"{'does not exist or does not run' if scheduler != DEFAULT else 'does not work'}"
     )
     if is_from_text(pod.pod):
-        sentence = f"{names(pods)} {verb(pods, 'is')} not scheduled: the scheduler does not work, or schedulerName names one that does not run"
+        sentence = f"{clause(pods, 'is')} not scheduled: the scheduler does not work, or schedulerName names one that does not run"
     advice = Fix(
         f"Check that the scheduler {scheduler} runs" + (f", or use {DEFAULT}" if scheduler != DEFAULT else ""),
         (
@@ -451,7 +462,7 @@ def _last_error(case: Case) -> tuple[str, str] | None:
     for pod in (p for p in case.evidence.list("pods", "kube-system") if matches(p, (SCHEDULER,))):
         for line in log_of(case.evidence, pod, pod["spec"]["containers"][0]["name"])[-1:]:
             if line.level in ("error", "fatal"):
-                return pod["metadata"]["name"], line.text
+                return name_of(pod), line.text
     return None
 
 
@@ -472,12 +483,12 @@ def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
         return None
     names = sorted({str(r["spec"].get("username") or "").removeprefix(NODE) for r in pending})
     whose = f"{', '.join(names[:3])}{f' and {len(names) - 3} more' if len(names) > 3 else ''}"
-    since = min(filter(None, (instant(r["metadata"].get("creationTimestamp")) for r in pending)), default=None)
+    since = min(filter(None, (created_at(r) for r in pending)), default=None)
     text = f"no controller has approved or denied {case.name}"
     assessment = Assessment().supports(0.9, text, f"{case.label} status.conditions", since)
     advice = Fix(
         f"Approve them, if these are machines of yours: {whose}. For new nodes an approver such as kubelet-csr-approver does it by itself",
-        (Manual(kubectl("certificate", "approve", *sorted(r["metadata"]["name"] for r in pending))),),
+        (Manual(kubectl("certificate", "approve", *sorted(name_of(r) for r in pending))),),
         "with the certificate, a machine can pose as the node of that name",
     )
     sentence = f"the kubelet of {whose} waits for its certificate: {EFFECTS[signer]}"
@@ -491,6 +502,6 @@ def _pending(evidence: Evidence, signer: str) -> list[Obj]:
         request
         for request in evidence.list(CERTIFICATE_REQUESTS)
         if signer in EFFECTS and request["spec"].get("signerName") == signer
-        if not (request.get("status") or {}).get("conditions")
-        if evidence.now - (instant(request["metadata"].get("creationTimestamp")) or 0) > MINUTE
+        if not status_of(request).get("conditions")
+        if evidence.now - (created_at(request) or 0) > MINUTE
     ]

@@ -1,64 +1,75 @@
 """Causes for which a container crashes."""
 
-import re
-
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import ADVICE, CONTRAST, meaning_of
-from quorate.diagnose.logs.problems import (
-    LAST_WORDS,
-    OF_CLIENTS,
-    STILL,
-    LoggedProblem,
-    advice_of,
-    logged,
-    logged_problems,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.logs.problems import assess as logged_problems_assess
-from quorate.diagnose.logs.problems import log_command as logged_problems_log_command
-from quorate.diagnose.logs.servers import called_server, label_of, passes_on, possible_servers, runs, server_of
-from quorate.diagnose.network.calls import ready_behind, servers_of, service_named
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.messages import ADVICE
+from quorate.diagnose.logs.messages import CONTRAST
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.logs.problems import LAST_WORDS
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import OF_CLIENTS
+from quorate.diagnose.logs.problems import STILL
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.logs.servers import called_server
+from quorate.diagnose.logs.servers import passes_on
+from quorate.diagnose.logs.servers import possible_servers
+from quorate.diagnose.logs.servers import runs
+from quorate.diagnose.logs.servers import server_of
+from quorate.diagnose.network.calls import ready_behind
+from quorate.diagnose.network.calls import service_named
 from quorate.diagnose.network.dns import several_unreached
-from quorate.diagnose.network.settings import pod_spec, setting_in, settings_of
+from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.network.settings import setting_in
 from quorate.diagnose.nodes.states import lost_node_in
 from quorate.diagnose.pods.containers import words
-from quorate.diagnose.pods.crashes import (
-    ERROR_LINE,
-    Crash,
-    assess,
-    crashes,
-    denied_huge_pages,
-    describe_exit,
-    find_churn,
-    largest_crash,
-    log_command,
-)
-from quorate.diagnose.pods.files import given_file, is_hidden, mount_at, source_of
+from quorate.diagnose.pods.crashes import Crash
+from quorate.diagnose.pods.crashes import ERROR_LINE
+from quorate.diagnose.pods.crashes import crashes
+from quorate.diagnose.pods.crashes import denied_huge_pages
+from quorate.diagnose.pods.crashes import describe_exit
+from quorate.diagnose.pods.crashes import find_churn
+from quorate.diagnose.pods.crashes import largest_crash
+from quorate.diagnose.pods.crashes import log_command
+from quorate.diagnose.pods.files import given_file
+from quorate.diagnose.pods.files import is_hidden
+from quorate.diagnose.pods.files import mount_at
+from quorate.diagnose.pods.files import source_of
 from quorate.diagnose.pods.probes import concerns
-from quorate.diagnose.rollouts import (
-    advice_with_rollback,
-    caused_by_update,
-    latest_changes,
-    undo_patch,
-    update_that_began_it,
-)
+from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.rollouts import caused_by_update
+from quorate.diagnose.rollouts import latest_changes
+from quorate.diagnose.rollouts import undo_patch
+from quorate.diagnose.rollouts import update_that_began_it
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get, logs
+from quorate.model.command import get
 from quorate.model.components import network_down_on
-from quorate.model.fix import Fix, ObjectRef, Patch
-from quorate.model.logs.messages import PEER_KINDS, LogMessage, log_of
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.logs.messages import LogMessage
+from quorate.model.logs.messages import PEER_KINDS
 from quorate.model.logs.quoted_errors import deciding_error
+from quorate.model.objects import containers_in
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.redaction import redact
-from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
-from quorate.model.wording import verb
+from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unseen import is_from_text
+import re
 
 ELSEWHERE = (126, 127, 137)
 """Exit codes that other causes explain."""
@@ -96,7 +107,7 @@ def crash_application(case: Case) -> Hypothesis | None:
     if (denied := denied_huge_pages(case, crash)) is not None:
         return denied
     pod = crash.first
-    assessment = assess(case, crash, 0.88)
+    assessment = crash.assess(0.88)
     if crash.exit is None:
         assessment.missing("no termination is recorded, so the exit code is not known")
     if not crash.log_lines:
@@ -110,9 +121,9 @@ def crash_application(case: Case) -> Hypothesis | None:
         last = f": its command `{redact(command)[:120]}` comes to an end"
     elif last and not ERROR_LINE.search(last) and not CONTRAST.search(last) and not _is_known(case, crash):
         last = f", and the last line of its log names no error{last}"
-    setting = setting_in(settings_of(case.evidence, case.obj), last)
-    last += f" ({setting.place} of {setting.holder})" if setting is not None else ""
-    file = given_file(pod.pod["spec"], pod.container_spec(), crash.log_lines[-1]) if crash.log_lines else None
+    setting = setting_in(case.settings, last)
+    last += f" ({setting.where})" if setting is not None else ""
+    file = given_file(pod.spec, pod.container_spec(), crash.log_lines[-1]) if crash.log_lines else None
     last += f" ({file[0]} comes from {file[1]})" if file is not None and setting is None else ""
     ended = (
         "exits without an error, but should keep running"
@@ -121,12 +132,12 @@ def crash_application(case: Case) -> Hypothesis | None:
         if crash.exit is not None
         else f"waits with {pod.reason or 'a restart'}, and no termination is recorded"
     )
-    sentence = f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: container {pod.container} {ended}{last}"
+    sentence = f"{clause(crash.pods, 'crashes')}: container {pod.container} {ended}{last}"
     if change := update_that_began_it(case):
         sentence += f"; {change}"
     image = _only_shell(case, crash)
     if image:
-        sentence = f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: image {image} runs only a shell, which ends at once, as nobody types into it"
+        sentence = f"{clause(crash.pods, 'crashes')}: image {image} runs only a shell, which ends at once, as nobody types into it"
     what = (
         "Give it a command that keeps running. If its work is done once, or from time to time, make it a Job or a CronJob"
         if image or (crash.exit is not None and crash.exit.code == 0)
@@ -169,7 +180,7 @@ def _ends_at_once(case: Case) -> Hypothesis | None:
     assessment.missing("no failed pod was read, so the exit code is not known")
     sentence = f"{loop.pod} of {case.label} ends soon after each start and has been re-created {loop.times} times"
     advice = advice_with_rollback(
-        case, "Read what it logs before it ends", logs(case.resource, case.namespace, all_containers=True)
+        case, "Read what it logs before it ends", case.show_logs(case.resource, all_containers=True)
     )
     objects = [case.label, *(p.label for p in case.pods if p.name == loop.pod)]
     return assessment.finding(sentence, objects=objects, advice=advice)
@@ -220,7 +231,7 @@ def crash_command(case: Case) -> Hypothesis | None:
         return None
     pod = crash.first
     command = pod.container_spec().get("command") or pod.container_spec().get("args")
-    assessment = assess(case, crash, 0.93)
+    assessment = crash.assess(0.93)
     if pod.message and pod.reason != "CrashLoopBackOff":
         assessment.supports(0.4, pod.message, f"{pod.status_path}.state.waiting")
     command_text = f" ({redact(' '.join(map(str, command)))[:80]})" if command else ""
@@ -252,8 +263,8 @@ def crash_command(case: Case) -> Hypothesis | None:
             reason, summary, title = f"{meaning.text}: {meaning.line}", meaning.advice or summary, meaning.title(title)
     path = (program[1] or program[2]) if program and "no such file" in stated else ""
     is_of_image = not pod.container_spec().get("command") and not is_from_text(pod.pod)
-    if path and is_hidden(case, pod.pod["spec"], pod.container_spec(), path, is_of_image=is_of_image):
-        folder, volume = mount_at(pod.pod["spec"], pod.container_spec(), path) or ("", {})
+    if path and is_hidden(case, pod.spec, pod.container_spec(), path, is_of_image=is_of_image):
+        folder, volume = mount_at(pod.spec, pod.container_spec(), path) or ("", {})
         reason = f"{source_of(volume)} is mounted at {folder} and hides {path}, which the image has there"
         summary = f"Mount {source_of(volume)} at a folder of its own"
     sentence = f"{names(crash.pods)} cannot run{f' init container {pod.container}' if pod.init else ''}: {reason}"
@@ -286,13 +297,13 @@ def crash_signal(case: Case) -> Hypothesis | None:
         p.decides and p.message.lines_after <= LAST_WORDS and p.first in crash.pods for p in logged_problems(case)
     ):
         return None  # A program aborts by itself, and this one has said why.
-    assessment = assess(case, crash, 0.9)
+    assessment = crash.assess(0.9)
     summary = {
         11: "The program accesses invalid memory: report it with a core dump. A build for another architecture fails so too",
         6: "The program aborted, perhaps after a failed assertion: its log says why",
         15: "Something outside stopped the container: look for a liveness probe, a script or a sidecar that does it",
     }.get(signal, "A signal ended the program: its log may say why")
-    sentence = f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: {describe_exit(crash.exit)}"
+    sentence = f"{clause(crash.pods, 'crashes')}: {describe_exit(crash.exit)}"
     advice = advice_with_rollback(case, summary, log_command(case, pod))
     return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
 
@@ -322,13 +333,11 @@ def wrong_architecture(case: Case) -> Hypothesis | None:
     if problem is None:
         return _by_nodes(case)
     image = problem.spec.get("image") or "its image"
-    if problem.message.kind == "old-processor":
+    if problem.kind == "old-processor":
         return _old_processor(case, problem, image)
     here = {a for p in problem.pods if (a := _architecture(case, p.node))}
     runs = {a for p in case.in_stage("ready") if (a := _architecture(case, p.node))} - here
-    assessment = logged_problems_assess(case, problem).supports(
-        0.6, "the kernel cannot run programs of another architecture", problem.where
-    )
+    assessment = problem.assess().supports(0.6, "the kernel cannot run programs of another architecture", problem.where)
     nodes = ", ".join(sorted({p.node for p in problem.pods}))
     objects = [*problem.labels, case.label, *(f"Node/{p.node}" for p in problem.pods if p.node)]
     if runs:
@@ -383,7 +392,7 @@ def _by_nodes(case: Case) -> Hypothesis | None:
         or case.kind == "StatefulSet"
     ):
         return None
-    if any(log_of(case.evidence, p.pod, p.container) for p in pods):
+    if any(case.log_of(p) for p in pods):
         return None  # The program has run, and says something else.
     (wrong,), (right,) = here, runs
     assessment = Assessment().supports(
@@ -402,24 +411,20 @@ def _by_nodes(case: Case) -> Hypothesis | None:
 
 def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Hypothesis | None:
     nodes = sorted({p.node for p in problem.pods if p.node})
-    sentence = f"{names(problem.pods)} cannot run: {image} needs a newer processor than {', '.join(nodes) or 'its node'} has: {problem.message.text}"
+    sentence = f"{names(problem.pods)} cannot run: {image} needs a newer processor than {', '.join(nodes) or 'its node'} has: {problem.text}"
     advice = Fix(
         "Run it on nodes with newer processors (virtual machines may hide what theirs can do), or take a version that needs less",
         (get("nodes", L="node.kubernetes.io/instance-type"),),
     )
     objects = [*problem.labels, case.label, *(f"Node/{n}" for n in nodes)]
-    return logged_problems_assess(case, problem).finding(sentence, objects=objects, advice=advice)
+    return problem.assess().finding(sentence, objects=objects, advice=advice)
 
 
 def _architecture(case: Case, node: str) -> str:
     """Return "amd64" or "arm64"; "" if the node was not read."""
-    found = case.evidence.get("nodes", "", node) or {}
+    found = case.node_named(node) or {}
     labels = (found.get("metadata") or {}).get("labels") or {}
-    return str(
-        ((found.get("status") or {}).get("nodeInfo") or {}).get("architecture")
-        or labels.get("kubernetes.io/arch")
-        or ""
-    )
+    return str((status_of(found).get("nodeInfo") or {}).get("architecture") or labels.get("kubernetes.io/arch") or "")
 
 
 @cause(
@@ -452,7 +457,7 @@ def post_start_failed(case: Case) -> Hypothesis | None:
         command = " ".join(map(str, (hook.get("exec") or {}).get("command") or ()))
         pods = [p for p in case.in_stage("crashing") if p.container == pod.container]
         sentence = (
-            f"{names(pods)} {verb(pods, 'is')} killed at each start: the postStart hook of container {pod.container} "
+            f"{clause(pods, 'is')} killed at each start: the postStart hook of container {pod.container} "
             f"{f'(`{redact(command)[:120]}`) ' if command else ''}fails"
         )
         summary = "Correct the hook. It runs as soon as the container does, so it has to wait by itself for what it needs of the application"
@@ -501,14 +506,14 @@ def logged_error(case: Case) -> Hypothesis | None:
     # The address of a pod says nothing to a reader.
     who = f", {label_of(server)}" if server is not None and address[:1].isdecimal() else ""
     peer = f" ({address}{who})" if address and f"({problem.named('host')})" not in message.meaning else ""
-    sentence = f"{state_of_pods(problem)}: {message.meaning}{lacks or peer}: {message.text}"
+    sentence = f"{problem.state}: {message.meaning}{lacks or peer}: {message.text}"
     sources = _sources(problem)
     if sources:
         sentence += f" ({', '.join(f'{name} comes from {source}' for name, source in sources.items())})"
     flag, config_maps = _repeated_flags(case, message)
     if config_maps:
         sentence += f". {' and '.join(config_maps)} set {flag}"
-    command = logged_problems_log_command(case, problem)
+    command = problem.log_command
     objects = [*problem.labels, case.label, *([f"Service/{call.name}"] if call is not None else [])]
     objects += [*([label_of(server)] if server is not None else []), *sources.values()]
     objects = [*config_maps, *([label_of(server)] if lacks and server is not None else []), *objects]
@@ -527,11 +532,11 @@ def logged_error(case: Case) -> Hypothesis | None:
     suspect = suspect or _unserved(case, message)
     if suspect is None and server is None and message.kind == "refused":
         suspect = _unavailable_server(case, message) or _namesake(case, message)
-    return logged_problems_assess(case, problem).finding(
+    return problem.assess().finding(
         sentence,
-        title=title_of(problem, message.meaning),
+        title=problem.title(message.meaning),
         objects=objects,
-        advice=advice_of(problem, ADVICE.get(message.kind) or LEFT[message.kind], command),
+        advice=problem.advice(ADVICE.get(message.kind) or LEFT[message.kind], command),
         suspect=suspect,
         severity="notice" if _only_waits(case, problem, server) else "problem",
     )
@@ -539,9 +544,9 @@ def logged_error(case: Case) -> Hypothesis | None:
 
 def _only_waits(case: Case, problem: LoggedProblem, server: Obj | None) -> bool:
     """Whether a ready pod is refused by a server whose pods are all in their first start, for no longer than their probes allow."""
-    if server is None or problem.message.kind != "refused" or problem.first.stage != "ready":
+    if server is None or problem.kind != "refused" or problem.first.stage != "ready":
         return False
-    called = Case(case.evidence, server)
+    called = case.other(server)
     return bool(called.pods) and all(
         p.stage == "unready"
         and not p.restarts
@@ -553,7 +558,7 @@ def _only_waits(case: Case, problem: LoggedProblem, server: Obj | None) -> bool:
 
 def _image_of(server: Obj) -> str:
     """Return the image of a server's first container."""
-    return str(next((c.get("image") for c in pod_spec(server).get("containers") or ()), None) or "an unknown image")
+    return str(next((c.get("image") for c in containers_in(pod_spec(server))), None) or "an unknown image")
 
 
 def _explained(case: Case) -> LoggedProblem | None:
@@ -561,24 +566,24 @@ def _explained(case: Case) -> LoggedProblem | None:
     problem = logged(case, *LEFT)
     if problem is None or problem.is_running:
         return None
-    if problem.message.kind == "migration":
-        return problem if problem.first.init and problem.decides and problem.message.phrase.meaning else None
+    if problem.kind == "migration":
+        return problem if problem.first.init and problem.decides and problem.phrase.meaning else None
     if problem.first.stage == "unseen":
-        return problem if problem.message.phrase.advice else None
+        return problem if problem.phrase.advice else None
     return problem if problem.decides and not problem.message.lines_after else None
 
 
 def _quoted(case: Case) -> Hypothesis | None:
     """Quote the error that decides in a log that was sent without the state of its pod, and that no phrase explains."""
     for pod in case.in_stage("unseen"):
-        for container in [c["name"] for c in pod.pod["spec"].get("containers") or ()] or [UNNAMED_CONTAINER]:
-            lines = log_of(case.evidence, pod.pod, container)
+        for container in [c["name"] for c in pod.containers] or [UNNAMED_CONTAINER]:
+            lines = case.log_of(pod, container)
             if text := deciding_error(lines, STILL):
                 where = f"log of {pod.label} ({container})"
                 assessment = Assessment().supports(0.6, f"its log says: {text[:300]}", where)
                 assessment.missing("no phrase that is known explains this error, and the state of the pod was not read")
                 summary = "Look up this message in the documentation of the software, and check the setting or file that it names"
-                command = logs(pod.name, case.namespace, container, previous=True)
+                command = case.show_logs(pod.name, container, previous=True)
                 return assessment.finding(
                     f"the log of {pod.name} says: {text[:500]}",
                     title="Its log names an error",
@@ -595,7 +600,7 @@ def _repeated_flags(case: Case, message: LogMessage) -> tuple[str, list[str]]:
         return "", []
     flag = re.compile(rf"\b(?:is)?[_-]?{word[0]}[\"']?\s*[:=]\s*[\"']?true\b", re.I)
     found, text = [], ""
-    for config_map in case.evidence.list("configmaps", case.namespace):
+    for config_map in case.listed("configmaps"):
         if match := flag.search("\n".join(map(str, (config_map.get("data") or {}).values()))):
             meta, text = config_map["metadata"], match[0]
             found.append((str(meta.get("creationTimestamp") or ""), f"ConfigMap/{meta['name']}"))
@@ -608,7 +613,7 @@ def _sources(problem: LoggedProblem) -> dict[str, str]:
     for variable in problem.spec.get("env") or ():
         for kind, field in (("Secret", "secretKeyRef"), ("ConfigMap", "configMapKeyRef")):
             source = (variable.get("valueFrom") or {}).get(field)
-            if source and re.search(rf"\b{re.escape(variable['name'])}\b", problem.message.text):
+            if source and re.search(rf"\b{re.escape(variable['name'])}\b", problem.text):
                 found[variable["name"]] = f"{kind}/{source.get('name')}"
     return found
 
@@ -622,7 +627,7 @@ def _unserved(case: Case, message: LogMessage) -> ObjectRef | None:
         unserved["name"] or unserved["named"],
         unserved["space"] or next(iter(IN_NAMESPACE.findall(message.text)), ""),
     )
-    found = [s for s in case.evidence.list("services") if s["metadata"]["name"] == name]
+    found = [s for s in case.evidence.list("services") if name_of(s) == name]
     service = next((s for s in found if s["metadata"].get("namespace") == namespace), None)
     if service is None and len(found) == 1 and is_from_text(found[0]):
         service = found[0]
@@ -637,14 +642,14 @@ def _unavailable_server(case: Case, message: LogMessage) -> ObjectRef | None:
     places = [service_named(case.evidence, host, case.namespace) for host in _HOST.findall(message.text)]
     services = [s for p in places if p is not None and (s := case.evidence.get("services", *p)) is not None]
     if not services and (port := message.named("port")):
-        found = case.evidence.list("services", case.namespace)
+        found = case.listed("services")
         services = [s for s in found if any(str(p.get("port")) == port for p in s["spec"].get("ports") or ())]
     if not services and not message.named("host"):
         words = set(re.findall(r"(?<![\w/.-])[a-z][\w-]*", message.text))
-        services = [s for s in case.evidence.list("services", case.namespace) if s["metadata"]["name"] in words]
+        services = [s for s in case.listed("services") if name_of(s) in words]
     if len(services) != 1 or ready_behind(case.evidence, services[0]):
         return None
-    server = next((w for w in servers_of(case.evidence, services[0]) if w is not case.obj), None)
+    server = next((w for w in case.servers_of(services[0]) if w is not case.obj), None)
     return None if server is None else ObjectRef.of(server)
 
 
@@ -654,5 +659,5 @@ def _namesake(case: Case, message: LogMessage) -> ObjectRef | None:
     if not name or not case.evidence.text or case.evidence.list("services"):
         return None
     own = re.compile(rf"{re.escape(name)}-(?:\d+|[a-z0-9]{{7,10}}-[a-z0-9]{{5}})")
-    pods = [p for p in case.evidence.list("pods", case.namespace) if own.fullmatch(p["metadata"]["name"])]
+    pods = [p for p in case.listed("pods") if own.fullmatch(name_of(p))]
     return ObjectRef.of(workload_of(case.evidence, pods[0])) if pods and not any(map(is_ready, pods)) else None

@@ -1,49 +1,61 @@
 """Causes in the data on a volume, and in its backups."""
 
-import re
-from dataclasses import dataclass, replace
-
-from quorate.diagnose.advice.settings import correct_setting, set_value
-from quorate.diagnose.advice.steps import doubled_size, expansion
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    advice_of,
-    assess,
-    assess_complaint,
-    log_command,
-    logged,
-    sentence_of,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.logs.servers import label_of, runs, server_of, troubled_clients
-from quorate.diagnose.network.calls import calls_of, servers_of
-from quorate.diagnose.network.settings import Setting, settings_of, words_of
+from dataclasses import dataclass
+from dataclasses import replace
+from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.settings import set_value
+from quorate.diagnose.advice.steps import doubled_size
+from quorate.diagnose.advice.steps import expansion
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.servers import runs
+from quorate.diagnose.logs.servers import server_of
+from quorate.diagnose.logs.servers import troubled_clients
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
-from quorate.kube.claims import requested_storage, storage_class_name
-from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.claims import requested_storage
+from quorate.kube.claims import storage_class_name
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, logs, placeholder
-from quorate.model.events import instant
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy, Step, patch_container, restart, scale
-from quorate.model.logs.messages import log_of
+from quorate.model.command import describe
+from quorate.model.command import placeholder
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Remedy
+from quorate.model.fix import Step
+from quorate.model.fix import patch_container
+from quorate.model.fix import restart
+from quorate.model.fix import scale
+from quorate.model.objects import created_at
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import verb
 from quorate.software.configuration import says
 from quorate.software.entry import catalogue
 from quorate.software.log_phrases import GENERAL
-from quorate.software.servers import images_where, runs_one_of
+from quorate.software.servers import images_where
+from quorate.software.servers import runs_one_of
+import re
 
 
 @cause(
@@ -57,17 +69,16 @@ def archiving_fails(case: Case) -> Hypothesis | None:
     problem = logged(case, "archive")
     if problem is None:
         return None
-    assessment, full = assess(case, problem), logged(case, "disk-full")
+    assessment, full = problem.assess(), logged(case, "disk-full")
     fills = ""
     if full is not None:
         assessment.supports(0.6, f"its volume is full, too: {full.message.text[:200]}", full.where, full.message.since)
         fills = ", which has filled its volume"
-    sentence = f"{names(problem.pods)} {verb(problem.pods, 'cannot')} archive the write-ahead log{fills}: {problem.message.text}"
-    advice = advice_of(
-        problem,
+    sentence = f"{clause(problem.pods, 'cannot')} archive the write-ahead log{fills}: {problem.text}"
+    advice = problem.advice(
         "Let it write to its archive again: correct the access, address or command that the message is about. The log is then removed "
         f"by itself{'. Expand the claim if the database needs room before that' if full is not None else ''}",
-        log_command(case, problem),
+        problem.log_command,
         risk="delete no files in pg_wal, and do not switch archiving off: the database or its backups would be lost",
     )
     return assessment.finding(sentence, objects=[*problem.labels, case.label], advice=advice)
@@ -89,10 +100,7 @@ def backup_old(case: Case) -> Hypothesis | None:
             describe("backups.velero.io", n=case.namespace, l=f"velero.io/schedule-name={schedule}"),
         )
     else:
-        what, command = (
-            f"the claim {sign.labels.get('persistentvolumeclaim', '')}",
-            describe("volumesnapshots", n=case.namespace),
-        )
+        what, command = (f"the claim {sign.labels.get('persistentvolumeclaim', '')}", case.describe("volumesnapshots"))
     advice = Fix(
         "Read why the newest backups have failed; if there are none, repair or resume their schedule", (command,)
     )
@@ -111,18 +119,15 @@ def data_corrupt(case: Case) -> Hypothesis | None:
     problem = logged(case, "corrupt")
     if problem is None or logged(case, "disk-fails") is not None:
         return None  # Data that cannot be read need not be damaged.
-    sentence = (
-        f"{state_of_pods(problem)}: container {problem.container} cannot start with its data: {problem.message.text}"
-    )
-    advice = advice_of(
-        problem,
+    sentence = f"{problem.state}: container {problem.container} cannot start with its data: {problem.text}"
+    advice = problem.advice(
         "If the application is still recovering, let it finish. If the data is damaged, copy the volume first. Then let "
         "the member fetch its data from its peers again, or restore a snapshot",
-        log_command(case, problem),
+        problem.log_command,
         risk="with an empty volume the member has lost acknowledged writes: do this only while the others form a quorum",
     )
-    return assess(case, problem).finding(
-        sentence_of(problem, sentence), title=title_of(problem), objects=problem.labels, advice=advice
+    return problem.assess().finding(
+        problem.sentence(sentence), title=problem.title(), objects=problem.labels, advice=advice
     )
 
 
@@ -158,7 +163,7 @@ def data_lost(case: Case) -> Hypothesis | None:
     server = server_of(case, problem.message) if problem is not None else None
     if problem is not None and server is not None:
         by = ObjectRef.of(server)
-        return _finding(Case(case.evidence, server), case, problem, by)
+        return _finding(case.other(server), case, problem, by)
     return next(
         (f for client, p in troubled_clients(case, *MISSED) if (f := _finding(case, client, p, None)) is not None), None
     )
@@ -169,8 +174,8 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef |
     ran = [p for p in client.pods if loss is not None and _made_before(p, loss.since)]
     if loss is None or not ran:
         return None  # Who has started since then has found it empty, and has not run its migrations.
-    label, ago = label_of(server.obj), human_duration(server.now - loss.since)
-    assessment = assess_complaint(problem)
+    label, ago = label_of(server.obj), server.age(loss.since)
+    assessment = problem.assess_complaint()
     assessment.supports(
         0.6,
         f"{loss.pod.name} is {ago} old, {label} is older, and its data is kept in {loss.kept}",
@@ -179,9 +184,7 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef |
     )
     if loss.first_start:
         assessment.supports(0.5, f"its log says: {loss.first_start[:200]}", f"log of {loss.pod.label}")
-    migrates = next(
-        (w.text for w in log_of(client.evidence, ran[0].pod, problem.container) if _makes_tables(w.text)), ""
-    )
+    migrates = next((w.text for w in client.log_of(ran[0], problem.container) if _makes_tables(w.text)), "")
     if migrates:
         summary = f"If a backup exists, restore it first. Restart {client.name}: it makes its tables at its start ({migrates[:100]})"
     else:
@@ -189,7 +192,7 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef |
     command = (
         restart(client.ref)
         if migrates and client.kind in ("Deployment", "StatefulSet")
-        else logs(loss.pod.name, server.namespace)
+        else server.show_logs(loss.pod.name)
     )
     advice = Fix(
         f"{summary}. Then keep the data of {server.name} on a PersistentVolumeClaim",
@@ -206,7 +209,7 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef |
 
 
 def _made_before(pod: PodState, at: Instant) -> bool:
-    made = instant(pod.pod["metadata"].get("creationTimestamp"))
+    made = created_at(pod.pod)
     return made is not None and made < at
 
 
@@ -215,13 +218,13 @@ def _makes_tables(text: str) -> bool:
 
 
 def _loss(server: Case) -> Loss | None:
-    made = instant(server.obj["metadata"].get("creationTimestamp"))
+    made = created_at(server.obj)
     for pod in server.in_stage("ready"):
-        began, kept = instant(pod.pod["metadata"].get("creationTimestamp")), volatile_place(pod)
+        began, kept = created_at(pod.pod), volatile_place(pod)
         if made is None or began is None or began - made < 10 * MINUTE or not kept:
             continue
-        container = pod.container or pod.pod["spec"]["containers"][0]["name"]
-        lines = log_of(server.evidence, pod.pod, container)
+        container = pod.container or pod.spec["containers"][0]["name"]
+        lines = server.log_of(pod, container)
         first_start = next((w.text for w in lines if FIRST_START.search(w.text)), "")
         return Loss(pod, began, kept, first_start)
     return None
@@ -261,16 +264,16 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
     setting = _setting(case, name) if name else None
     if problem is None or setting is None:
         return None
-    assessment = assess(case, problem)
-    assessment.supports(0.5, f"{setting.place} of {setting.holder} says {name}", setting.holder)
+    assessment = problem.assess()
+    assessment.supports(0.5, f"{setting.where} says {name}", setting.holder)
     server = server_of(case, problem.message)
     settings = settings_of(case.evidence, server) if server is not None else ()
     own = next((s for s in settings for e in catalogue().values() if says(s.key, e.server.database_variable)), None)
     has = ""
     if own is not None and own.value != name and server is not None:
         has = f"; {label_of(server)} has {own.value}"
-        assessment.supports(0.5, f"{own.place} of {own.holder} says {own.value}", own.holder)
-    sentence = f"{state_of_pods(problem)}: {setting.place} of {setting.holder} names {name}, which does not exist{has}"
+        assessment.supports(0.5, f"{own.where} says {own.value}", own.holder)
+    sentence = f"{problem.state}: {setting.where} names {name}, which does not exist{has}"
     advice = correct_setting(case, setting, name, own.value if has and own is not None else "")
     return assessment.finding(sentence, objects=[setting.holder, *problem.labels, case.label], advice=advice)
 
@@ -278,7 +281,7 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
 def _setting(case: Case, name: str) -> Setting | None:
     """Return where the application has this name from: at the end of a URL rather than as a user or host in it."""
     whole = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w.:@-])")
-    found = [s for s in settings_of(case.evidence, case.obj) if KEYS & {*words_of(s.key)} and whole.search(s.value)]
+    found = [s for s in case.settings if KEYS & {*words_of(s.key)} and whole.search(s.value)]
     return max(found, key=lambda s: (f"/{name}" in s.value, s.value == name), default=None)
 
 
@@ -300,37 +303,39 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     problem = logged(case, "other-cluster")
     if problem is None:
         return None
-    assessment, message, claims = assess(case, problem), problem.message, claim_names(problem.first.pod)
+    assessment, message, claims = problem.assess(), problem.message, claim_names(problem.first.pod)
     given, stored = problem.named("name"), problem.named("holder")
-    setting = next((s for s in settings_of(case.evidence, case.obj) if given and s.value.strip("\"' ") == given), None)
+    setting = next((s for s in case.settings if given and s.value.strip("\"' ") == given), None)
     risk = "keep the volumes: the data is whole, and deleting it or its file of ids would lose it"
     if setting is not None and stored:
-        assessment.supports(0.5, f"{setting.place} of {setting.holder} says {given}", setting.holder)
+        assessment.supports(0.5, f"{setting.where} says {given}", setting.holder)
         advice = correct_setting(case, setting, given, stored)
         advice = replace(advice, risk=risk)
     else:
         to = f": {stored}" if stored else ""
-        advice = advice_of(problem, f"Give it the id that its data has{to}", log_command(case, problem), risk=risk)
+        advice = problem.advice(f"Give it the id that its data has{to}", problem.log_command, risk=risk)
     place = f"the data in claim {claims[0]}" if claims else "its data"
     ids = f" ({stored}, and its configuration says {given})" if given and stored else ""
-    sentence = f"{state_of_pods(problem)}: {place} belongs to another cluster{ids}: {message.text}"
+    sentence = f"{problem.state}: {place} belongs to another cluster{ids}: {message.text}"
     objects = [*problem.labels, case.label, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])]
     if setting is None and (keeper := _forgetful_keeper(case)) is not None:
         label, where = keeper
         assessment.supports(0.3, f"{label} keeps its data in {where}", label)
-        sentence = f"{state_of_pods(problem)}: {label} has lost the id of the cluster, as it keeps its data in {where}: {message.text}"
+        sentence = (
+            f"{problem.state}: {label} has lost the id of the cluster, as it keeps its data in {where}: {message.text}"
+        )
         summary = f"Give {label} a volumeClaimTemplate for its data, and restore that from a backup: it also had the list of topics"
-        advice = Fix(summary, (log_command(case, problem),), risk)
+        advice = Fix(summary, (problem.log_command,), risk)
         objects.insert(0, label)
     return assessment.finding(sentence, objects=objects, advice=advice)
 
 
 def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
     """Return the server that keeps its cluster's id, such as ZooKeeper, if no volume keeps that one's data, and where that is."""
-    services = [c.service for c in calls_of(case.evidence, case.obj) if c.service is not None]
+    services = [c.service for c in case.calls if c.service is not None]
     keepers = images_where(lambda entry: "cluster ids" in entry.server.keeps)
-    for server in (s for service in services for s in servers_of(case.evidence, service) if runs(s, keepers)):
-        keeper = Case(case.evidence, server)
+    for server in (s for service in services for s in case.servers_of(service) if runs(s, keepers)):
+        keeper = case.other(server)
         if keeper.pods and not is_from_text(keeper.pods[0].pod) and (where := volatile_place(keeper.pods[0])):
             return keeper.label, where
     return None
@@ -355,13 +360,13 @@ def data_version(case: Case) -> Hypothesis | None:
     problem = logged(case, "old-data")
     if problem is None:
         return None
-    software, image = problem.message.phrase.software, str(problem.spec.get("image") or "")
+    software, image = problem.phrase.software, str(problem.spec.get("image") or "")
     version, expected = _readable(problem.named("version")), _readable(problem.named("expected"))
     claims = claim_names(problem.first.pod)
     of = f"{'' if software == GENERAL else f'{software} '}{version}".strip() or "another version"
     place = f"the data in claim {claims[0]}" if claims else "its data"
     now = (image.rpartition("/")[2] or "its image") + ("" if expected in image else f" ({expected})")
-    sentence = f"{state_of_pods(problem)}: {place} is of {of}, and {now} does not read it"
+    sentence = f"{problem.state}: {place} is of {of}, and {now} does not read it"
     repository, colon, _ = image.partition("@")[0].rpartition(":")
     # A bare number of an unknown program is that of its format, which no image has as its tag.
     is_release = software != GENERAL or "." in version
@@ -378,12 +383,12 @@ def data_version(case: Case) -> Hypothesis | None:
         *((command,) if case.kind in WORKLOADS else ()),
         risk="the data is whole: do not delete the claim, and copy the volume before an upgrade",
     )
-    if problem.message.phrase.advice:
-        sentence = f"{state_of_pods(problem)}: {problem.message.meaning}: {problem.message.text}"
-        exact = advice_of(problem, "", risk=advice.risk)
+    if problem.phrase.advice:
+        sentence = f"{problem.state}: {problem.message.meaning}: {problem.text}"
+        exact = problem.advice("", risk=advice.risk)
         advice = replace(advice, title=exact.title, risk=exact.risk)
     objects = [*problem.labels, case.label, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])]
-    return assess(case, problem).finding(sentence, title=title_of(problem), objects=objects, advice=advice)
+    return problem.assess().finding(sentence, title=problem.title(), objects=objects, advice=advice)
 
 
 def _readable(version: str) -> str:
@@ -408,10 +413,10 @@ def layout_fixed(case: Case) -> Hypothesis | None:
     if problem is None:
         return None
     given, stored = problem.named("value"), problem.named("expected")
-    assessment, advice = assess(case, problem), advice_of(problem, f"Go back to {stored}", risk=RISK)
+    assessment, advice = problem.assess(), problem.advice(f"Go back to {stored}", risk=RISK)
     objects = [case.label, *problem.labels]
     what = f"its data is laid out for {stored}, and it is given {given}"
-    holders = sorted({s.holder for s in settings_of(case.evidence, case.obj) if _row(case, case.desired) in s.value})
+    holders = sorted({s.holder for s in case.settings if _row(case, case.desired) in s.value})
     former = _former_replicas(case, given, stored) if holders else 0
     if former:
         what = f"{case.label} was scaled from {former} to {case.desired}, and its data stays laid out for {former}"
@@ -419,12 +424,12 @@ def layout_fixed(case: Case) -> Hypothesis | None:
         for event in case.events_of(case.obj, "SuccessfulCreate")[-1:]:
             assessment.supports(0.3, event.message, f"event on {case.label}", event.last)
     else:
-        found = [s for s in settings_of(case.evidence, case.obj) if s.value == given]
+        found = [s for s in case.settings if s.value == given]
         if len(found) == 1:
-            what += f" by {found[0].place} of {found[0].holder}"
+            what += f" by {found[0].where}"
             advice = replace(set_value(case, found[0], stored), risk=RISK)
             objects.insert(0, found[0].holder)
-    sentence = f"{state_of_pods(problem)}: {what}: {problem.message.text}"
+    sentence = f"{problem.state}: {what}: {problem.text}"
     return assessment.finding(sentence, objects=objects, advice=advice)
 
 
@@ -450,7 +455,7 @@ def _scale_back(case: Case, former: int, holders: list[str], advice: Fix) -> Fix
     commands: tuple[Step, ...] = (
         scale(case.ref, former),
         *(Patch(case.ref_to(*holder.split("/", 1)), (row, right), "text") for holder in holders),
-        *(Delete(case.ref_to("Pod", pod)) for pod in pods),
+        *(case.delete_pod(pod) for pod in pods),
     )
     summary = f"Scale it back to {former}, also in {' and '.join(holders)} ({right}). {advice.title}"
     return Fix(summary, commands, advice.risk or RISK)
@@ -472,33 +477,29 @@ def migration_pending(case: Case) -> Hypothesis | None:
     problem = logged(case, "migration")
     if problem is None or (problem.first.init and not WAITS.search(problem.container)):
         return None  # An init container that says so is the migration itself.
-    assessment, lacks = assess(case, problem), problem.named("name")
-    jobs = [
-        j
-        for j in case.evidence.list("jobs.batch", case.namespace)
-        if MIGRATION_PENDING_MIGRATES.search(j["metadata"]["name"])
-    ]
-    job = next((j for j in jobs if not (j.get("status") or {}).get("succeeded")), None)
-    what = f"{lacks} does not exist in its database" if lacks else problem.message.text
-    sentence = sentence_of(problem, f"{state_of_pods(problem)}: the migrations of its database have not run: {what}")
+    assessment, lacks = problem.assess(), problem.named("name")
+    jobs = [j for j in case.listed("jobs.batch") if MIGRATION_PENDING_MIGRATES.search(name_of(j))]
+    job = next((j for j in jobs if not status_of(j).get("succeeded")), None)
+    what = f"{lacks} does not exist in its database" if lacks else problem.text
+    sentence = problem.sentence(f"{problem.state}: the migrations of its database have not run: {what}")
     objects = [*problem.labels, case.label]
     suspect = None
     if job is not None:
-        suspect = ObjectRef("Job", case.namespace, job["metadata"]["name"])  # It may be suspended, or crash.
-        name = job["metadata"]["name"]
+        suspect = ObjectRef("Job", case.namespace, name_of(job))  # It may be suspended, or crash.
+        name = name_of(job)
         assessment.supports(0.5, f"Job/{name} has not completed", f"Job/{name} status")
         sentence, objects = f"{sentence}; Job/{name} has not completed", [*objects, f"Job/{name}"]
         summary, command = (
             f"See why Job/{name} does not complete, and correct that",
-            logs(f"job/{name}", case.namespace, all_containers=True),
+            case.show_logs(f"job/{name}", all_containers=True),
         )
     else:
         summary = "Run the migrations of this version, as its documentation says, before its pods start"
-        command = log_command(case, problem)
-    exact = advice_of(problem, summary, risk="copy the database first")
+        command = problem.log_command
+    exact = problem.advice(summary, risk="copy the database first")
     return assessment.finding(
         sentence,
-        title=title_of(problem),
+        title=problem.title(),
         objects=objects,
         advice=advice_with_rollback(case, exact.title if job is None else summary, command, risk=exact.risk),
         suspect=suspect,
@@ -523,7 +524,7 @@ def volume_full(case: Case) -> Hypothesis | None:
     problem = logged(case, "disk-full")
     if problem is None:
         return None
-    servers = problem.message.phrase.servers
+    servers = problem.phrase.servers
     if problem.is_running and servers and not runs_one_of(problem.spec, servers):
         return _server_full(case, problem)
     mount, claims = problem.volume_at(problem.named("file")), claim_names(problem.first.pod)
@@ -533,12 +534,12 @@ def volume_full(case: Case) -> Hypothesis | None:
         return None  # The node had no room left.
     if not claims:
         return _disk_full(case, problem, mount[0] if mount is not None else "")
-    claim = case.evidence.get("persistentvolumeclaims", case.namespace, claims[0])
+    claim = case.claim_named(claims[0])
     size = f" ({claims[0]}, {requested_storage(claim)})" if claim is not None else ""
     storage_class = (
         case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(claim)) if claim is not None else None
     )
-    sentence = f"{state_of_pods(problem)}: its volume{size} is full: {problem.message.text}"
+    sentence = f"{problem.state}: its volume{size} is full: {problem.text}"
     # Of a live cluster the class is only read with --fix.
     may_grow = storage_class is None or storage_class.get("allowVolumeExpansion")
     to_set = (f"size={doubled_size(claim)}",) if claim is not None and may_grow else None
@@ -546,29 +547,29 @@ def volume_full(case: Case) -> Hypothesis | None:
         f"Free space on it{', or expand the claim' if claim is not None else ''}{_condition(storage_class)}",
         (
             *dict.fromkeys(c for full in _of_all_pods(case, problem, claim) for c in expansion(full, storage_class)),
-            log_command(case, problem),
+            problem.log_command,
         ),
         "a claim cannot shrink again; the template of the StatefulSet keeps the old size",
         (Remedy("expand", f"PersistentVolumeClaim/{claims[0]}", to_set=to_set),),
     )
     if claim is not None and (enlarged := _enlarged_since(case, claim, problem)):
-        sentence = f"{state_of_pods(problem)}: its volume was full, and {enlarged}: {problem.message.text}"
+        sentence = f"{problem.state}: its volume was full, and {enlarged}: {problem.text}"
         advice = Fix(
             "Do not enlarge it again yet: see whether the error comes back at the new size. "
             "A container that crashes is started again within five minutes",
-            (describe("pvc", claims[0], n=case.namespace), log_command(case, problem)),
+            (case.describe("pvc", claims[0]), problem.log_command),
         )
-    return assess(case, problem).finding(
+    return problem.assess().finding(
         sentence, objects=[*problem.labels, f"PersistentVolumeClaim/{claims[0]}"], advice=advice
     )
 
 
 def _enlarged_since(case: Case, claim: Obj, problem: LoggedProblem) -> str:
     """Say that the claim grows, or has grown since the complaint; "" if not. To double it again could not be taken back."""
-    name, size, logged_at = claim["metadata"]["name"], requested_storage(claim), problem.message.at
+    name, size, logged_at = name_of(claim), requested_storage(claim), problem.message.at
     if any(requested_storage(other) != size for other in _of_all_pods(case, problem, claim)):
         return ""  # Those of other members still need it.
-    capacity = ((claim.get("status") or {}).get("capacity") or {}).get("storage")
+    capacity = (status_of(claim).get("capacity") or {}).get("storage")
     if capacity and compare(capacity, size) < 0:
         return f"{name} has not yet grown from {capacity} to {size}"
     grown = case.events_of(claim, "FileSystemResizeSuccessful", "VolumeResizeSuccessful")
@@ -579,20 +580,20 @@ def _of_all_pods(case: Case, problem: LoggedProblem, claim: Obj | None) -> list[
     """Return the claim, and those in its place in the other pods that say the same."""
     if claim is None:
         return []
-    place = claim_names(problem.first.pod).index(claim["metadata"]["name"])
+    place = claim_names(problem.first.pod).index(name_of(claim))
     names = (name for pod in problem.pods for name in claim_names(pod.pod)[place : place + 1])
-    return [c for name in names if (c := case.evidence.get("persistentvolumeclaims", case.namespace, name)) is not None]
+    return [c for name in names if (c := case.claim_named(name)) is not None]
 
 
 def _server_full(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Assess the complaint of a client: not its own disk is full, but that of the server."""
     server = server_of(case, problem.message)
-    who = f"{problem.message.phrase.software}{f' ({label_of(server)})' if server is not None else ''}"
-    return assess(case, problem).finding(
-        f"{state_of_pods(problem)}: the disk of {who} is full: {problem.message.text}",
+    who = f"{problem.phrase.software}{f' ({label_of(server)})' if server is not None else ''}"
+    return problem.assess().finding(
+        f"{problem.state}: the disk of {who} is full: {problem.text}",
         title="The disk of a server that it calls is full",
         objects=[*problem.labels, case.label],
-        advice=Fix("Free space on the volume of the server, or expand its claim", (log_command(case, problem),)),
+        advice=Fix("Free space on the volume of the server, or expand its claim", (problem.log_command,)),
         suspect=ObjectRef.of(server) if server is not None else None,
     )
 
@@ -602,15 +603,15 @@ def _disk_full(case: Case, problem: LoggedProblem, mount: str) -> Hypothesis | N
     where = f"the volume at {mount}" if mount else f"the disk of {problem.first.node or 'its node'}"
     if not problem.spec.get("image"):  # then its volumes are not known
         where = problem.named("file") or "its disk"
-    if not problem.spec.get("image") or problem.message.phrase.servers:
+    if not problem.spec.get("image") or problem.phrase.servers:
         summary = "Enlarge the claim that is mounted there, or free space with the means of the application. Delete none of its files by hand"
-        advice = advice_of(problem, summary, get("pvc", n=case.namespace), log_command(case, problem))
+        advice = problem.advice(summary, case.show("pvc"), problem.log_command)
     else:
         summary = "Let it write less there, or mount a claim or a larger emptyDir where it writes"
-        advice = Fix(summary, (log_command(case, problem), describe("node", problem.first.node)))
-    sentence = sentence_of(problem, f"{state_of_pods(problem)}: {where} is full: {problem.message.text}")
-    return assess(case, problem).finding(
-        sentence, title=title_of(problem), objects=[*problem.labels, case.label], advice=advice
+        advice = Fix(summary, (problem.log_command, describe("node", problem.first.node)))
+    sentence = problem.sentence(f"{problem.state}: {where} is full: {problem.text}")
+    return problem.assess().finding(
+        sentence, title=problem.title(), objects=[*problem.labels, case.label], advice=advice
     )
 
 
@@ -621,6 +622,6 @@ def _condition(storage_class: Obj | None) -> str:
     if storage_class.get("allowVolumeExpansion"):
         return ", which its class allows"
     return (
-        f". Its class {storage_class['metadata']['name']} does not allow that: if its driver can expand volumes, allow it there first. "
+        f". Its class {name_of(storage_class)} does not allow that: if its driver can expand volumes, allow it there first. "
         "Otherwise the data has to move to a larger volume"
     )

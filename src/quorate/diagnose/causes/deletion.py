@@ -1,32 +1,58 @@
 """Causes for which an eviction or a deletion does not finish."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
-
-from quorate.checks.finalizers import BUILT_IN, Keeper, advice_for, keeper_of, remaining_resources
-from quorate.checks.mistakes import ALWAYS_ALLOW, ONE_UNAVAILABLE, leave_out
-from quorate.diagnose.case import Case, names
+from quorate.checks.finalizers import BUILT_IN
+from quorate.checks.finalizers import Keeper
+from quorate.checks.finalizers import advice_for
+from quorate.checks.finalizers import keeper_of
+from quorate.checks.finalizers import remaining_resources
+from quorate.checks.mistakes import ALWAYS_ALLOW
+from quorate.checks.mistakes import ONE_UNAVAILABLE
+from quorate.checks.mistakes import leave_out
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
 from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.cluster.api_servers import API_SERVICES
+from quorate.diagnose.cluster.api_servers import api_service
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Severity
 from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.states import node_states
 from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget
-from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.pod import condition, grace_period
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import condition
+from quorate.kube.pod import grace_period
+from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import Command, describe, get, grep, logs
-from quorate.model.events import REFUSED, Event, instant
-from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
+from quorate.model.command import Command
+from quorate.model.command import describe
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.events import Event
+from quorate.model.events import REFUSED
+from quorate.model.events import instant
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Remedy
+from quorate.model.objects import deleted_at
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.pod_state import state_of
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
+from quorate.model.wording import verb
+from typing import Any
+import re
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
 
@@ -91,7 +117,7 @@ def budget_blocks(case: Case) -> Hypothesis | None:
         # A member of a StatefulSet may count for its group though it is not ready.
         is_idle = case.kind == "Deployment" and blocked_pods and not any(p.is_healthy for p in blocked_pods)
         if is_idle and policy != "AlwaysAllow":
-            sentence += f". With unhealthyPodEvictionPolicy: AlwaysAllow it would go on, as {names(blocked_pods)} {verb(blocked_pods, 'is')} not ready"
+            sentence += f". With unhealthyPodEvictionPolicy: AlwaysAllow it would go on, as {clause(blocked_pods, 'is')} not ready"
             advice = _let_unready_go(case, budget)
         return assessment.finding(
             sentence,
@@ -105,7 +131,7 @@ def budget_blocks(case: Case) -> Hypothesis | None:
 
 def _is_drained(case: Case, name: str) -> bool:
     """Whether a node is cordoned, or an autoscaler removes it: these taint it instead."""
-    node = case.evidence.get("nodes", "", name) or {"spec": {}}
+    node = case.node_named(name) or {"spec": {}}
     return name in node_states(case.evidence).cordoned or any(
         t.get("key") in REMOVED for t in node["spec"].get("taints") or ()
     )
@@ -114,35 +140,31 @@ def _is_drained(case: Case, name: str) -> bool:
 def _of_eviction(case: Case) -> Hypothesis | None:
     """Find the budget for which kubectl could not evict a pod, where a table shows neither its selector nor the pod's labels."""
     refused = [(p, e) for p in case.pods for e in case.events_of(p.pod, REFUSED) if "disruption budget" in e.message]
-    found = case.evidence.list("poddisruptionbudgets.policy", case.namespace)
-    closed = [
-        b for b in found if (b.get("status") or {}).get("disruptionsAllowed") == 0 and not b["spec"].get("selector")
-    ]
+    found = case.listed("poddisruptionbudgets.policy")
+    closed = [b for b in found if status_of(b).get("disruptionsAllowed") == 0 and not b["spec"].get("selector")]
     if not refused or len(closed) != 1:
         return None
     (pod, event), (budget,) = refused[-1], closed
-    label, spec = f"PodDisruptionBudget/{budget['metadata']['name']}", budget["spec"]
+    label, spec = f"PodDisruptionBudget/{name_of(budget)}", budget["spec"]
     given = next((f"{k} {spec[k]}" for k in ("minAvailable", "maxUnavailable") if k in spec), "")
     family = re.compile(rf"{re.escape(re.sub(r'(-[a-z0-9]{8,10}-[a-z0-9]{5}|-[0-9]+)$', '', pod.name))}-")
-    others = [
-        state_of(p, case.now) for p in case.evidence.list("pods", case.namespace) if family.match(p["metadata"]["name"])
-    ]
+    others = [state_of(p, case.now) for p in case.listed("pods") if family.match(name_of(p))]
     unready = [p for p in others if p.stage != "ready"]
     assessment = Assessment().supports(0.8, event.message, "the output of the command", event.last)
     assessment.supports(0.6, f"it allows 0 disruptions ({given})", f"{label} status.disruptionsAllowed")
     if not unready:
         assessment.supports(0.3, f"all {len(others)} pods of its kind are ready", pod.label)
-    sentence = f"budget {budget['metadata']['name']} ({given}) does not allow the eviction of {pod.name}" + (
-        f", as {names(unready)} {'is' if len(unready) == 1 else 'are'} not ready"
+    sentence = f"budget {name_of(budget)} ({given}) does not allow the eviction of {pod.name}" + (
+        f", as {clause(unready, 'is')} not ready"
         if unready
         else f", though all {len(others)} pods are ready: a drain of any of their nodes waits for ever"
     )
-    change = Patch(case.ref_to("PodDisruptionBudget", budget["metadata"]["name"]), ONE_UNAVAILABLE)
+    change = Patch(case.ref_to("PodDisruptionBudget", name_of(budget)), ONE_UNAVAILABLE)
     advice = Fix(
         f"Get {names(unready)} ready first: the budget then allows the eviction, and the drain goes on"
         if unready
         else "Let the budget allow one unavailable pod: the drain then goes on by itself",
-        (get("pods", n=case.namespace),) if unready else (change,),
+        (case.show("pods"),) if unready else (change,),
         "do not evict past the budget: it protects the other members",
     )
     return assessment.finding(sentence, objects=[label, pod.label], advice=advice)
@@ -151,12 +173,12 @@ def _of_eviction(case: Case) -> Hypothesis | None:
 def _of_budget(case: Case) -> Hypothesis | None:
     """Find what a budget does to the workloads that it protects. If their pods are not ready, the cause lies there."""
     for obj in concerned_objects(case.evidence, case.obj):
-        protected = Case(case.evidence, obj)
-        finding = budget_blocks.function(protected)
+        protected = case.other(obj)
+        finding = budget_blocks.detect(protected)
         if finding is not None and case.label in finding.objects:
             by = ObjectRef(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
             return replace(finding, suspect=by)
-    return None if case.evidence.was_read("pods", case.namespace) else _of_budget_alone(case)
+    return None if case.was_read("pods") else _of_budget_alone(case)
 
 
 def _of_budget_alone(case: Case) -> Hypothesis | None:
@@ -167,7 +189,7 @@ def _of_budget_alone(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(0.8, "it allows 0 disruptions", f"{case.label} status.disruptionsAllowed")
     advice = Fix(
         "If all its pods are ready, run one more replica, or let it allow one unavailable pod (maxUnavailable: 1). Else get them ready first",
-        (get("pods", n=case.namespace), describe("pdb", case.name, n=case.namespace)),
+        (case.show("pods"), case.describe("pdb", case.name)),
     )
     sentence = f"budget {case.name}{f' ({given})' if given else ''} allows no eviction of a pod now, so a drain of their nodes waits"
     return assessment.finding(sentence, objects=[case.label], advice=advice)
@@ -193,7 +215,7 @@ def _advice(case: Case, budget: Budget) -> Fix:
             return _let_unready_go(case, budget)
         return Fix(
             f"Get {unhealthy} ready first: then the budget allows the next eviction, and the drain continues",
-            (get("pods", n=case.namespace),),
+            (case.show("pods"),),
             "a weaker budget would let the drain take another member down while one is missing",
         )
     return Fix(
@@ -260,7 +282,7 @@ def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
     strongest = max(overlapping, key=lambda b: (not b.never_allows, b.required))
     return Fix(
         f"Whoever owns these budgets has to decide, where they are written, which one the pods keep. {strongest.name} protects them best",
-        (get("pdb", *(b.name for b in overlapping), n=case.namespace, o="yaml"),),
+        (case.show("pdb", *(b.name for b in overlapping), o="yaml"),),
         "a pod without any budget may be evicted together with its peers",
     )
 
@@ -290,10 +312,10 @@ def _pods(case: Case) -> Hypothesis | None:
     pod = pods[0]
     finalizers = pod.pod["metadata"]["finalizers"]
     keeper = keeper_of(case.evidence, finalizers[0])
-    age = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    age = case.lasting(pod.since)
     assessment = Assessment().supports(
         0.85,
-        f"{names(pods)} {verb(pods, 'is')} Terminating{age}, with the finalizer(s) {', '.join(finalizers)}",
+        f"{clause(pods, 'is')} Terminating{age}, with the finalizer(s) {', '.join(finalizers)}",
         f"{pod.label} metadata.finalizers",
         pod.since,
     )
@@ -302,16 +324,14 @@ def _pods(case: Case) -> Hypothesis | None:
             0.6, "its containers have ended, so only the finalizer keeps it", f"{pod.label} status.containerStatuses"
         )
     waits = f"; {case.label} creates no new {pod.name} meanwhile" if case.kind == "StatefulSet" else ""
-    sentence = (
-        f"{names(pods)} {verb(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
-    )
-    show = get("pod", pod.name, n=case.namespace, o="jsonpath={.metadata.finalizers}")
+    sentence = f"{clause(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
+    show = case.show("pod", pod.name, o="jsonpath={.metadata.finalizers}")
     return _found(assessment, sentence, [p.label for p in pods], finalizers[0], keeper, show)
 
 
 def _object(case: Case) -> Hypothesis | None:
     """Find an object without pods, such as a custom resource or a volume, whose deletion waits."""
-    meta, since = case.obj["metadata"], instant(case.obj["metadata"].get("deletionTimestamp"))
+    meta, since = case.obj["metadata"], deleted_at(case.obj)
     finalizers = [str(f) for f in meta.get("finalizers") or ()]
     if since is None or not finalizers or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
         return None
@@ -320,7 +340,7 @@ def _object(case: Case) -> Hypothesis | None:
     is_new = case.now - since < MINUTE
     if (is_new and not is_from_text(case.obj)) or (not own and case.pods):
         return None  # Its pods are still ending.
-    finalizer, age = (own or finalizers)[0], "a while" if is_new else human_duration(case.now - since)
+    finalizer, age = (own or finalizers)[0], "a while" if is_new else case.age(since)
     keeper = keeper_of(case.evidence, finalizer)
     assessment = Assessment().supports(
         0.9,
@@ -329,11 +349,11 @@ def _object(case: Case) -> Hypothesis | None:
         since,
     )
     for event in [e for e in case.events_of(case.obj) if e.warning][-1:]:
-        assessment.supports(0.4, event.message, f"event on {case.label}", event.first)
+        assessment.cites_event(0.4, event, case)
     sentence = f"{case.label} was deleted {age} ago and is kept by {finalizer}; {keeper.text}"
     if case.kind == "CustomResourceDefinition":
         return _kind_of_object(case, assessment, sentence, finalizer)
-    return _found(assessment, sentence, [case.label], finalizer, keeper, get(case.resource, n=case.namespace, o="yaml"))
+    return _found(assessment, sentence, [case.label], finalizer, keeper, case.show_yaml())
 
 
 def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer: str) -> Hypothesis | None:
@@ -377,13 +397,11 @@ def grace_period_running(case: Case) -> Hypothesis | None:
     elapsed = case.now - (pod.since or case.now)
     assessment = Assessment().supports(
         0.85,
-        f"{names(pods)} {verb(pods, 'was')} asked to stop {human_duration(elapsed)} ago and {verb(pods, 'has')} {grace // SECOND} s to shut down",
+        f"{clause(pods, 'was')} asked to stop {human_duration(elapsed)} ago and {verb(pods, 'has')} {grace // SECOND} s to shut down",
         f"{pod.label} metadata.deletionTimestamp",
         pod.since,
     )
-    sentence = (
-        f"{names(pods)} {verb(pods, 'is')} shutting down: {human_duration(elapsed)} of {grace // SECOND} s have passed"
-    )
+    sentence = f"{clause(pods, 'is')} shutting down: {human_duration(elapsed)} of {grace // SECOND} s have passed"
     advice = Fix(
         "Wait. A preStop hook runs within the grace period, and a database needs the time to shut down cleanly"
     )
@@ -403,7 +421,7 @@ NAMESPACE_STUCK_RISK = "emptying a list of finalizers by hand skips the clean-up
 )
 def namespace_stuck(case: Case) -> Hypothesis | None:
     """A namespace that is being deleted does not go: a finalizer, an API group that is not served, or what is left in it keeps it."""
-    since = instant(case.obj["metadata"].get("deletionTimestamp"))
+    since = deleted_at(case.obj)
     if case.kind == "Namespace" and since is None and case.status.get("phase") == "Terminating":
         return _discovery(case, None) or _content(case) or _listed(case)
     if case.kind != "Namespace" or since is None:
@@ -435,12 +453,12 @@ def _true(case: Case, kind: str) -> str:
 
 def _ending(case: Case) -> Hypothesis | None:
     """Find pods that are still within their grace period: the namespace goes when they have ended."""
-    pods = [p for p in case.evidence.list("pods", case.name) if p["metadata"].get("deletionTimestamp")]
-    ends = {p["metadata"]["name"]: instant(p["metadata"]["deletionTimestamp"]) or 0 for p in pods}
+    pods = [p for p in case.evidence.list("pods", case.name) if is_terminating(p)]
+    ends = {name_of(p): instant(p["metadata"]["deletionTimestamp"]) or 0 for p in pods}
     latest = max(ends, key=lambda n: ends[n], default="")
     if not latest or ends[latest] < case.now:
         return None
-    (pod,) = [p for p in pods if p["metadata"]["name"] == latest]
+    (pod,) = [p for p in pods if name_of(p) == latest]
     left, period = human_duration(ends[latest] - case.now), human_duration(grace_period(pod))
     assessment = Assessment().supports(
         0.85, f"{latest} has {left} left of its grace period of {period}", f"Pod/{latest} metadata.deletionTimestamp"
@@ -481,7 +499,7 @@ def _discovery(case: Case, since: int | None) -> Hypothesis | None:
 def _content(case: Case) -> Hypothesis | None:
     """Find objects that their own finalizers keep, or that cannot be deleted."""
     message, failure = _true(case, "NamespaceFinalizersRemaining"), _true(case, "NamespaceDeletionContentFailure")
-    held = [o for o in _objects(case) if o["metadata"].get("finalizers") and o["metadata"].get("deletionTimestamp")]
+    held = [o for o in _objects(case) if o["metadata"].get("finalizers") and is_terminating(o)]
     finalizers = dict.fromkeys(
         [*_IN_INSTANCES.findall(message), *(f for o in held for f in o["metadata"]["finalizers"])]
     )
@@ -495,7 +513,7 @@ def _content(case: Case) -> Hypothesis | None:
             NAMESPACE_STUCK_RISK,
         )
         hooks = [
-            f"{c['kind']}/{c['metadata']['name']}"
+            label_of(c)
             for kind in ("validating", "mutating")
             for c in case.evidence.list(f"{kind}webhookconfigurations.admissionregistration.k8s.io")
             if any(f'webhook "{w.get("name")}"' in failure for w in c.get("webhooks") or ())
@@ -509,13 +527,13 @@ def _content(case: Case) -> Hypothesis | None:
             advice=advice,
         )
     finalizer = next(iter(finalizers))
-    labels = [f"{o['kind']}/{o['metadata']['name']}" for o in held if finalizer in o["metadata"]["finalizers"]]
+    labels = [label_of(o) for o in held if finalizer in o["metadata"]["finalizers"]]
     keeper = keeper_of(case.evidence, finalizer)
     assessment = Assessment()
     if message:
         assessment.supports(0.85, message, f"{case.label} condition NamespaceFinalizersRemaining")
     for obj in held[:2]:
-        label = f"{obj['kind']}/{obj['metadata']['name']}"
+        label = label_of(obj)
         assessment.supports(
             0.8,
             f"{label} has the finalizer(s) {', '.join(obj['metadata']['finalizers'])}",
@@ -561,7 +579,7 @@ def _failed_clean_up(case: Case, held: list[Obj]) -> Event | None:
 
 def _own(case: Case, since: int) -> Hypothesis | None:
     """Find finalizers of the namespace itself. Kubernetes removes only its own."""
-    meta, age = case.obj["metadata"], human_duration(case.now - since)
+    meta, age = case.obj["metadata"], case.age(since)
     own = [f for f in (*(case.spec.get("finalizers") or ()), *(meta.get("finalizers") or ())) if f != "kubernetes"]
     if not own:
         if case.status.get("conditions") or case.now - since < 5 * MINUTE:
@@ -630,10 +648,10 @@ def terminating_stuck(case: Case) -> Hypothesis | None:
     if not pods:
         return _held_by_hook(case)
     pod = pods[0]
-    age = human_duration(case.now - (pod.since or case.now))
+    age = case.age(pod.since or case.now)
     assessment = Assessment().supports(
         0.75,
-        f"{names(pods)} {verb(pods, 'was')} asked to stop {age} ago, and the grace period has passed",
+        f"{clause(pods, 'was')} asked to stop {age} ago, and the grace period has passed",
         f"{pod.label} metadata.deletionTimestamp",
         pod.since,
     )
@@ -646,7 +664,7 @@ def terminating_stuck(case: Case) -> Hypothesis | None:
     if pod.node not in case.ready_nodes:
         assessment.missing(f"node {pod.node} was not read, so it may not answer")
         state = f"node {pod.node} has not stopped the pod in {age}"
-    sentence = f"{names(pods)} {verb(pods, 'does')} not terminate: {state}"
+    sentence = f"{clause(pods, 'does')} not terminate: {state}"
     summary = f"Check the kubelet of {pod.node}: an unmount may hang, or the container runtime may not answer"
     if events:
         sentence += f": {events[-1].message[-400:]}"
@@ -656,7 +674,7 @@ def terminating_stuck(case: Case) -> Hypothesis | None:
         summary = meaning.advice if meaning is not None and meaning.is_exact and meaning.advice else summary
     advice = Fix(
         summary,
-        (describe("pod", pod.name, n=case.namespace), describe("node", pod.node)),
+        (case.describe("pod", pod.name), describe("node", pod.node)),
         "a forced deletion only removes the object: the old processes may keep writing to the volume next to "
         "those of the new pod",
     )
@@ -673,12 +691,12 @@ def _held_by_hook(case: Case) -> Hypothesis | None:
             or pod.node in case.unreachable_nodes
         ):
             continue
-        for container in pod.pod["spec"].get("containers") or ():
+        for container in pod.containers:
             hook = (((container.get("lifecycle") or {}).get("preStop") or {}).get("exec") or {}).get("command") or ()
             text = " ".join(map(str, hook))
             if not text or re.fullmatch(r"(?:\S*sh -c )?\S*sleep \w+", text):
                 continue
-            age, grace = human_duration(case.now - pod.since), human_duration(grace_period(pod.pod))
+            age, grace = case.age(pod.since), human_duration(grace_period(pod.pod))
             assessment = Assessment().supports(
                 0.7,
                 f"it was asked to stop {age} ago, and has {grace} for that",
@@ -689,7 +707,7 @@ def _held_by_hook(case: Case) -> Hypothesis | None:
             advice = Fix(
                 "See in its log what the hook waits for, and give it that: mostly other members that are ready and in sync, or room for its data. "
                 "If it still moves data, let it finish",
-                (logs(pod.name, case.namespace, container["name"]), get("pods", n=case.namespace, o="wide")),
+                (case.show_logs(pod.name, container["name"]), case.show("pods", o="wide")),
                 "the hook protects data that the other members do not have yet: a forced deletion skips it",
             )
             others = [p.label for p in case.unhealthy_pods if p.stage != "terminating"]

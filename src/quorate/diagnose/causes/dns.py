@@ -11,25 +11,13 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.logs.problems import (
-    OBSERVERS,
-    LoggedProblem,
-    advice_of,
-    assess,
-    assess_complaint,
-    logged,
-    logged_problems,
-    misses_no_name,
-    state_of_pods,
-    title_of,
-)
+from quorate.diagnose.logs.problems import OBSERVERS, LoggedProblem, logged, logged_problems, misses_no_name
 from quorate.diagnose.network.calls import (
     Call,
     callers_of,
     calls_of,
     declared_ports,
     pods_behind,
-    servers_of,
     service_named,
     workloads_that_call,
 )
@@ -73,9 +61,10 @@ from quorate.model.command import VALUE, describe, get, kubectl, placeholder
 from quorate.model.external_owners import HELM_RELEASE, owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale
 from quorate.model.logs.messages import ASIDE, log_of, may_say
+from quorate.model.objects import containers_in, labels_of, name_of, status_of
 from quorate.model.pod_state import is_placeholder, state_of
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 from quorate.software.configuration import image_name
 
 REASON = "MissingClusterDNS"
@@ -120,11 +109,7 @@ def dns_not_ready(case: Case) -> Hypothesis | None:
     """The cluster's DNS does not run, so pods cannot resolve the names of their peers."""
     if case.namespace == "kube-system":
         return None
-    servers = [
-        p
-        for p in case.evidence.list("pods", "kube-system")
-        if (p["metadata"].get("labels") or {}).get(LABEL[0]) == LABEL[1]
-    ]
+    servers = [p for p in case.evidence.list("pods", "kube-system") if labels_of(p).get(LABEL[0]) == LABEL[1]]
     states = [state_of(p, case.now, case.unreachable_nodes) for p in servers]
     if not states:
         return _without_pods(case)
@@ -138,7 +123,7 @@ def dns_not_ready(case: Case) -> Hypothesis | None:
         states[0].since,
     )
     if problem is not None:
-        assessment.supports(0.6, f"its log says: {problem.message.text}", problem.where)
+        assessment.supports(0.6, f"its log says: {problem.text}", problem.where)
     if not affected:
         assessment.contradicts(0.3, "its own pods are ready")
     sentence = "names cannot be resolved: the DNS of the cluster is not ready" + (
@@ -157,7 +142,7 @@ def dns_not_ready(case: Case) -> Hypothesis | None:
         sentence,
         objects=[p.label for p in affected] or [case.label],
         advice=advice,
-        suspect=ObjectRef(server["kind"], "kube-system", server["metadata"]["name"]) if server is not None else None,
+        suspect=ObjectRef(server["kind"], "kube-system", name_of(server)) if server is not None else None,
     )
 
 
@@ -165,9 +150,9 @@ def _without_pods(case: Case) -> Hypothesis | None:
     """Find the Deployment of the DNS without a pod: it is scaled to 0, or its pods are not created."""
     found = case.evidence.list(WORKLOADS["Deployment"], "kube-system")
     servers = [d for d in found if labels_of_pods(d).get(LABEL[0]) == LABEL[1]]
-    if not servers or any((d.get("status") or {}).get("readyReplicas") for d in servers):
+    if not servers or any(status_of(d).get("readyReplicas") for d in servers):
         return None
-    name = servers[0]["metadata"]["name"]
+    name = name_of(servers[0])
     subject = ObjectRef("Deployment", "kube-system", name)
     if any(d["spec"].get("replicas", 1) for d in servers):
         advice = Fix("See why it has no pods", (describe(f"deployment/{name}", n="kube-system"),))
@@ -183,7 +168,7 @@ def _unselected(case: Case, servers: list[Obj]) -> Hypothesis | None:
         return None
     change: list[Obj] = [{"op": "replace", "path": "/spec/selector", "value": dict([LABEL])}]
     advice = Fix("Let it select the pods of the DNS", (Patch(ObjectRef.of(service), change, "json"),))
-    text = f"does not select {servers[0]['metadata']['name']}, nor any other pod"
+    text = f"does not select {name_of(servers[0])}, nor any other pod"
     return _of_log(case, ObjectRef("Service", "kube-system", "kube-dns"), text, advice)
 
 
@@ -192,7 +177,7 @@ def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Hypothesis | 
     problem = logged(case, "unresolved")
     if problem is None:
         return None
-    assessment = assess(case, problem).supports(0.85, f"{at.label} {fault}", f"{at.label} (kube-system)")
+    assessment = problem.assess().supports(0.85, f"{at.label} {fault}", f"{at.label} (kube-system)")
     sentence = f"names cannot be resolved: {at.label} in kube-system, the DNS of the cluster, {fault}"
     return assessment.finding(sentence, objects=[at.label, *problem.labels], advice=advice)
 
@@ -237,7 +222,7 @@ def name_unresolved(case: Case) -> Hypothesis | None:
         host = neighbour[1]
     reason = _reason(case, host, problem)
     caller = _caller(case, host)
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     if reason.weight:
         assessment.supports(
             reason.weight if neighbour is None else reason.weight / 2, reason.text, f"{pod.label} {reason.where}"
@@ -245,7 +230,7 @@ def name_unresolved(case: Case) -> Hypothesis | None:
     if reason.change and case.kind in WORKLOADS:
         command: Step = patch_pod_spec(case.ref, **reason.change)
     elif reason.where == "services":
-        command = get("services", n=case.namespace)
+        command = case.show("services")
     else:
         command = kubectl("debug", pod.name, n=case.namespace, it=True, image="busybox").running(
             "nslookup", host or placeholder("name")
@@ -253,10 +238,10 @@ def name_unresolved(case: Case) -> Hypothesis | None:
     what = f"{host} is not resolved" if host else "a name is not resolved"
     if neighbour is not None:
         what = f"a name is not resolved, probably {host}, as for {neighbour[0]}"
-    sentence = f"{state_of_pods(problem)}: {what}: {reason.text}"
+    sentence = f"{problem.state}: {what}: {reason.text}"
     advice, title = Fix(reason.summary, reason.commands or (command,)), reason.title
-    if not reason.weight and problem.message.phrase.advice:
-        advice, title = advice_of(problem, "", *advice.steps), title_of(problem, title)
+    if not reason.weight and problem.phrase.advice:
+        advice, title = problem.advice("", *advice.steps), problem.title(title)
     objects = [*([reason.blamed.label] if reason.blamed is not None else []), *problem.labels, case.label]
     place = service_named(case.evidence, host, case.namespace) if host else None
     if place is not None and reason.where == "services" and reason.blamed is None:
@@ -276,7 +261,7 @@ def _of_callers(case: Case) -> Hypothesis | None:
     if fault is None or not host:
         return None
     assessment = (
-        assess_complaint(problem)
+        problem.assess_complaint()
         if problem is not None
         else Assessment().missing("no log says that a name is not resolved")
     )
@@ -291,7 +276,7 @@ def _neighbour(case: Case) -> tuple[str, str] | None:
     """Return the workload of the namespace whose log names the only host that is not resolved there, and that host."""
     found: dict[str, str] = {}
     for workload in workloads(case.evidence, case.namespace) if case.namespace else ():
-        problem = logged(Case(case.evidence, workload), "unresolved") if workload is not case.obj else None
+        problem = logged(case.other(workload), "unresolved") if workload is not case.obj else None
         if problem is not None and (host := problem.named("host")):
             found.setdefault(host, ObjectRef.of(workload).label)
     return next(((label, host) for host, label in found.items()), None) if len(found) == 1 else None
@@ -301,7 +286,7 @@ def _caller(case: Case, host: str) -> ObjectRef | None:
     """Return the workload that passes the error on: the name is in its configuration, and not in that of this one."""
     place = service_named(case.evidence, host, case.namespace) if host else None
     callers = workloads_that_call(case.evidence, *place) if place is not None else []
-    called = [s for c in calls_of(case.evidence, case.obj) if c.service for s in servers_of(case.evidence, c.service)]
+    called = [s for c in case.calls if c.service for s in case.servers_of(c.service)]
     # Its own DNS settings are right, those of a workload that it calls are not.
     if not has_fault(case.evidence, case.obj):
         misled = next((c for c in callers if c in called and has_fault(case.evidence, c)), None)
@@ -316,18 +301,18 @@ def _caller(case: Case, host: str) -> ObjectRef | None:
 
 def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
     evidence, place = case.evidence, service_named(case.evidence, host, case.namespace) if host else None
-    fault = fault_of_settings(evidence, problem.first.pod["spec"], case.label)
+    fault = fault_of_settings(evidence, problem.first.spec, case.label)
     if fault is None and place is not None and evidence.get("services", *place) is not None:
-        fault = fault_of_searches(problem.first.pod["spec"], case.namespace, host)
+        fault = fault_of_searches(problem.first.spec, case.namespace, host)
     needs_services = case.kind == "StatefulSet" or any(c.name for c in calls_of(evidence, case.obj))
     if fault is not None and (place is not None or (not host and needs_services)):
         return Reason(fault.text, 0.8, fault.where, fault.summary, fault.change)
     mounted = (
-        mounted_resolver(evidence, problem.first.pod["spec"])
+        mounted_resolver(evidence, problem.first.spec)
         if place is not None and evidence.get("services", *place)
         else None
     )
-    if mounted is not None and not (mounted[1] and mounted[1] in problem.message.text):
+    if mounted is not None and not (mounted[1] and mounted[1] in problem.text):
         text = f"volume {mounted[0]} is mounted over /etc/resolv.conf, in which the kubelet names the cluster's DNS"
         summary = "Take this mount out, and put what it is to add into dnsConfig"
         return Reason(text, 0.7, "spec.containers", summary, blamed=ObjectRef.of(case.obj))
@@ -335,7 +320,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
         return written
     if (complete := full_name_known(evidence, host)) is not None:
         return _as_reason(complete)
-    if place is None and NO_ANSWER.search(problem.message.text):
+    if place is None and NO_ANSWER.search(problem.text):
         if (silent := silent_upstream(evidence)) is not None:
             return Reason(
                 silent.text,
@@ -356,10 +341,10 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
             f"See whether pod {member[1]} runs, and whether Service {member[2]} exists. If it had only not started yet, what failed succeeds when "
             "it is run again, as a Job does by itself"
         )
-        return Reason(text, 0, "", summary, commands=(get("pods,services", n=case.namespace, o="wide"),))
+        return Reason(text, 0, "", summary, commands=(case.show("pods,services", o="wide"),))
     if place is None:
         setting = next((s for s in settings_of(evidence, case.obj) if host and host in s.value), None)
-        at = f" ({setting.place} of {setting.holder})" if setting is not None else ""
+        at = f" ({setting.where})" if setting is not None else ""
         text = (
             f"no DNS server has an address for this name outside of the cluster{at}"
             if host
@@ -381,13 +366,13 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
         text = f"it is a name of namespace {namespace}, and its pods run in {case.namespace}"
         right = host.replace(f".{namespace}.svc", f".{case.namespace}.svc")
         summary = f"If that server is in {case.namespace} as well, correct the name where it is configured: {right}. Else see whether it exists in {namespace}"
-        return Reason(text, 0.5, "services", summary, commands=(get("services", n=case.namespace),))
+        return Reason(text, 0.5, "services", summary, commands=(case.show("services"),))
     if not evidence.was_read("services", namespace) or service is not None:
         log = "\n".join(line.text for line in log_of(evidence, problem.first.pod, problem.container))
-        clue = clue_of(evidence, host, place, problem.message.text, log, problem.first.name)
+        clue = clue_of(evidence, host, place, problem.text, log, problem.first.name)
         if clue is not None:
             return _as_reason(clue)
-        if service is None and not NO_ANSWER.search(problem.message.text):
+        if service is None and not NO_ANSWER.search(problem.text):
             return Reason(
                 f"the DNS knows no such name, so there is probably no Service {name} in its namespace",
                 0,
@@ -404,7 +389,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
                 "",
                 "Look at what kubectl describe omits: only dnsPolicy ClusterFirst, or ClusterFirstWithHostNet with hostNetwork, knows Services. "
                 "If that is so, see the log of CoreDNS",
-                commands=(get("pod", problem.first.name, n=case.namespace, o=f"jsonpath={fields}"),),
+                commands=(case.show("pod", problem.first.name, o=f"jsonpath={fields}"),),
             )
         return Reason(
             "the cluster's DNS should know it", 0, "", "Ask the DNS for it from a pod, and see the log of CoreDNS"
@@ -437,7 +422,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
 
 def _written(case: Case, host: str, slip: WrongName) -> Reason | None:
     """Return the reason with the correction of the setting that has the name; None if none has it."""
-    setting = next((s for s in settings_of(case.evidence, case.obj) if host in s.value), None)
+    setting = next((s for s in case.settings if host in s.value), None)
     if setting is None:
         return None
     advice, (kind, _, name) = correct_setting(case, setting, host, slip.right), setting.holder.partition("/")
@@ -451,11 +436,11 @@ def _as_reason(clue: Clue) -> Reason:
 
 def _correct(case: Case, host: str, place: tuple[str, str], fitting: Obj | None, right: str, reason: Reason) -> Reason:
     """Add how the name is corrected where it is written; if that is in the image, how the Service gets its name back."""
-    setting = next((s for s in settings_of(case.evidence, case.obj) if host in s.value), None)
+    setting = next((s for s in case.settings if host in s.value), None)
     if setting is not None and (right or case.evidence.was_read("services", place[0])):
         advice = correct_setting(case, setting, host, right)
         return replace(reason, summary=advice.title, commands=advice.steps)
-    server = next(iter(servers_of(case.evidence, fitting)), None) if fitting is not None else None
+    server = next(iter(case.servers_of(fitting)), None) if fitting is not None else None
     if setting is not None or fitting is None or server is None or fitting["metadata"]["namespace"] != place[0]:
         return reason
     ports = fitting["spec"].get("ports") or [{}]
@@ -468,7 +453,7 @@ def _correct(case: Case, host: str, place: tuple[str, str], fitting: Obj | None,
 
 def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
     """Return why a pod of a StatefulSet has no name under a Service that selects it: serviceName is another one."""
-    name, namespace = service["metadata"]["name"], service["metadata"]["namespace"]
+    name, namespace = name_of(service), service["metadata"]["namespace"]
     pod = case.evidence.get("pods", namespace, host.split(".")[0]) if "." in host else None
     owner = workload_of(case.evidence, pod) if pod is not None else None
     if (
@@ -482,11 +467,11 @@ def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
     text = f"{subject.label} has serviceName {governing}, so its pods have no names under {name}"
     if case.evidence.get("services", namespace, governing) is not None:
         right = ".".join([host.split(".")[0], governing, *host.split(".")[2:]])
-        setting = next((s for s in settings_of(case.evidence, case.obj) if host in s.value), None)
+        setting = next((s for s in case.settings if host in s.value), None)
         advice = correct_setting(case, setting, host, right) if setting is not None else None
         summary = advice.title if advice is not None else f"Correct {host} where it is configured: {right} is right"
         return Reason(text, 0.8, "spec.serviceName", summary, commands=advice.steps if advice is not None else ())
-    server = Case(case.evidence, owner)
+    server = case.other(owner)
     return Reason(
         text,
         0.8,
@@ -500,7 +485,7 @@ def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
 
 def _secret_with(case: Case, host: str) -> Setting | None:
     """Return the Secret from which the application has a name that no other setting contains; None if there is none."""
-    if any(host in s.value for s in settings_of(case.evidence, case.obj)):
+    if any(host in s.value for s in case.settings):
         return None
     found = [*secret_settings(case.obj)]
     with_address = [s for s in found if ADDRESS_WORDS & {*words_of(s.key), *words_of(s.place)}]
@@ -517,10 +502,10 @@ def _alias(case: Case, service: Obj) -> Reason:
     subject = ObjectRef.of(service)
     meant = fitting_service(case.evidence, place[0], place[1], None) if place is not None else None
     if meant is not None and meant is not service:
-        right = f"{meant['metadata']['name']}.{meant['metadata']['namespace']}.svc.{DOMAIN}"
+        right = f"{name_of(meant)}.{meant['metadata']['namespace']}.svc.{DOMAIN}"
         summary = f"Correct externalName: {right} exists"
         spec: Obj = {"externalName": right}
-    elif service["spec"].get("ports") and (server := next(iter(servers_of(case.evidence, service)), None)) is not None:
+    elif service["spec"].get("ports") and (server := next(iter(case.servers_of(service)), None)) is not None:
         summary = f"Let the Service select the pods of {ObjectRef.of(server).label}, as its selector says, instead of being an alias"
         spec = {"type": "ClusterIP", "externalName": None}
     else:
@@ -548,16 +533,16 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
     The API server does not check it (kubernetes/kubernetes#69608): only the peers notice.
     """
     name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
-    if not name or not case.evidence.was_read("services", case.namespace):
+    if not name or not case.was_read("services"):
         return None
-    if case.evidence.get("services", case.namespace, name) is not None:
+    if case.service_named(name) is not None:
         return None
     if case.pods and all(is_placeholder(p.pod) for p in case.pods):
         return None  # Nobody calls them.
     assessment = Assessment().supports(
         0.9, f"there is no Service {name} in {case.namespace}", f"{case.label} spec.serviceName"
     )
-    other_services = [s["metadata"]["name"] for s in case.services]
+    other_services = [name_of(s) for s in case.services]
     if other_services:
         assessment.supports(0.1, f"{', '.join(other_services)} selects its pods, but gives them no names under {name}")
     waiting = case.in_stage("unscheduled", "creating", "image", "config")
@@ -580,7 +565,7 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
             if suggestions
             else ""
         ),
-        (headless_service(case.namespace, str(name), labels, case.template.get("spec") or {}),),
+        (headless_service(case.namespace, str(name), labels, case.pod_spec),),
         "none for running pods",
     )
     objects = [case.label, f"Service/{name}"]
@@ -602,10 +587,8 @@ def _needs_no_names(case: Case) -> bool:
     if not logs_were_read(case.evidence, case.obj) or logged(case, "unresolved", "refused", "no-leader") is not None:
         return False
     domain = f".{case.spec['serviceName']}"
-    lines = (
-        line for p in case.pods for c in p.pod["spec"]["containers"] for line in case.evidence.log(p.pod, c["name"])
-    )
-    return not any(domain in text for text in (*(s.value for s in settings_of(case.evidence, case.obj)), *lines))
+    lines = (line for p in case.pods for c in p.spec["containers"] for line in case.evidence.log(p.pod, c["name"]))
+    return not any(domain in text for text in (*(s.value for s in case.settings), *lines))
 
 
 @cause(
@@ -614,7 +597,7 @@ def _needs_no_names(case: Case) -> bool:
 def service_not_headless(case: Case) -> Hypothesis | None:
     """The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
     name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
-    service = case.evidence.get("services", case.namespace, str(name)) if name else None
+    service = case.service_named(str(name)) if name else None
     if service is None or not service["spec"].get("clusterIP") or not hides_members(service):
         return None
     if case.desired == 1 and logged(case, "unresolved") is None:
@@ -628,13 +611,13 @@ def service_not_headless(case: Case) -> Hypothesis | None:
         "address of its own"
     )
 
-    obstacle = why_not_headless(service, case.template.get("spec") or {})
+    obstacle = why_not_headless(service, case.pod_spec)
     if obstacle or callers_of(case.evidence, service):
         reason = f"A{obstacle[1:]}, and clients use it" if obstacle else "Clients use it"
         advice = Fix(
             f"{reason}: create another Service with clusterIP: None, and "
             f"create {case.label} again with its name as serviceName, without deleting the pods",
-            (get("service", str(name), n=case.namespace, o="yaml"),),
+            (case.show("service", str(name), o="yaml"),),
             f"do not delete Service {name}: its address may not come back",
         )
     else:
@@ -672,7 +655,7 @@ def service_not_headless(case: Case) -> Hypothesis | None:
 )
 def called_service_missing(case: Case) -> Hypothesis | None:
     """A workload is configured to call a Service that does not exist: it was never created, or has another name or namespace."""
-    missing = [c for c in calls_of(case.evidence, case.obj) if c.name and c.service is None]
+    missing = [c for c in case.calls if c.name and c.service is None]
     found = (_assess(case, c) for c in missing if case.evidence.was_read("services", c.namespace))
     return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
 
@@ -681,7 +664,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     """Weigh it: applications do without many servers, and a word in a setting may be no host name."""
     evidence = case.evidence
     setting, where = call.address.setting, f" in namespace {call.namespace}" if call.namespace != case.namespace else ""
-    if any(call.host in (a.get("hostnames") or ()) for a in (case.template.get("spec") or {}).get("hostAliases") or ()):
+    if any(call.host in (a.get("hostnames") or ()) for a in case.pod_spec.get("hostAliases") or ()):
         return None
     assessment = Assessment().supports(
         0.45 if call.address.sure else 0.2,
@@ -697,9 +680,9 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     fitting = fitting_service(evidence, call.namespace, call.name, call.port) if workload is None else None
     # A Service with this port that the workload calls nowhere is probably the one that is meant.
     is_unused = fitting is not None and not any(c.service is fitting for c in calls_of(evidence, case.obj))
-    is_mistyped = fitting is not None and is_unused and is_slip(call.name, fitting["metadata"]["name"])
+    is_mistyped = fitting is not None and is_unused and is_slip(call.name, name_of(fitting))
     if complaint is not None:
-        assessment.supports(0.85, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.85, complaint)
     elif not case.unhealthy_pods:
         # A workload that should be behind the Service shows that it is not an optional one.
         silent = logs_were_read(evidence, case.obj)
@@ -709,7 +692,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         assessment.contradicts(0.3, "nothing shows that its pods fail because of it")
     if complaint is None and workload is None and (others := _content_without(case, call)):
         assessment.contradicts(
-            0.5, f"{plural(others, 'other workload')} with the same address {'is' if others == 1 else 'are'} ready"
+            0.5, f"{plural(others, 'other workload')} with the same address {verb(others, 'is')} ready"
         )
     if complaint is not None and workload is None and fitting is None and _is_for_traces(case, call):
         assessment.contradicts(0.5, "it only sends traces or statistics there, and is ready without it")
@@ -717,15 +700,15 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     sentence = f"{case.label} calls {call.text}, as {call.where} says, but there is no Service {call.name}{where}"
     quota = full_quota(evidence, call.namespace)
     if workload is not None:
-        name = workload["metadata"]["name"]
+        name = name_of(workload)
         assessment.supports(
             0.5, f"no Service selects the pods of {workload['kind']}/{name}", f"{workload['kind']}/{name}"
         )
     if workload is not None and quota is not None:
-        subject = ObjectRef("ResourceQuota", call.namespace, quota["metadata"]["name"])
+        subject = ObjectRef("ResourceQuota", call.namespace, name_of(quota))
         return assessment.finding(sentence, objects=objects, caused_by=subject)
     if fitting is not None:
-        name = fitting["metadata"]["name"]
+        name = name_of(fitting)
         assessment.supports(
             0.7 if is_mistyped else 0.6 if is_unused and call.port is not None and not call.address.implied else 0.3,
             f"there is a Service {name} in {fitting['metadata']['namespace']}{f' with port {call.port}' if call.port else ''}",
@@ -745,10 +728,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     elif setting.logged:
         advice = correct_setting(case, setting, call.host, "")
     else:
-        advice = Fix(
-            f"Create Service {call.name}, or correct {setting.place} of {setting.holder}",
-            (get("services", n=call.namespace),),
-        )
+        advice = Fix(f"Create Service {call.name}, or correct {setting.where}", (get("services", n=call.namespace),))
         if (full := full_count(evidence, call.namespace, "services")) is not None:
             sentence += f", and {full.text}"
             advice, objects = full.before(advice), [full.label, *objects]
@@ -757,7 +737,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
 
 def _is_for_traces(case: Case, call: Call) -> bool:
     """Whether a ready application does without this server, as many do whose manifests name one that was never installed."""
-    is_observer = any(OBSERVERS.search(image_name(c)) for c in pod_spec(case.obj).get("containers") or ())
+    is_observer = any(OBSERVERS.search(image_name(c)) for c in containers_in(pod_spec(case.obj)))
     return not case.unhealthy_pods and not is_observer and ASIDE.search(call.text) is not None
 
 
@@ -772,18 +752,14 @@ def _old_and_new(call: Call, fitting: Obj, right: str) -> tuple[str, str]:
     member, value = call.host.partition(".")[0], call.address.setting.value
     if member == call.name:
         return call.host, right
-    old, new = f".{call.name}.{call.namespace}", f".{fitting['metadata']['name']}.{fitting['metadata']['namespace']}"
+    old, new = f".{call.name}.{call.namespace}", f".{name_of(fitting)}.{fitting['metadata']['namespace']}"
     is_list = old in call.host and re.fullmatch(r"[\w.:,-]+", value) is not None
     return (value, value.replace(old, new)) if is_list else (call.host, f"{member}.{right}")
 
 
 def _content_without(case: Case, call: Call) -> int:
     """Return how many other workloads have the same address in their settings, and serve."""
-    others = (
-        Case(case.evidence, w)
-        for w in workloads_that_call(case.evidence, call.namespace, call.name)
-        if w is not case.obj
-    )
+    others = (case.other(w) for w in workloads_that_call(case.evidence, call.namespace, call.name) if w is not case.obj)
     return sum(bool(o.pods) and not o.unhealthy_pods for o in others)
 
 

@@ -10,7 +10,6 @@ from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.scheduling import allowed_nodes
 from quorate.diagnose.pods.images import (
     NEVER_PUSHED,
-    assess,
     cloud_login,
     failing_pulls,
     is_unknown_repository,
@@ -29,6 +28,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, patch_pod_spec
+from quorate.model.objects import name_of, own_namespace, status_of
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 
@@ -46,7 +46,7 @@ def image_name_invalid(case: Case) -> Hypothesis | None:
         sentence = f"{names(pull.pods)} cannot start: {pull.image!r} is not a valid image name"
         command = patch_container(case.obj, pull.first.container, image=placeholder("image:tag"))
         advice = advice_with_rollback(case, "Write the image as registry/repository:tag, in lower case", command)
-        return assess(pull, 0.96).finding(sentence, objects=[p.label for p in pull.pods], advice=advice)
+        return pull.assess(0.96).finding(sentence, objects=[p.label for p in pull.pods], advice=advice)
     return None
 
 
@@ -70,7 +70,7 @@ def image_never_pulled(case: Case) -> Hypothesis | None:
             if case.kind in WORKLOADS and pull.first.container != UNNAMED_CONTAINER
             else (),
         )
-        return assess(pull, 0.96).finding(sentence, objects=[p.label for p in pull.pods], advice=advice)
+        return pull.assess(0.96).finding(sentence, objects=[p.label for p in pull.pods], advice=advice)
     return None
 
 
@@ -86,7 +86,7 @@ def image_not_found(case: Case) -> Hypothesis | None:
         kind = pull_error(case, pull)
         if kind not in ("not-found", "damaged", ""):
             continue
-        assessment = assess(pull, 0.93 if kind else 0.7)
+        assessment = pull.assess(0.93 if kind else 0.7)
         if not kind:
             assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
         running = pods_running_image(case, pull)
@@ -147,8 +147,8 @@ def image_platform(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) != "platform":
             continue
-        assessment = assess(pull, 0.95)
-        node = case.evidence.get("nodes", "", pull.first.node)
+        assessment = pull.assess(0.95)
+        node = case.node_named(pull.first.node)
         architecture = _architecture(node) if node is not None else ""
         kind = architecture or "the architecture of its node"
         if architecture:
@@ -174,7 +174,7 @@ def image_platform(case: Case) -> Hypothesis | None:
 
 
 def _architecture(node: dict[str, object]) -> str:
-    meta, status = node["metadata"], node.get("status") or {}
+    meta, status = node["metadata"], status_of(node)
     assert isinstance(meta, dict) and isinstance(status, dict)
     info = status.get("nodeInfo") or {}
     return str((meta.get("labels") or {}).get(ARCHITECTURE) or info.get("architecture") or "")
@@ -191,13 +191,13 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) in ("name", "never"):
             continue
-        secrets = [str(s.get("name")) for s in pull.first.pod["spec"].get("imagePullSecrets") or ()]
+        secrets = [str(s.get("name")) for s in pull.first.spec.get("imagePullSecrets") or ()]
         events = case.events_of(pull.first.pod, "FailedToRetrieveImagePullSecret")
-        missing = [n for n in secrets if case.evidence.get("secrets", case.namespace, n) is None]
-        secrets_read = case.evidence.was_read("secrets", case.namespace)
+        missing = [n for n in secrets if case.find("secrets", n) is None]
+        secrets_read = case.was_read("secrets")
         if not missing or not (secrets_read or events):
             continue
-        assessment = assess(pull, 0.5)
+        assessment = pull.assess(0.5)
         if secrets_read:
             assessment.supports(
                 0.9,
@@ -207,7 +207,7 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
         else:
             assessment.missing("the secrets were not read: only the event shows that it is missing")
         if events:
-            assessment.supports(0.7, events[-1].message, f"event on {pull.first.label}", events[-1].first)
+            assessment.cites_event(0.7, events[-1], pull.first)
         sentence = f"{names(pull.pods)} cannot pull {pull.image}: its pull secret {', '.join(missing)} does not exist"
         command = login_command(pull, missing[0], case.namespace)
         return assessment.finding(
@@ -230,10 +230,10 @@ def registry_refused(case: Case) -> Hypothesis | None:
         kind = pull_error(case, pull)
         if kind not in ("unauthorized", "ambiguous"):
             continue
-        assessment = assess(pull, 0.9)
+        assessment = pull.assess(0.9)
         if kind == "ambiguous":
             assessment.missing("a repository that does not exist gets the same answer: check its name")
-        secrets = [s.get("name") for s in pull.first.pod["spec"].get("imagePullSecrets") or ()]
+        secrets = [s.get("name") for s in pull.first.spec.get("imagePullSecrets") or ()]
         if secrets:
             assessment.supports(
                 0.1,
@@ -319,7 +319,7 @@ def registry_unreachable(case: Case) -> Hypothesis | None:
         if kind not in PROBLEMS:
             continue
         problem, summary = PROBLEMS[kind]
-        assessment = assess(pull, 0.9)
+        assessment = pull.assess(0.9)
         if pods_running_image(case, pull):
             assessment.supports(0.2, "other pods run this image, so its name is correct")
         nodes = sorted({p.node for p in pull.pods} - {""})
@@ -361,5 +361,5 @@ def _certificate_for(evidence: Evidence, host: str) -> ObjectRef | None:
     for resource in kinds_of_custom_resources(evidence).get("certificate", ()):
         for found in evidence.list(resource):
             if host in (found["spec"].get("dnsNames") or ()):
-                return ObjectRef("Certificate", found["metadata"].get("namespace", ""), found["metadata"]["name"])
+                return ObjectRef("Certificate", own_namespace(found), name_of(found))
     return None

@@ -21,12 +21,11 @@ from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
-from quorate.kube.times import human_duration
 from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
-from quorate.model.events import instant
-from quorate.model.fix import Fix, Manual, ObjectRef, Patch, set_annotations
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch, replace_field, set_annotations
 from quorate.model.logs.messages import log_of
+from quorate.model.objects import annotations_of, containers_in, created_at, label_of, name_of, own_namespace
 from quorate.model.operator_status import complaints
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
@@ -39,18 +38,15 @@ def ingress_backend_wrong(case: Case) -> Hypothesis | None:
         return None
     for field, backend in _backends(case.spec):
         name, port = str(backend.get("name") or ""), backend.get("port") or {}
-        service = case.evidence.get("services", case.namespace, name)
+        service = case.service_named(name)
         if service is None and (other := _namesake(case, name)) is not None:
             return _in_another_namespace(case, name, other["metadata"]["namespace"], field)
-        if service is None and not case.evidence.was_read("services", case.namespace):
+        if service is None and not case.was_read("services"):
             continue
         if service is None:
             meant = fitting_service(case.evidence, case.namespace, name, port.get("number"))
             is_near = meant is not None and meant["metadata"].get("namespace") == case.namespace
-            right, text = (
-                [meant["metadata"]["name"]] if meant is not None and is_near else [],
-                f"there is no Service {name}",
-            )
+            right, text = ([name_of(meant)] if meant is not None and is_near else [], f"there is no Service {name}")
         else:
             ports = service["spec"].get("ports") or []
             wanted = port.get("name") or port.get("number")
@@ -105,7 +101,7 @@ def _split_rule(case: Case) -> Hypothesis | None:
 
 def _namesake(case: Case, name: str) -> Obj | None:
     """Return the only Service of this name in a text that shows it in another namespace."""
-    found = [s for s in case.evidence.list("services") if s["metadata"]["name"] == name] if case.evidence.text else []
+    found = [s for s in case.evidence.list("services") if name_of(s) == name] if case.evidence.text else []
     return found[0] if len(found) == 1 and found[0]["metadata"].get("namespace") else None
 
 
@@ -115,7 +111,7 @@ def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> 
     sentence = f"Ingress {case.name} sends requests to {name} of its own namespace {case.namespace}, but {where}: an Ingress leads to no other one"
     advice = Fix(
         f"Create the Ingress in namespace {namespace}, with the Secret of its certificate. The ingress controller serves those of all namespaces",
-        (get("ingress", case.name, n=case.namespace, o="yaml"), get("services,secrets", n=namespace)),
+        (case.show("ingress", case.name, o="yaml"), get("services,secrets", n=namespace)),
     )
     title = "An Ingress sends to a Service of another namespace"
     return assessment.finding(sentence, title=title, objects=[case.label, f"Service/{name}"], advice=advice)
@@ -135,7 +131,7 @@ def _described_empty(case: Case) -> Hypothesis | None:
         if is_missing
         else f"See whether the selector of Service {name} fits the labels of the pods, whether they are ready, and whether it has the port {port}"
     )
-    command = get("service,endpointslices,pods", n=case.namespace, o="wide", show_labels=True)
+    command = case.show("service,endpointslices,pods", o="wide", show_labels=True)
     title = "" if is_missing else "No pods are behind the Service of an Ingress"
     sentence = f"Ingress {case.name} sends requests to {name}:{port}, but {text}"
     objects = [case.label, f"Service/{name}"]
@@ -147,9 +143,9 @@ def _advice(case: Case, field: str, wrong: str, right: list[str]) -> Fix:
     path = re.sub(r"[.\[\]]+", "/", f"/{field}/service/{wrong}")
     first = next(iter(right), VALUE)
     value = {"number": int(first)} if wrong == "port" and right else first
-    command = Patch(case.ref, [{"op": "replace", "path": path, "value": value}], "json")
+    command = replace_field(case.ref, path, value)
     if not right:
-        listed = get("services", n=case.namespace)
+        listed = case.show("services")
         return Fix(f"Correct {field} of the Ingress, or create what it names", (listed, command))
     which = f"{first} exists" if len(right) == 1 else f"{' and '.join(right)} exist, and {first} is the most likely one"
     return Fix(f"Correct {field} of the Ingress: {which}", (command,))
@@ -181,20 +177,20 @@ USUAL = 10 * MINUTE
 @cause("ingress-certificate-missing", "The certificate of an Ingress does not exist", needs=("secrets",))
 def ingress_certificate_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a Secret with a certificate that does not exist, so its clients get the default one of the controller."""
-    if case.kind != "Ingress" or not case.evidence.was_read("secrets", case.namespace):
+    if case.kind != "Ingress" or not case.was_read("secrets"):
         return None
     for i, entry in enumerate(case.spec.get("tls") or ()):
         name = str(entry.get("secretName") or "")
-        if name and case.evidence.get("secrets", case.namespace, name) is None:
+        if name and case.find("secrets", name) is None:
             return _finding(case, i, name, ", ".join(entry.get("hosts") or ()) or "its hosts")
     return None
 
 
 def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None:
     maker = maker_of(case.evidence, case.namespace, name)
-    notes = case.obj["metadata"].get("annotations") or {}
+    notes = annotations_of(case.obj)
     is_issued = maker is not None or any(map(ISSUED.match, notes))
-    made = instant((maker or case.obj)["metadata"].get("creationTimestamp"))
+    made = created_at(maker or case.obj)
     is_busy = is_issued and made is not None and case.now - made < USUAL and not (maker and complaints(maker))
     assessment = Assessment().supports(
         0.85, f"there is no Secret {name} in {case.namespace}", f"{case.label} spec.tls[{entry}]", made
@@ -206,14 +202,14 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
     )
     sentence += f": Secret {name} does not exist"
     if is_issued:
-        source = f"{maker['kind']}/{maker['metadata']['name']}" if maker is not None else "cert-manager"
+        source = label_of(maker) if maker is not None else "cert-manager"
         assessment.supports(0.3, f"{source} is to make it", f"{case.label} metadata.annotations")
         advice = Fix(
             f"Wait: {source} is about to make it" if is_busy else f"See why {source} has not made it",
-            (get("certificates,certificaterequests,orders,challenges", n=case.namespace),),
+            (case.show("certificates,certificaterequests,orders,challenges"),),
         )
     elif other := maker_of_another(case.evidence, case.namespace, name, case.spec["tls"][entry].get("hosts") or ()):
-        source = f"{other[0]['kind']}/{other[0]['metadata']['name']}"
+        source = label_of(other[0])
         sentence += f", and {source} writes Secret {other[1]}"
         assessment.supports(0.5, f"{source} writes Secret {other[1]}", f"{source} spec")
         advice = Fix(f"Name the Secret that {source} writes: {other[1]}", (_rename(case, entry, other[1]),))
@@ -233,10 +229,10 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
 def _ingress_certificate_missing_advice(case: Case, entry: int, name: str) -> Fix:
     """Advise to name the Secret that was meant, to copy it from another namespace, or to create it."""
     certificates: list[Obj] = [s for s in case.evidence.list("secrets") if s.get("type") == "kubernetes.io/tls"]
-    here = [s["metadata"]["name"] for s in certificates if s["metadata"].get("namespace") == case.namespace]
+    here = [name_of(s) for s in certificates if s["metadata"].get("namespace") == case.namespace]
     if right := nearest(name, here, 1):
         return Fix(f"Name the Secret that exists: {right[0]}", (_rename(case, entry, right[0]),))
-    other = next((s["metadata"]["namespace"] for s in certificates if s["metadata"]["name"] == name), "")
+    other = next((s["metadata"]["namespace"] for s in certificates if name_of(s) == name), "")
     if other:
         moved = {
             "metadata": {"namespace": case.namespace, **dict.fromkeys(("uid", "resourceVersion", "creationTimestamp"))}
@@ -316,8 +312,8 @@ SERVE_ALL = lazy_regex(r"traefik|\bk3s\b|\bGKE\b|\bgce\b|\balb\b|kong|haproxy|mi
 def ingress_class_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a class that does not exist, or none where there is no default, so no controller serves it."""
     classes = case.evidence.list("ingressclasses.networking.k8s.io") if case.kind == "Ingress" else ()
-    name, annotations = case.spec.get("ingressClassName"), case.obj["metadata"].get("annotations") or {}
-    known = {c["metadata"]["name"]: c["metadata"].get("annotations") or {} for c in classes}
+    name, annotations = case.spec.get("ingressClassName"), annotations_of(case.obj)
+    known = {name_of(c): annotations_of(c) for c in classes}
     is_served = bool((case.status.get("loadBalancer") or {}).get("ingress"))
     if not known and case.kind == "Ingress" and not name and LEGACY not in annotations and "status" not in case.obj:
         return _classless(case)
@@ -368,7 +364,7 @@ def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
     """The paths of an Ingress and its rewriting do not fit each other, so requests arrive with a wrong path, or not at all."""
     if case.kind != "Ingress" or not is_served_by_nginx(case):
         return None
-    target = str((case.obj["metadata"].get("annotations") or {}).get(f"{NGINX}rewrite-target") or "")
+    target = str(annotations_of(case.obj).get(f"{NGINX}rewrite-target") or "")
     for i, rule in enumerate(case.spec.get("rules") or ()):
         for j, path in enumerate((rule.get("http") or {}).get("paths") or ()):
             text, kind = str(path.get("path") or "/"), str(path.get("pathType") or "")
@@ -410,7 +406,7 @@ def _groups(path: str) -> int:
 
 def _takes_regexes(case: Case, host: str) -> bool:
     for other in case.evidence.list("ingresses.networking.k8s.io"):
-        notes = other["metadata"].get("annotations") or {}
+        notes = annotations_of(other)
         is_regex = notes.get(f"{NGINX}use-regex") == "true" or notes.get(f"{NGINX}rewrite-target")
         if is_regex and any(str(r.get("host") or "") == host for r in other["spec"].get("rules") or ()):
             return True
@@ -418,7 +414,7 @@ def _takes_regexes(case: Case, host: str) -> bool:
 
 
 def _is_strict(case: Case) -> bool:
-    images = (c.get("image") or "" for p in case.evidence.list("pods") for c in p["spec"].get("containers") or ())
+    images = (c.get("image") or "" for p in case.evidence.list("pods") for c in containers_in(p["spec"]))
     versions = [(int(m[1]), int(m[2])) for image in images if (m := VERSION.search(image))]
     settings = ((c.get("data") or {}).get("strict-validate-path-type") for c in case.evidence.list("configmaps"))
     return bool(versions) and min(versions) >= STRICT and "false" not in settings
@@ -427,11 +423,11 @@ def _is_strict(case: Case) -> bool:
 def _not_found_at_root(case: Case, path: Obj) -> int:
     """Return how often the application behind a path has answered requests for / with 404; 0 if only now and then."""
     name = ((path.get("backend") or {}).get("service") or {}).get("name") or ""
-    service = case.evidence.get("services", case.namespace, name)
+    service = case.service_named(name)
     if service is None or not service["spec"].get("selector"):
         return 0
     pods = with_labels(case.evidence, "pods", case.namespace, of_labels(service["spec"]["selector"]))[:MAX_PODS]
-    logs = (log_of(case.evidence, p, c["name"]) for p in pods for c in p["spec"].get("containers") or ())
+    logs = (log_of(case.evidence, p, c["name"]) for p in pods for c in containers_in(p["spec"]))
     count = sum(INGRESS_REWRITE_WRONG_NOT_FOUND.search(line.text) is not None for log in logs for line in log)
     return count if count >= TIMES else 0
 
@@ -473,7 +469,7 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
     )
     if (not is_service and case.kind != "Ingress") or (case.status.get("loadBalancer") or {}).get("ingress"):
         return None
-    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    created = created_at(case.obj)
     warnings = [e for e in case.events if e.warning]
     if created is not None and case.now - created < PATIENCE:
         return None
@@ -485,11 +481,11 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(0.88, last.message, f"event on {case.label}: {last.reason}", last.first)
     if last.count > 1:
         assessment.supports(0.2, f"reported {plural(last.count, 'time')}", f"event on {case.label}", last.last)
-    age = f" for {human_duration(case.now - created)}" if created is not None else ""
+    age = case.lasting(created)
     assessment.supports(0.3, f"it has had no address{age}", f"{case.label} status.loadBalancer")
     pools = _pools(case) if "available IP" in last.message or "no ip" in last.message.lower() else []
     sentence = f"{case.label} has no address from outside: {last.message}"
-    commands = [describe(case.resource, n=case.namespace)]
+    commands = [case.describe(case.resource)]
     summary = f"Correct what {last.source or 'its controller'} reports: it tries again by itself"
     title, meaning = "", meaning_of(case.evidence, last.message)
     if meaning is not None:
@@ -497,7 +493,7 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
         sentence = f"{case.label} has no address from outside: {meaning.text}: {last.message}"
         summary, commands = meaning.advice or summary, [*meaning.commands, *commands]
     if pools:
-        names = ", ".join(o["metadata"]["name"] for o in pools)
+        names = ", ".join(name_of(o) for o in pools)
         sentence += f" ({pools[0]['kind']} {names})"
         summary = (
             f"Add addresses to {pools[0]['kind']} {names} that nobody else uses, or free one that is no longer needed"
@@ -506,7 +502,7 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
     return assessment.finding(
         sentence,
         title=title,
-        objects=[*(f"{o['kind']}/{o['metadata']['name']}" for o in pools), case.label],
+        objects=[*(label_of(o) for o in pools), case.label],
         advice=Fix(summary, tuple(commands)),
         suspect=component_down(case.evidence, *_CONTROLLERS),
     )
@@ -516,12 +512,12 @@ def _without_controller(case: Case, created: Instant | None) -> Hypothesis | Non
     """Judge a Service without events that somebody asks about: nobody seems to serve Services of this type."""
     # A manifest has no status. A description says if there were events.
     if (created is None and "status" not in case.obj) or any(
-        word in pod["metadata"]["name"] for pod in case.evidence.list("pods") for word in (*_CONTROLLERS, "svclb")
+        word in name_of(pod) for pod in case.evidence.list("pods") for word in (*_CONTROLLERS, "svclb")
     ):
         return None
-    age = f" for {human_duration(case.now - created)}" if created is not None else ""
+    age = case.lasting(created)
     assessment = Assessment().supports(0.75, f"it has no address{age}", f"{case.label} status.loadBalancer")
-    if is_from_text(case.obj) or not case.evidence.was_read("events", case.namespace):
+    if is_from_text(case.obj) or not case.was_read("events"):
         assessment.missing("the events of the Service were not read: in a cloud they say why its controller fails")
     sentence = (
         f"{case.label} has no address from outside{age}: nothing in the cluster seems to provide load balancers. "
@@ -530,7 +526,7 @@ def _without_controller(case: Case, created: Instant | None) -> Hypothesis | Non
     advice = Fix(
         "Install a controller that provides load balancers, such as MetalLB or kube-vip, with addresses of your network that nobody else uses. Or reach "
         "the Service by its node port, or an ingress controller by the network of its host",
-        (describe(case.resource, n=case.namespace),),
+        (case.describe(case.resource),),
     )
     return assessment.finding(sentence, objects=[case.label], advice=advice)
 
@@ -540,8 +536,8 @@ def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
     # A manifest has no status, and what a controller speaks of it serves.
     if (created is None and "loadBalancer" not in case.status) or any(e.source != "kubectl" for e in case.events):
         return None
-    name = case.spec.get("ingressClassName") or (case.obj["metadata"].get("annotations") or {}).get(_CLASS)
-    has = f"has had no address for {human_duration(case.now - created)}" if created is not None else "has no address"
+    name = case.spec.get("ingressClassName") or annotations_of(case.obj).get(_CLASS)
+    has = f"has had no address for {case.age(created)}" if created is not None else "has no address"
     assessment = Assessment().supports(0.6, f"it {has}", f"{case.label} status.loadBalancer")
     by = f"the controller of its class {name}" if name else "an ingress controller"
     unserved = f"{by} does not serve it" if name else "no controller serves it, as if it named no class that one has"
@@ -564,7 +560,7 @@ def _pools(case: Case) -> list[Obj]:
 
 
 def _describe(pool: Obj) -> Command:
-    return describe(pool["kind"].lower(), pool["metadata"]["name"], n=pool["metadata"].get("namespace"))
+    return describe(pool["kind"].lower(), name_of(pool), n=pool["metadata"].get("namespace"))
 
 
 @cause("traffic-policy-local", "A Service leads only to pods on the node of the caller", needs=("services", "pods"))
@@ -576,13 +572,13 @@ def traffic_policy_local(case: Case) -> Hypothesis | None:
     if not nodes or "" in nodes:
         return None
     for workload, complaint in complaining_callers(case.evidence, case.obj):
-        pod = case.evidence.get("pods", workload["metadata"].get("namespace", ""), complaint.pod)
+        pod = case.evidence.get("pods", own_namespace(workload), complaint.pod)
         node = pod["spec"].get("nodeName") if pod is not None else None
         if not node or node in nodes or complaint.message.kind != "refused":
             continue
         text = f"{complaint.pod} calls it from {node}, and its pods run on {', '.join(sorted(nodes)[:3])}"
         assessment = Assessment().supports(0.85, text, f"{case.label} spec.internalTrafficPolicy")
-        assessment.supports(0.6, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.6, complaint)
         advice = Fix(
             "Set internalTrafficPolicy to Cluster. If each node is meant to have a server of its own, see why this one has none",
             (Patch(case.ref, {"spec": {"internalTrafficPolicy": "Cluster"}}),),

@@ -17,14 +17,14 @@ from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration, time_text
-from quorate.model.command import describe, get, kubectl, logs, placeholder
+from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import instant
 from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch
-from quorate.model.logs.messages import log_of
 from quorate.model.logs.recovery_messages import SERVING
+from quorate.model.objects import annotations_of, created_at, labels_of, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState, containers_done
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 MIN_DEADLINE = 10
 """Seconds. The controller may look at a CronJob only every ten seconds, and a shorter deadline has then passed (Kubernetes' documentation)."""
@@ -46,7 +46,7 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
     count = f"{'more than ' if runs.missed == MAX_MISSED else ''}{plural(runs.missed, 'run')}"
     if "schedule" not in case.spec:
         count = "more than 100 runs"  # as the message of the controller says
-    since = f" since {human_duration(case.now - runs.last)} ago" if runs.last is not None else ""
+    since = f" since {case.age(runs.last)} ago" if runs.last is not None else ""
     assessment = Assessment().supports(
         0.6,
         f"{count} {'was' if runs.missed == 1 else 'were'} due{since}, and none started",
@@ -56,7 +56,7 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
     deadline = case.spec.get("startingDeadlineSeconds")
     events = case.events_of(case.obj, "MissSchedule", "TooManyMissedTimes", "FailedNeedsStart")
     for event in events[-1:]:
-        assessment.supports(0.6, event.message, f"event on {case.label}", event.first)
+        assessment.cites_event(0.6, event, case)
     leader = leader_of(case, MANAGER)
 
     if deadline is not None and int(deadline) < MIN_DEADLINE:
@@ -94,7 +94,7 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
         )
         advice = Fix(
             "See whether the controller manager works, and whether the clocks of the control plane agree",
-            (describe(case.resource, n=case.namespace), get("lease", MANAGER, n="kube-system")),
+            (case.describe(case.resource), get("lease", MANAGER, n="kube-system")),
         )
     sentence = f"{count} of {case.label} {'has' if runs.missed == 1 else 'have'} not started: {reason}"
     return assessment.finding(sentence, objects=[case.label], advice=advice)
@@ -120,7 +120,7 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     if not names:
         return None
     oldest = active[0]
-    started = instant((oldest.get("status") or {}).get("startTime")) or runs.last
+    started = instant(status_of(oldest).get("startTime")) or runs.last
     age = case.now - started if started is not None else 0
     usual = runs.longest
     if policy == "Forbid":
@@ -130,9 +130,7 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
         count, effect = len(names) - 1, f"{len(names)} run at the same time"
         fact = f"{plural(len(names), 'run')} of it have not ended, and concurrencyPolicy Allow starts further ones"
     else:
-        successful = instant(case.status.get("lastSuccessfulTime")) or instant(
-            case.obj["metadata"].get("creationTimestamp")
-        )
+        successful = instant(case.status.get("lastSuccessfulTime")) or created_at(case.obj)
         count = 0 if successful is None or not runs.interval else (case.now - successful) // runs.interval - 1
         effect, fact = (
             "each is replaced by the next",
@@ -148,12 +146,12 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     if usual is not None:
         assessment.supports(0.2, f"successful runs took up to {human_duration(usual)}", "status of its Jobs")
     for event in case.events_of(case.obj, "JobAlreadyActive")[-1:]:
-        assessment.supports(0.5, event.message, f"event on {case.label}", event.first)
+        assessment.cites_event(0.5, event, case)
     pods = case.evidence.owned("pods", oldest) if runs.running else ()
     for pod in pods[:1]:
         lines = [line for c in pod["spec"]["containers"] for line in case.evidence.log(pod, c["name"])]
         if lines:
-            assessment.supports(0.1, f"its last log line: {lines[-1]}", f"log of Pod/{pod['metadata']['name']}")
+            assessment.supports(0.1, f"its last log line: {lines[-1]}", f"log of Pod/{name_of(pod)}")
     sentence = f"run {names[0]} of {case.label} has not ended for {human_duration(age)}, and {effect}"
     return assessment.finding(
         sentence,
@@ -172,7 +170,7 @@ def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
             "Let a run end before the next one begins: concurrencyPolicy Forbid, or a schedule with more time between two runs. "
             f"If {job} should long be done, see what it waits for",
             (
-                logs(f"job/{job}", case.namespace, all_containers=True),
+                case.show_logs(f"job/{job}", all_containers=True),
                 Patch(case.ref, {"spec": {"concurrencyPolicy": "Forbid"}}),
             ),
             "runs that are due meanwhile are left out",
@@ -192,10 +190,10 @@ def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
         f"See what {job} waits for, and end it if it will not end by itself{then}. "
         f"Give the runs an activeDeadlineSeconds{', and let no two run together' if forbid else ''}, so that it does not happen again",
         (
-            logs(f"job/{job}", case.namespace, all_containers=True),
+            case.show_logs(f"job/{job}", all_containers=True),
             Patch(case.ref, {"spec": spec}),
             Delete(case.ref_to("Job", job)),
-            *([get("jobs", n=case.namespace)] if others > 1 else []),
+            *([case.show("jobs")] if others > 1 else []),
         ),
         "a run that is ended half-way may leave its work half done: whoever knows the job decides. Two runs side by side "
         "(concurrencyPolicy Allow) are only safe if it was written for that",
@@ -213,7 +211,7 @@ def cronjob_runs_fail(case: Case) -> Hypothesis | None:
         failed = []
         while ended and outcome(ended[-1]) == "Failed":
             failed.append(ended.pop())
-        return _failed(case, [str(j["metadata"]["name"]) for j in failed]) if failed else None
+        return _failed(case, [name_of(j) for j in failed]) if failed else None
     return _no_success(case, runs)
 
 
@@ -225,10 +223,10 @@ def _failed(case: Case, names: list[str]) -> Hypothesis | None:
     )
     advice = Fix(
         "Find out why its pods fail. The next run starts at its scheduled time, or by hand",
-        (logs(f"job/{names[0]}", case.namespace, all_containers=True), run_now(case.ref, f"{case.name[:40]}-by-hand")),
+        (case.show_logs(f"job/{names[0]}", all_containers=True), run_now(case.ref, f"{case.name[:40]}-by-hand")),
         "start one by hand only if a run outside of the schedule does no harm",
     )
-    sentence = f"{plural(len(names), 'run')} of {case.label} {'has' if len(names) == 1 else 'have'} failed, the last one as {names[0]}"
+    sentence = f"{plural(len(names), 'run')} of {case.label} {verb(names, 'has')} failed, the last one as {names[0]}"
     return assessment.finding(
         sentence,
         objects=[case.label, f"Job/{names[0]}"],
@@ -297,7 +295,7 @@ def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
     if events:
         # The controller manager may know other time zones than this machine.
         problem = problem if assessment.supporting else events[-1].message
-        assessment.supports(0.85, events[-1].message, f"event on {case.label}", events[-1].first)
+        assessment.cites_event(0.85, events[-1], case)
     advice = Fix(
         "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC",
         (Patch(case.ref, {"spec": change}),),
@@ -354,7 +352,7 @@ def cronjob_suspended(case: Case) -> Hypothesis | None:
 
 def _is_on_purpose(case: Case, pause: Duration) -> bool:
     """Whether a note says why it is suspended, or it has been for so long that somebody must want it."""
-    notes = case.obj["metadata"].get("annotations") or {}
+    notes = annotations_of(case.obj)
     if any(_MEANT.search(str(text)) for name, text in notes.items() if not name.startswith("kubectl.kubernetes.io/")):
         return True
     return pause > LONG and not _UNNOTICED.search(case.name)
@@ -377,7 +375,7 @@ def job_failed(case: Case) -> Hypothesis | None:
     reason = str(failed.get("reason") or "")
     if reason != "DeadlineExceeded" and crashes(case):
         return None  # The crash of its pods explains more.
-    at = instant(failed.get("lastTransitionTime"))
+    at = transition_at(failed)
     failure = f"{reason}: {failed.get('message') or ''}".strip(": ")
     assessment = Assessment().supports(0.9, failure, f"{case.label} condition Failed", at)
     limit = case.spec.get("activeDeadlineSeconds" if reason == "DeadlineExceeded" else "backoffLimit")
@@ -393,9 +391,9 @@ def job_failed(case: Case) -> Hypothesis | None:
     advice = Fix(
         ADVICE.get(reason, "Check its pods, fix the error, and run it again"),
         (
-            describe(case.resource, n=case.namespace),
+            case.describe(case.resource),
             # kubectl waits for a pod that has not started.
-            *((logs(case.resource, case.namespace, all_containers=True),) if any(p.node for p in case.pods) else ()),
+            *((case.show_logs(case.resource, all_containers=True),) if any(p.node for p in case.pods) else ()),
         ),
         "a failed Job does not restart: delete it and create it again",
     )
@@ -432,16 +430,16 @@ def job_kept_open(case: Case) -> Hypothesis | None:
 
 def _patience(case: Case, pod: PodState, running: list[dict[str, Any]]) -> Duration:
     """Return how long containers of unknown use may run on. Those of another program whose logs show no progress get less time."""
-    images = [c.get("image") for c in pod.pod["spec"]["containers"]]
-    ends = ([w.text for w in log_of(case.evidence, pod.pod, c["name"])[-3:]] for c in running)
+    images = [c.get("image") for c in pod.spec["containers"]]
+    ends = ([w.text for w in case.log_of(pod, c["name"])[-3:]] for c in running)
     is_idle = all(lines and ((len(lines) > 1 and len(set(lines)) == 1) or SERVING.search(lines[-1])) for lines in ends)
     return 10 * MINUTE if is_idle and len(set(images)) == len(images) else HOUR
 
 
 def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesis | None:
     names = {str(s["name"]) for s in done}
-    running = [c for c in pod.pod["spec"]["containers"] if c["name"] not in names]
-    template = (case.template.get("spec") or {}) if case.kind == "Job" else {}
+    running = [c for c in pod.spec["containers"] if c["name"] not in names]
+    template = case.pod_spec if case.kind == "Job" else {}
     reasons = [why_it_never_ends(c, template) for c in running]
     ended = max((instant(s["state"]["terminated"].get("finishedAt")) or 0 for s in done), default=0)  # type: ignore[index]
     age = case.now - ended if ended else 0
@@ -472,7 +470,7 @@ def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesi
     advice = Fix(
         f"Declare {kept} as a sidecar: an init container with restartPolicy: Always (Kubernetes {NATIVE_SINCE} and later), which ends "
         f"with the work. If a webhook injects it, let it inject a native sidecar, or none into Jobs. Or let the work tell it to end",
-        (logs(pod.name, case.namespace, sorted(names)[0]), *quit_),
+        (case.show_logs(pod.name, sorted(names)[0]), *quit_),
         "see in its log that the work is done before you delete the Job: one that is created again does the work again",
     )
     has = "has done its work" if len(names) == 1 else "have done their work"
@@ -489,9 +487,9 @@ def job_suspended(case: Case) -> Hypothesis | None:
     if case.kind != "Job" or not case.spec.get("suspend") or case.status.get("completionTime") or case.condition_failed:
         return None
     found = condition(case.obj, "Suspended") or {}
-    since = instant(found.get("lastTransitionTime")) or instant(case.obj["metadata"].get("creationTimestamp"))
+    since = transition_at(found) or created_at(case.obj)
     age = case.now - since if since is not None else 10 * MINUTE
-    queue = (case.obj["metadata"].get("labels") or {}).get(QUEUE)
+    queue = labels_of(case.obj).get(QUEUE)
     assessment = Assessment().supports(
         0.8, f"it has been suspended for {human_duration(age)}", f"{case.label} spec.suspend", since
     )
@@ -501,7 +499,7 @@ def job_suspended(case: Case) -> Hypothesis | None:
         )
         advice = Fix(
             f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again",
-            (get("workloads.kueue.x-k8s.io", n=case.namespace), describe("localqueue", queue, n=case.namespace)),
+            (case.show("workloads.kueue.x-k8s.io"), case.describe("localqueue", queue)),
         )
     else:
         advice = Fix(

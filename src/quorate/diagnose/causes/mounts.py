@@ -1,46 +1,68 @@
 """Causes for which a volume is not mounted or not writable."""
 
-import re
 from dataclasses import replace
 from posixpath import dirname
-
 from quorate.checks.mistakes import EXPANDABLE
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, ROLLOUT_STALLS, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.advice.steps import show_pods_on
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Severity
 from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.logs.problems import LoggedProblem, advice_of, logged, sentence_of, state_of_pods, title_of
-from quorate.diagnose.logs.problems import assess as logged_problems_assess
-from quorate.diagnose.logs.problems import log_command as logged_problems_log_command
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.nodes.daemons import missing_driver
-from quorate.diagnose.pods.crashes import Crash, assess, largest_crash, log_command
-from quorate.diagnose.pods.files import mount_at, source_of
-from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
-from quorate.diagnose.storage import (
-    DENIED,
-    MISSING_OBJECT,
-    TIMED_OUT,
-    pods_waiting_for_volumes,
-    start_driver,
-    unregistered_driver,
-)
+from quorate.diagnose.pods.crashes import Crash
+from quorate.diagnose.pods.crashes import largest_crash
+from quorate.diagnose.pods.crashes import log_command
+from quorate.diagnose.pods.files import mount_at
+from quorate.diagnose.pods.files import source_of
+from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.rollouts import latest_changes
+from quorate.diagnose.storage import DENIED
+from quorate.diagnose.storage import MISSING_OBJECT
+from quorate.diagnose.storage import TIMED_OUT
+from quorate.diagnose.storage import pods_waiting_for_volumes
+from quorate.diagnose.storage import start_driver
+from quorate.diagnose.storage import unregistered_driver
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.claims import requested_storage, storage_class_name
+from quorate.kube.claims import requested_storage
+from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, get, grep, kubectl, logs, placeholder
-from quorate.model.components import find_component, pod_down_on, words_of
-from quorate.model.events import instant
-from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch, Step, patch_pod_spec
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import kubectl
+from quorate.model.command import placeholder
+from quorate.model.components import find_component
+from quorate.model.components import pod_down_on
+from quorate.model.components import words_of
+from quorate.model.fix import Fix
+from quorate.model.fix import Manual
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import patch_pod_spec
+from quorate.model.objects import command_words
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural, verb
-from quorate.software.entry import Save, catalogue
+from quorate.model.wording import plural
+from quorate.software.entry import Save
+from quorate.software.entry import catalogue
 from quorate.software.servers import runs_one_of
+import re
 
 _SERVER = lazy_regex(r"Mounting arguments:.*?\s(?://([\w.-]+)/|\[?([\w.:-]+?)\]?:/)\S*\s", re.S)
 _SILENT = lazy_regex(
@@ -64,7 +86,7 @@ def mount_failed(case: Case) -> Hypothesis | None:
         event = next(known, next(iter(telling or events), None))
         if event is None or "is not bound" in event.message:
             continue
-        assessment = Assessment().supports(0.82, event.message, f"event on {waiting_pod.pod.label}", event.first)
+        assessment = Assessment().cites_event(0.82, event, waiting_pod.pod)
         if not telling and (twice := _claim_twice(case, waiting_pod.pod, assessment)) is not None:
             return twice
         if not telling:
@@ -107,10 +129,7 @@ def mount_failed(case: Case) -> Hypothesis | None:
                 else meaning.advice
                 if meaning is not None and meaning.advice
                 else "Fix what the message reports: the file system, the driver on the node, or the network to the storage",
-                (
-                    describe("pod", waiting_pod.pod.name, n=case.namespace),
-                    get("pods", A=True, o="wide", field_selector=f"spec.nodeName={node}") | grep("csi", i=True),
-                ),
+                (case.describe("pod", waiting_pod.pod.name), show_pods_on(node) | grep("csi", i=True)),
                 meaning.risk if meaning is not None and meaning.is_exact else "",
             )
         )
@@ -127,7 +146,7 @@ def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Hypothesi
     """Find two volumes with one claim: the kubelet mounts it once, and waits for the other name for ever."""
     claims = {
         v["name"]: v["persistentVolumeClaim"].get("claimName")
-        for v in pod.pod["spec"].get("volumes") or ()
+        for v in pod.spec.get("volumes") or ()
         if v.get("persistentVolumeClaim")
     }
     same = [name for name, claim in claims.items() if [*claims.values()].count(claim) > 1]
@@ -138,7 +157,7 @@ def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Hypothesi
     assessment.supports(0.4, text, f"{pod.label} spec.volumes")
     advice = Fix(
         f"Let only {same[0]} name the claim, and use that volume in all its volumeMounts, each with its own subPath",
-        (get(case.resource, n=case.namespace, o="yaml"),),
+        (case.show_yaml(),),
     )
     sentence = f"{pod.name} cannot start: {text}, and the kubelet mounts a claim only once for a pod"
     return assessment.finding(
@@ -168,12 +187,12 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
         return None
     path, volume = match["path"], _VOLUME.search(match["source"])
     name = f"volume {volume[1] or volume[2]}" if volume else "a volume"
-    assessment = assess(case, crash, 0.9)
+    assessment = crash.assess(0.9)
     assessment.supports(0.7, match[0][:300], crash.first.status_path)
     sentence = f"{names(crash.pods)} cannot start: {name} is mounted at {path}, and one of the two is a file, the other a directory"
     advice = Fix(
         f"To put a single file at {path}, name its key in subPath of the volumeMount. Otherwise mount the volume at a directory",
-        (get(case.resource, n=case.namespace, o="yaml"),),
+        (case.show_yaml(),),
     )
     return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
 
@@ -200,9 +219,9 @@ def file_too_open(case: Case) -> Hypothesis | None:
     mount = problem.volume_at(problem.named("file")) if problem is not None else None
     if problem is None or mount is None:
         return None  # It belongs to the image.
-    file, text = problem.named("file"), problem.message.text
-    group = (problem.first.pod["spec"].get("securityContext") or {}).get("fsGroup")
-    assessment = logged_problems_assess(case, problem)
+    file, text = problem.named("file"), problem.text
+    group = (problem.first.spec.get("securityContext") or {}).get("fsGroup")
+    assessment = problem.assess()
     assessment.supports(
         0.5, f"{mount[0]} is the mount of a volume", f"{problem.first.label} spec.containers[{problem.container}]"
     )
@@ -212,7 +231,7 @@ def file_too_open(case: Case) -> Hypothesis | None:
         assessment.supports(
             0.5, f"fsGroup is {group}: the files of its volumes belong to that group", f"{case.label} securityContext"
         )
-    sentence = f"{state_of_pods(problem)}: {why}, and container {problem.container} refuses that: {text}"
+    sentence = f"{problem.state}: {why}, and container {problem.container} refuses that: {text}"
     advice = _copy(file) if any(mount[1].get(k) for k in READ_ONLY) else _close(case, problem, file, group)
     return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
 
@@ -262,7 +281,7 @@ def read_only_root(case: Case) -> Hypothesis | None:
     pod, container = crash.first, crash.first.container_spec()
     line = next(line for line in crash.log_lines if _READ_ONLY.search(line))
     path = next(iter(_PATH.findall(line)), "")
-    if (mounted := mount_at(pod.pod["spec"], container, path)) is not None:
+    if (mounted := mount_at(pod.spec, container, path)) is not None:
         return _of_volume(case, crash, line, *mounted)
     is_set = (container.get("securityContext") or {}).get("readOnlyRootFilesystem")
     # A description has the mounts, but not the security context.
@@ -273,16 +292,14 @@ def read_only_root(case: Case) -> Hypothesis | None:
     if not (is_set or path):
         return None
     folder = dirname(path) if path.count("/") > 1 else path
-    assessment = assess(case, crash, 0.6).supports(
-        0.7, f"its log says: {line}", f"log of {pod.label} ({pod.container})"
-    )
+    assessment = crash.assess(0.6).supports(0.7, f"its log says: {line}", f"log of {pod.label} ({pod.container})")
     if is_set:
         where = f"{pod.label} spec.containers[{pod.container}].securityContext"
         assessment.supports(0.6, "readOnlyRootFilesystem is true", where)
     else:
         assessment.missing(f"its securityContext was not seen, but no volume is mounted at {path}")
     sentence = (
-        f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: container {pod.container} writes to {path or 'its own file system'}, and "
+        f"{clause(crash.pods, 'crashes')}: container {pod.container} writes to {path or 'its own file system'}, and "
         "readOnlyRootFilesystem forbids that"
     )
     commands: list[Step] = [log_command(case, pod)]
@@ -306,14 +323,12 @@ def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> H
     is_set = mount.get("readOnly") or (volume.get("persistentVolumeClaim") or {}).get("readOnly")
     if not is_set or not volume.keys() & {"persistentVolumeClaim", "emptyDir", "ephemeral", "hostPath"}:
         return None
-    assessment = assess(case, crash, 0.6).supports(
-        0.7, f"its log says: {line}", f"log of {pod.label} ({pod.container})"
-    )
+    assessment = crash.assess(0.6).supports(0.7, f"its log says: {line}", f"log of {pod.label} ({pod.container})")
     assessment.supports(
         0.6, f"{path} is mounted with readOnly", f"{pod.label} spec.containers[{pod.container}].volumeMounts"
     )
     sentence = (
-        f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: container {pod.container} writes to {source_of(volume)}, which it mounts "
+        f"{clause(crash.pods, 'crashes')}: container {pod.container} writes to {source_of(volume)}, which it mounts "
         f"at {path} with readOnly: true"
     )
     advice = advice_with_rollback(
@@ -348,7 +363,7 @@ def slow_ownership(case: Case) -> Hypothesis | None:
             continue
         latest = events[-1]
         assessment = Assessment().supports(0.92, latest.message, f"event on {pod.label}", events[0].first)
-        context = pod.pod["spec"].get("securityContext") or {}
+        context = pod.spec.get("securityContext") or {}
         group, claims = context.get("fsGroup"), claim_names(pod.pod)
         if group is not None:
             assessment.supports(0.4, f"fsGroup is {group}", f"{pod.label} spec.securityContext.fsGroup")
@@ -370,13 +385,13 @@ def _by_selinux(case: Case) -> Hypothesis | None:
         )
         if event is None or not claim_names(pod.pod):
             continue
-        assessment = Assessment().supports(0.85, event.message, f"event on {pod.label}", event.first)
+        assessment = Assessment().cites_event(0.85, event, pod)
         sentence = (
             f"{pod.name} waits until CRI-O has given every file on {', '.join(claim_names(pod.pod))} its SELinux label"
         )
         advice = Fix(
             "Wait until it is done. For the next time let the volume be mounted with its label (seLinuxChangePolicy: MountOption, if its driver can)",
-            (describe("pod", pod.name, n=case.namespace),),
+            (case.describe("pod", pod.name),),
             "do not delete the pod meanwhile: the change would begin again",
         )
         return assessment.finding(
@@ -389,15 +404,8 @@ def _by_init_container(case: Case) -> Hypothesis | None:
     """Charts do the same in an init container, at each start."""
     for pod in case.in_stage("init"):
         container = pod.container_spec()
-        command = _RECURSIVE.search(
-            " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
-        )
-        if (
-            command is None
-            or pod.running_since is None
-            or pod.restarts
-            or not pod.in_stage_for(case.now, case.startup_limit(pod))
-        ):
+        command = _RECURSIVE.search(" ".join(map(str, command_words(container))))
+        if command is None or pod.running_since is None or pod.restarts or not case.is_late(pod):
             continue
         assessment = Assessment().supports(
             0.8,
@@ -408,7 +416,7 @@ def _by_init_container(case: Case) -> Hypothesis | None:
         sentence = f"{pod.name} waits until init container {pod.container} has gone through every file on {', '.join(claim_names(pod.pod)) or 'its volume'} ({command[0]})"
         advice = Fix(
             "Wait until it is done. Then leave that to fsGroup with fsGroupChangePolicy: OnRootMismatch, which only looks at the root of the volume",
-            (logs(pod.name, case.namespace, pod.container),),
+            (case.show_logs(pod.name, pod.container),),
             "do not delete the pod meanwhile: the change would begin again",
         )
         return assessment.finding(sentence, objects=[pod.label], advice=advice)
@@ -418,7 +426,7 @@ def _by_init_container(case: Case) -> Hypothesis | None:
 def _untold(case: Case) -> Hypothesis | None:
     """Before 1.33 no event tells of it: the volume is attached, and the kubelet only says that it has waited in vain."""
     for waiting in pods_waiting_for_volumes(case):
-        pod, context = waiting.pod, waiting.pod.pod["spec"].get("securityContext") or {}
+        pod, context = waiting.pod, waiting.pod.spec.get("securityContext") or {}
         attached = case.events_of(pod.pod, "SuccessfulAttachVolume")
         changes_all = context.get("fsGroup") is not None and context.get("fsGroupChangePolicy") != "OnRootMismatch"
         if (
@@ -449,7 +457,7 @@ def _advice(case: Case, pod: str) -> Fix:
     return Fix(
         "Wait until it is done. Then set fsGroupChangePolicy: OnRootMismatch, so that the next start only looks at the root of "
         "the volume",
-        (describe("pod", pod, n=case.namespace),),
+        (case.describe("pod", pod),),
         "do not delete the pod meanwhile: the change would begin again",
     )
 
@@ -466,11 +474,13 @@ _CHANGES_OWNER = lazy_regex(r"\bchown\b")
 def volume_permission(case: Case) -> Hypothesis | None:
     """The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
     if (problem := logged(case, "wrong-file-system")) is not None:
-        advice = advice_of(problem, "Keep this data on a block volume", logged_problems_log_command(case, problem))
+        advice = problem.advice("Keep this data on a block volume", problem.log_command)
         objects = [*problem.labels, case.label]
         # What the log says after it follows from it.
-        return logged_problems_assess(case, replace(problem, decides=True)).finding(
-            sentence_of(problem, ""), title=title_of(problem), objects=objects, advice=advice
+        return (
+            replace(problem, decides=True)
+            .assess()
+            .finding(problem.sentence(""), title=problem.title(), objects=objects, advice=advice)
         )
     problem = logged(case, "not-permitted")
     if problem is None:
@@ -478,14 +488,14 @@ def volume_permission(case: Case) -> Hypothesis | None:
     file, pod = problem.named("file"), problem.first
     mount = problem.volume_at(file)
     mounts = [m["mountPath"] for m in problem.spec.get("volumeMounts") or () if not m.get("readOnly")]
-    named = re.search(r"server root dir (/[^\s)]+)", problem.message.text)
+    named = re.search(r"server root dir (/[^\s)]+)", problem.text)
     mount_path = named[1] if named else mount[0] if mount is not None else next(iter(mounts), "")
     if mount is None and (file.startswith("/") or (not mount_path and not file and pod.stage == "unseen")):
         return None  # It belongs to the image, or nothing tells of a volume.
     if mount is not None and "emptyDir" in mount[1] and pod.stage == "init" and pod.restarts:
         return _left_in_empty_dir(case, problem, mount[1]["name"])
-    security = {**(pod.pod["spec"].get("securityContext") or {}), **(problem.spec.get("securityContext") or {})}
-    assessment, group = logged_problems_assess(case, problem), security.get("runAsGroup") or security.get("runAsUser")
+    security = {**(pod.spec.get("securityContext") or {}), **(problem.spec.get("securityContext") or {})}
+    assessment, group = problem.assess(), security.get("runAsGroup") or security.get("runAsUser")
     if mount is not None:
         assessment.supports(
             0.5,
@@ -496,61 +506,56 @@ def volume_permission(case: Case) -> Hypothesis | None:
         assessment.supports(
             0.2, "no fsGroup is set, so the volume keeps its owner", f"{pod.label} spec.securityContext"
         )
-    sentence = f"{state_of_pods(problem)}: container {problem.container} may not use its volume: {problem.message.text}"
+    sentence = f"{problem.state}: container {problem.container} may not use its volume: {problem.text}"
     known = f"{group}, the group" if group else "the group"
     advice = Fix(
         f"Set securityContext.fsGroup to {known} that the application runs as (or runAsUser to the owner of the data)",
         (
             patch_pod_spec(case.ref, securityContext={"fsGroup": group})
             if group and case.kind in WORKLOADS
-            else get(case.resource, n=case.namespace, o="jsonpath={.spec..securityContext}"),
+            else case.show(case.resource, o="jsonpath={.spec..securityContext}"),
         ),
         "a change of fsGroup on a large volume makes the next start slow, unless fsGroupChangePolicy is OnRootMismatch",
     )
-    if problem.message.phrase.advice and not (group and case.kind in WORKLOADS):
-        advice = advice_of(problem, "", logged_problems_log_command(case, problem))
-    elif _CHANGES_OWNER.search(problem.message.text):
+    if problem.phrase.advice and not (group and case.kind in WORKLOADS):
+        advice = problem.advice("", problem.log_command)
+    elif _CHANGES_OWNER.search(problem.text):
         summary = "Only root may change the owner of files, and NFS refuses it even to root (root_squash). Switch that step off and set securityContext.fsGroup, or change the owner where the files are kept"
-        advice = advice_of(problem, summary, logged_problems_log_command(case, problem))
+        advice = problem.advice(summary, problem.log_command)
     if security.get("fsGroup") is not None and group in (None, security["fsGroup"]):
         summary = (
             f"fsGroup is {security['fsGroup']} already, and does not make it the owner. If the storage ignores fsGroup or refuses root, as NFS and SMB "
             "do, change the owner where the files are kept, or use a block volume. Else let an init container that runs as root change it (chown)"
         )
-        advice = Fix(summary, (logged_problems_log_command(case, problem),))
+        advice = Fix(summary, (problem.log_command,))
     if mount is not None and (kind := _without_fs_group(case, mount[1])):
         user = security.get("runAsUser")
         sentence += f". It is {kind}, where fsGroup has no effect"
         summary = f"Give the directory to {f'user {user}' if user is not None else 'the user of the application'} where its files are kept (chown), or by an init container that runs as root"
-        advice = Fix(summary, (logged_problems_log_command(case, problem),), "others may use the same directory")
+        advice = Fix(summary, (problem.log_command,), "others may use the same directory")
     if problem.is_running and mount_path and (save := _how_to_save(problem.spec)) is not None:
         advice = _save_first(case, problem, mount_path, security.get("runAsUser"), save)
     return assessment.finding(
-        sentence_of(problem, sentence), title=title_of(problem), objects=[*problem.labels, case.label], advice=advice
+        problem.sentence(sentence), title=problem.title(), objects=[*problem.labels, case.label], advice=advice
     )
 
 
 def _without_fs_group(case: Case, volume: Obj) -> str:
     """Return what a volume is if the kubelet does not give it to fsGroup: "an NFS export"; "" if it does, or that is not known."""
     name = str((volume.get("persistentVolumeClaim") or {}).get("claimName") or "")
-    claim = case.evidence.get("persistentvolumeclaims", case.namespace, name)
-    bound = (
-        case.evidence.get("persistentvolumes", "", str(claim["spec"].get("volumeName"))) if claim is not None else None
-    )
+    claim = case.claim_named(name)
+    bound = case.volume_named(str(claim["spec"].get("volumeName"))) if claim is not None else None
     source = bound["spec"] if bound is not None else volume
     return "an NFS export" if "nfs" in source else "a hostPath" if "hostPath" in source else ""
 
 
 def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Hypothesis | None:
     """Everybody may write to an emptyDir: what is in the way was put there in this pod, and outlives a restart of its node."""
-    assessment = logged_problems_assess(case, problem).contradicts(0.2, "who wrote the file is not known")
-    sentence = f"{state_of_pods(problem)}: emptyDir {volume} has files that it may not replace, of an earlier run or another container: {problem.message.text}"
+    assessment = problem.assess().contradicts(0.2, "who wrote the file is not known")
+    sentence = f"{problem.state}: emptyDir {volume} has files that it may not replace, of an earlier run or another container: {problem.text}"
     advice = Fix(
         f"Let {problem.container} remove or overwrite what is there (cp -f), as the user that wrote it. If an earlier run left it, a new pod starts again",
-        (
-            logged_problems_log_command(case, problem),
-            *(() if case.kind == "Pod" else (Delete(case.ref_to("Pod", problem.first.name)),)),
-        ),
+        (problem.log_command, *(() if case.kind == "Pod" else (case.delete_pod(problem.first.name),))),
         "a new pod has nothing of what is in the emptyDirs of this one",
     )
     return assessment.finding(sentence, objects=[*problem.labels, case.label], advice=advice)
@@ -594,9 +599,9 @@ _TOO_SOON = lazy_regex(r"ModificationRateExceeded|modification rate per volume|w
 def volume_resize_pending(case: Case) -> Hypothesis | None:
     """A claim has not grown to its requested size: the driver cannot expand it, or the file system waits for a restart of the pod."""
     for claim in case.claims:
-        status = claim.get("status") or {}
+        status = status_of(claim)
         capacity = (status.get("capacity") or {}).get("storage")
-        name, assessment = claim["metadata"]["name"], Assessment()
+        name, assessment = name_of(claim), Assessment()
         conditions = {c.get("type"): c for c in status.get("conditions") or ()}
         # kubectl describe does not print the requested size, but the condition.
         wanted = requested_storage(claim)
@@ -604,7 +609,7 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
             continue
         size = f"to {wanted}" if compare(wanted, capacity) > 0 else f"beyond {capacity}"
         failed = [t for t in case.events_of(claim) if t.reason in ("VolumeResizeFailed", "FileSystemResizeFailed")]
-        since = next((instant(c.get("lastTransitionTime")) for c in conditions.values()), None)
+        since = next((transition_at(c) for c in conditions.values()), None)
         assessment.supports(
             0.5,
             f"claim {name} asks for {wanted} and has {capacity}"
@@ -618,7 +623,7 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
         storage_class = case.evidence.get("storageclasses.storage.k8s.io", "", class_name)
         driver = str((storage_class or {}).get("provisioner") or "")
         infeasible = str((status.get("allocatedResourceStatuses") or {}).get("storage") or "")
-        shown, component = describe("pvc", name, n=case.namespace), None
+        shown, component = case.describe("pvc", name), None
         if failed or infeasible.endswith("Infeasible"):
             message = failed[-1].message if failed else infeasible
             assessment.supports(0.85, message, f"PersistentVolumeClaim/{name}", failed[-1].first if failed else None)

@@ -3,15 +3,13 @@
 import re
 
 from quorate.diagnose.advice.steps import list_variables
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import last_error, meaning_of
-from quorate.diagnose.logs.problems import assess as logged_problems_assess
-from quorate.diagnose.logs.problems import logged, state_of_pods
-from quorate.diagnose.network.calls import is_headless, ready_behind, servers_of, service_of_host
-from quorate.diagnose.network.policies import Blocked, assess, blocked_connections, peer_of, slip_of
-from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.network.calls import is_headless, ready_behind
+from quorate.diagnose.network.policies import Blocked, blocked_connections, peer_of, slip_of
 from quorate.diagnose.nodes.daemons import missing_plugin
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
@@ -23,10 +21,11 @@ from quorate.model.command import describe, get
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.model.fix import Create, Fix, ObjectRef, Patch, patch_template, restart
 from quorate.model.logs.lines import LogLine, lasting_lines
-from quorate.model.logs.messages import log_of, may_say
+from quorate.model.logs.messages import may_say
+from quorate.model.objects import containers_in, label_of, name_of, own_namespace, spec_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
 
 
 @cause(
@@ -51,7 +50,7 @@ def network_policy_blocks(case: Case) -> Hypothesis | None:
     """A NetworkPolicy keeps out connections that workloads need: of members to each other, of callers to a server, or to the cluster's DNS."""
     # Find it at the policy. For the workloads at both ends that is the cause.
     found = [
-        (assess(case.evidence, b), b)
+        (b.assess(case.evidence), b)
         for b in blocked_connections(case.evidence)
         if any(o is case.obj for o in (b.policy, b.source, b.target))
     ]
@@ -61,19 +60,19 @@ def network_policy_blocks(case: Case) -> Hypothesis | None:
     policy = blocked.policy["metadata"]
     label = f"NetworkPolicy/{policy['name']}"
     sentence = f"{label} keeps {blocked.text}{f': {blocked.slip.text}' if blocked.slip is not None else ''}"
-    objects = [label, f"{blocked.source['kind']}/{blocked.source['metadata']['name']}"]
+    objects = [label, label_of(blocked.source)]
     by = None if case.obj is blocked.policy else ObjectRef("NetworkPolicy", policy.get("namespace", ""), policy["name"])
     return assessment.finding(sentence, objects=objects, advice=_advice(case, blocked), caused_by=by)
 
 
 def _advice(case: Case, blocked: Blocked) -> Fix:
     """Admit exactly this connection, in a rule of the policy or, if that closes a whole namespace, in a policy of its own."""
-    policy, namespace = blocked.policy, blocked.policy["metadata"].get("namespace", "")
+    policy, namespace = blocked.policy, own_namespace(blocked.policy)
     if blocked.slip is not None and blocked.slip.corrected:
         change = [{"op": "replace", "path": blocked.slip.path, "value": dict(blocked.slip.corrected)}]
         return Fix(
             "Correct the label in the policy",
-            (Patch(ObjectRef("NetworkPolicy", namespace, policy["metadata"]["name"]), change, "json"),),
+            (Patch(ObjectRef("NetworkPolicy", namespace, name_of(policy)), change, "json"),),
         )
     target: Obj = {"namespaceSelector": {}, "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}
     if blocked.outside:
@@ -93,7 +92,7 @@ def _advice(case: Case, blocked: Blocked) -> Fix:
     if blocked.port is not None:
         rule["ports"] = [{"protocol": p, "port": blocked.port} for p in protocols]
     summary = "Let the policy admit this connection; it may be closed on purpose: ask its owner"
-    name = policy["metadata"]["name"]
+    name = name_of(policy)
     if policy["spec"].get(direction) and policy["spec"].get("podSelector"):
         return Fix(
             summary,
@@ -110,7 +109,7 @@ def _advice(case: Case, blocked: Blocked) -> Fix:
     manifest = {
         "apiVersion": "networking.k8s.io/v1",
         "kind": "NetworkPolicy",
-        "metadata": {"name": f"{own['metadata']['name']}-{direction}", "namespace": namespace},
+        "metadata": {"name": f"{name_of(own)}-{direction}", "namespace": namespace},
         "spec": {"podSelector": selected, "policyTypes": [direction.capitalize()], direction: [rule]},
     }
     return Fix(summary, (Create.of(manifest),))
@@ -123,7 +122,7 @@ def _labels(workload: Obj) -> dict[str, str]:
 def _selector(case: Case, workload: Obj, namespace: str) -> Obj:
     labels, own = (
         dict(_labels(workload) or peer_of(case.evidence, workload)["metadata"].get("labels") or {}),
-        workload["metadata"].get("namespace", ""),
+        own_namespace(workload),
     )
     selector: Obj = {"podSelector": {"matchLabels": labels}}
     return (
@@ -154,7 +153,7 @@ def mesh_sidecar_missing(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("ready", "unready", "crashing")[:1]:
         if _is_meshed(pod.pod):
             return None
-        for container in pod.pod["spec"].get("containers") or ():
+        for container in pod.containers:
             resets = _resets(case, pod, container["name"])
             if len(resets) >= TIMES:
                 return _assess(case, pod, container["name"], resets)
@@ -163,20 +162,20 @@ def mesh_sidecar_missing(case: Case) -> Hypothesis | None:
 
 def _is_meshed(pod: Obj) -> bool:
     spec = pod["spec"]
-    return any(c.get("name") in PROXIES for c in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())))
+    return any(c.get("name") in PROXIES for c in (*containers_in(spec), *(spec.get("initContainers") or ())))
 
 
 def _resets(case: Case, pod: PodState, container: str) -> list[LogLine]:
     """Return the lines of a log about connections that were reset; none if the log has gone on without them."""
     if not may_say(case.evidence, pod.pod, container, ("reset", "socket hang up")):
         return []
-    lines = [w for w in log_of(case.evidence, pod.pod, container) if not w.is_frame or _RESET.search(w.text)]
+    lines = [w for w in case.log_of(pod, container) if not w.is_frame or _RESET.search(w.text)]
     found = [(i, w) for i, w in enumerate(lines) if _RESET.search(w.text)]
     return [w for _, w in found] if found and len(lines) - found[-1][0] <= STILL else []
 
 
 def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) -> Hypothesis | None:
-    meshed = [p for p in case.evidence.list("pods", case.namespace) if _is_meshed(p)]
+    meshed = [p for p in case.listed("pods") if _is_meshed(p)]
     if not meshed:
         return None
     assessment = Assessment().supports(
@@ -210,9 +209,9 @@ def _strict(case: Case) -> str:
     """Return the policy that demands mTLS in the namespace or the whole mesh; "" if none does."""
     places = (case.namespace, "istio-system")
     for policy in sorted(case.evidence.list(POLICY), key=lambda p: p["metadata"].get("namespace") != case.namespace):
-        mode = ((policy.get("spec") or {}).get("mtls") or {}).get("mode")
-        if policy["metadata"].get("namespace") in places and not (policy.get("spec") or {}).get("selector"):
-            return f"PeerAuthentication/{policy['metadata']['name']}" if mode == "STRICT" else ""
+        mode = (spec_of(policy).get("mtls") or {}).get("mode")
+        if policy["metadata"].get("namespace") in places and not spec_of(policy).get("selector"):
+            return f"PeerAuthentication/{name_of(policy)}" if mode == "STRICT" else ""
     return ""
 
 
@@ -244,7 +243,7 @@ URL = lazy_regex(r"\b(https?)://(?:[^\s/@]*@)?([\w.-]+)")
 )
 def proxy_in_between(case: Case) -> Hypothesis | None:
     """HTTP_PROXY sends the calls to Services through a proxy outside of the cluster, as NO_PROXY does not name them."""
-    found = settings_of(case.evidence, case.obj) if case.pods else ()
+    found = case.settings if case.pods else ()
     settings = {
         s.key.lower(): s for s in found if s.key.lower() in ("http_proxy", "https_proxy", "no_proxy") and s.value
     }
@@ -252,24 +251,24 @@ def proxy_in_between(case: Case) -> Hypothesis | None:
     if not settings.keys() - {"no_proxy"} or ("no_proxy" in settings and settings["no_proxy"].value == "*"):
         return None
     for pod in case.in_stage("ready", "unready", "crashing")[:2]:
-        for container in pod.pod["spec"].get("containers") or ():
-            lines = lasting_lines(log_of(case.evidence, pod.pod, container["name"]), FAILED)
+        for container in pod.containers:
+            lines = lasting_lines(case.log_of(pod, container["name"]), FAILED)
             for scheme, host in URL.findall(lines[-1].text) if lines else ():
-                setting, service = settings.get(f"{scheme}_proxy"), service_of_host(case.evidence, host, case.namespace)
+                setting, service = settings.get(f"{scheme}_proxy"), case.service_of_host(host)
                 if setting is None or service is None or host in setting.value or host[0].isdecimal():
                     continue
                 if any(w and f".{host}".endswith(f".{w}") for w in excepted):
                     continue
-                text = f"{setting.place} of {setting.holder} names a proxy, and NO_PROXY lacks {host}"
+                text = f"{setting.where} names a proxy, and NO_PROXY lacks {host}"
                 assessment = Assessment().supports(0.55, text, setting.holder)
                 assessment.supports(0.5, f"its log says: {lines[-1].text[:300]}", f"log of {pod.label}", lines[-1].at)
                 advice = Fix(
                     f"Add {host}, .svc and .cluster.local to NO_PROXY and no_proxy, and the short name of each other Service that it calls",
                     (list_variables(case),),
                 )
-                sentence = f"{case.label} calls Service {service['metadata']['name']} through a proxy: {text}"
+                sentence = f"{case.label} calls Service {name_of(service)} through a proxy: {text}"
                 # A server in trouble answers with the same statuses, and not every client reads these variables.
-                server = next(map(ObjectRef.of, servers_of(case.evidence, service)), None)
+                server = next(map(ObjectRef.of, case.servers_of(service)), None)
                 objects = [setting.holder, case.label]
                 return assessment.finding(sentence, objects=objects, advice=advice, suspect=server)
     return None
@@ -288,15 +287,15 @@ REPLACEMENTS = ("cilium", "kube-router", "antrea", "ovnkube")
 def service_proxy_missing(case: Case) -> Hypothesis | None:
     """kube-proxy has no pod on the node of a caller, so the addresses of Services lead nowhere there, or to pods that are gone."""
     problem = logged(case, "refused")
-    service = service_of_host(case.evidence, problem.named("host"), case.namespace) if problem is not None else None
+    service = case.service_of_host(problem.named("host")) if problem is not None else None
     if problem is None or service is None or is_headless(service) or not ready_behind(case.evidence, service):
         return None
     node = problem.first.node
     missing = missing_plugin(case.evidence, node, ("kube-proxy",))
     if missing is None or pod_on(case.evidence, node, REPLACEMENTS) is not None:
         return None
-    assessment = logged_problems_assess(case, problem).supports(0.5, missing.text, missing.where)
-    sentence = f"{state_of_pods(problem)}: Service {service['metadata']['name']} has ready pods, and is not reached: {missing.text}"
+    assessment = problem.assess().supports(0.5, missing.text, missing.where)
+    sentence = f"{problem.state}: Service {name_of(service)} has ready pods, and is not reached: {missing.text}"
     advice = Fix(
         f"Let {missing.label} run on {node} again",
         (get("daemonsets,pods", n="kube-system", o="wide"),),
@@ -347,7 +346,7 @@ def sandbox_failed(case: Case) -> Hypothesis | None:
         events = case.events_of(pod.pod, "FailedCreatePodSandBox", "FailedPodSandBoxStatus", "NetworkNotReady")
         if not events:
             continue
-        assessment = Assessment().supports(0.88, events[-1].message, f"event on {pod.label}", events[-1].first)
+        assessment = Assessment().cites_event(0.88, events[-1], pod)
         if events[-1].count > 1:
             assessment.supports(
                 0.2, f"reported {plural(events[-1].count, 'time')}", f"event on {pod.label}", events[-1].last
@@ -416,8 +415,7 @@ def _unused_range(case: Case, node: str, message: str) -> str:
     size = int(match[2]) - int(match[1]) + 1
     found = case.evidence.objects.indexed("pods", "node", node)
     used = sum(
-        bool((p.get("status") or {}).get("podIP")) and not p["spec"].get("hostNetwork") and not is_finished(p)
-        for p in found
+        bool(status_of(p).get("podIP")) and not p["spec"].get("hostNetwork") and not is_finished(p) for p in found
     )
     if used > size / 2:
         return ""
@@ -449,7 +447,7 @@ def sandbox_recreated(case: Case) -> Hypothesis | None:
     assessment.missing("the configuration of the kubelet and the container runtime cannot be read from the API")
     node = pods[0].node
     sentence = (
-        f"{names(pods)} {verb(pods, 'does')} not crash: {node or 'the node'} stops the containers and re-creates the pods, as when the kubelet and "
+        f"{clause(pods, 'does')} not crash: {node or 'the node'} stops the containers and re-creates the pods, as when the kubelet and "
         "the container runtime use different cgroup drivers"
     )
     advice = Fix(
@@ -476,10 +474,10 @@ def _recreated(case: Case, pod: Obj) -> tuple[int, int, str] | None:
         changed = sum(e.count for e in events if e.reason == "SandboxChanged")
         stopped = sum(e.count for e in events if e.reason == "Killing" and e.message.startswith("Stopping container"))
         if changed >= OFTEN and stopped >= OFTEN and not any(e.reason == "Unhealthy" for e in events):
-            return changed, stopped, f"events on Pod/{other['metadata']['name']}"
+            return changed, stopped, f"events on Pod/{name_of(other)}"
     return None
 
 
 def _on_same_node(one: Obj, other: Obj) -> bool:
-    nodes = {str((p.get("spec") or {}).get("nodeName") or "") for p in (one, other)}
+    nodes = {str(spec_of(p).get("nodeName") or "") for p in (one, other)}
     return len(nodes) == 1

@@ -2,12 +2,12 @@
 
 import re
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.advice.steps import show_pods_on
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.logs.problems import LoggedProblem, logged, state_of_pods
-from quorate.diagnose.logs.problems import assess as logged_problems_assess
+from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.nodes.daemons import missing_plugin
 from quorate.diagnose.nodes.states import (
     ClockError,
@@ -21,7 +21,7 @@ from quorate.diagnose.nodes.states import (
     reported_since,
     successor,
 )
-from quorate.diagnose.pods.images import assess, failing_pulls, pull_error
+from quorate.diagnose.pods.images import failing_pulls, pull_error
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
@@ -31,7 +31,8 @@ from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on
 from quorate.model.events import instant
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step, cordon, patch_pod_spec, set_resources
+from quorate.model.fix import Delete, Fix, ObjectRef, Step, cordon, patch_pod_spec, remove_field, set_resources
+from quorate.model.objects import created_at, is_true, name_of, status_of, transition_at, uid_of
 from quorate.model.pod_state import PodState, marked_by_node_controller
 from quorate.model.wording import plural, verb
 
@@ -61,9 +62,9 @@ def node_disk_full(case: Case) -> Hypothesis | None:
     for pull in failing_pulls(case):
         if pull_error(case, pull) != "disk-full":
             continue
-        assessment, nodes = assess(pull, 0.94), sorted({p.node for p in pull.pods})
-        node = case.evidence.get("nodes", "", nodes[0]) or {}
-        if (condition(node, "DiskPressure") or {}).get("status") == "True":
+        assessment, nodes = pull.assess(0.94), sorted({p.node for p in pull.pods})
+        node = case.node_named(nodes[0]) or {}
+        if is_true(node, "DiskPressure"):
             assessment.supports(0.3, f"{nodes[0]} has DiskPressure", f"Node/{nodes[0]} status.conditions")
         sentence = f"{names(pull.pods)} cannot start: the disk of {', '.join(nodes) or 'its node'} is full, so image {pull.image} cannot be unpacked"
         advice = _advice(nodes[0])
@@ -98,7 +99,7 @@ def _of_node(case: Case) -> Hypothesis | None:
     if pressure.get("status") != "True":
         return None
     assessment = Assessment().supports(
-        0.9, "DiskPressure is True", f"{case.label} status.conditions", instant(pressure.get("lastTransitionTime"))
+        0.9, "DiskPressure is True", f"{case.label} status.conditions", transition_at(pressure)
     )
     advice = Fix(
         f"Free the disk of node {case.name}: unused images (crictl rmi --prune on the node) and old logs, or give it a larger one",
@@ -142,7 +143,7 @@ def node_faulty(case: Case) -> Hypothesis | None:
     if len(nodes) != 1 or (case.in_stage("ready") and nodes & {p.node for p in case.in_stage("ready")}):
         return None
     name = next(iter(nodes))
-    node = case.evidence.get("nodes", "", name)
+    node = case.node_named(name)
     fault = _fault(case, node) if node is not None else None
     if fault is None:
         return None
@@ -151,7 +152,7 @@ def node_faulty(case: Case) -> Hypothesis | None:
     healthy = sorted({p.node for p in case.in_stage("ready") if p.node})
     if healthy:
         assessment.supports(0.6, f"its pods on {', '.join(healthy[:3])} are well", f"{case.label} pods")
-    sentence = f"{names(failing)} {verb(failing, 'is')} not well on {name}, which reports: {text}"
+    sentence = f"{clause(failing, 'is')} not well on {name}, which reports: {text}"
     advice = Fix(
         f"Let whoever runs {name} correct this. Until then, cordon it, and let its pods start elsewhere",
         (describe("node", name), cordon(name)),
@@ -162,15 +163,15 @@ def node_faulty(case: Case) -> Hypothesis | None:
 
 def _fault(case: Case, node: Obj) -> tuple[str, str, Instant | None] | None:
     """Return what a detector of problems or the kernel says about the node, where, and since when."""
-    label = f"Node/{node['metadata']['name']}"
-    for entry in (node.get("status") or {}).get("conditions") or ():
+    label = f"Node/{name_of(node)}"
+    for entry in status_of(node).get("conditions") or ():
         kind, state = str(entry.get("type")), entry.get("status")
         if kind in STANDARD or _PLANNED.search(kind):
             continue
         if state == ("False" if kind.endswith(("Ready", "Healthy")) else "True"):
             text = f"{kind} is {state}: {entry.get('message') or entry.get('reason')}"
             return text, f"{label} status.conditions", None
-    events = case.evidence.events_named("Node", "", node["metadata"]["name"])
+    events = case.evidence.events_named("Node", "", name_of(node))
     found = [e for e in events if e.warning and case.now - e.last < HOUR and _FAULTS.search(f"{e.reason} {e.message}")]
     return (f"{found[-1].reason}: {found[-1].message}", f"event on {label}", found[-1].first) if found else None
 
@@ -222,7 +223,7 @@ def node_lost(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     since = None
     for name in nodes:
-        node = case.evidence.get("nodes", "", name)
+        node = case.node_named(name)
         if node is None and name not in unreachable:
             message = "Ready is False although the kubelet last reported its containers as ready"
             assessment.supports(
@@ -234,7 +235,7 @@ def node_lost(case: Case) -> Hypothesis | None:
             assessment.supports(0.9, f"node {name} does not exist", f"Node/{name}")
             continue
         ready = condition(node, "Ready") or {}
-        at = instant(ready.get("lastTransitionTime"))
+        at = transition_at(ready)
         since = at if since is None or (at is not None and at < since) else since
         assessment.supports(
             0.9 if ready.get("status") != "True" else 0.1,
@@ -244,30 +245,25 @@ def node_lost(case: Case) -> Hypothesis | None:
         )
     if affected:
         assessment.supports(
-            0.5,
-            f"{names(affected)} {'is' if len(affected) == 1 else 'are'} bound to it",
-            f"{affected[0].label} spec.nodeName",
-            affected[0].since,
+            0.5, f"{clause(affected, 'is')} bound to it", f"{affected[0].label} spec.nodeName", affected[0].since
         )
     else:
         assessment.contradicts(0.2, "none of its pods is bound to it: it is only missing as a place for new pods")
     terminating = [p for p in affected if p.stage == "terminating"]
-    sentence = _sentence(
-        case, nodes, affected, terminating, None if since is None else human_duration(case.now - since)
-    )
+    sentence = _sentence(case, nodes, affected, terminating, None if since is None else case.age(since))
     reported = _reported(case, nodes)
     if reported:
         return _not_ready(case, assessment, nodes, affected, reported)
     advice = _bring_back(case, nodes[0])
-    gone = [n for n in nodes if case.evidence.get("nodes", "", n) is None] if case.evidence.was_read("nodes") else []
+    gone = [n for n in nodes if case.node_named(n) is None] if case.evidence.was_read("nodes") else []
     if gone == nodes:
         sentence = sentence.replace("do not answer", "no longer exist").replace("does not answer", "no longer exists")
         advice = Fix(
             "Nothing, if the node was removed on purpose: the controller manager deletes its pods within a minute or two, and others take their "
             "place. If it should be there, see why its machine or its kubelet did not register",
-            (get("nodes"), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={nodes[0]}")),
+            (get("nodes"), show_pods_on(nodes[0])),
         )
-        if (case.template.get("spec") or {}).get("nodeName") in gone:
+        if case.pod_spec.get("nodeName") in gone:
             return _bound_by_template(case, assessment, nodes[0])
     return assessment.finding(
         sentence, objects=[*(f"Node/{n}" for n in nodes), *(p.label for p in affected)], since=since, advice=advice
@@ -280,7 +276,7 @@ def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothe
     assessment.supports(0.6, f"{field} is {node}", f"{case.label} {field}")
     advice = Fix(
         f"Remove nodeName from the template of {case.label}: the scheduler then finds a node. To prefer a node, use nodeSelector or affinity",
-        (Patch(case.ref, [{"op": "remove", "path": "/spec/template/spec/nodeName"}], "json"),),
+        (remove_field(case.ref, "/spec/template/spec/nodeName"),),
         "its pods are replaced",
     )
     sentence = (
@@ -292,7 +288,7 @@ def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothe
 
 
 def _bring_back(case: Case, node: str) -> Fix:
-    commands = (describe("node", node), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={node}"))
+    commands = (describe("node", node), show_pods_on(node))
     if new := successor(case.evidence, node):
         # An address alone proves nothing: a machine that is only disconnected may have lost it to another one.
         is_same = is_same_machine(case.evidence, node, new)
@@ -317,7 +313,7 @@ def _bring_back(case: Case, node: str) -> Fix:
 
 def _reported(case: Case, nodes: list[str]) -> str:
     """Return why the nodes are not ready if their kubelets say so themselves; "" if one has stopped reporting."""
-    found = [condition(n, "Ready") or {} for name in nodes if (n := case.evidence.get("nodes", "", name)) is not None]
+    found = [condition(n, "Ready") or {} for name in nodes if (n := case.node_named(name)) is not None]
     messages = [str(c.get("message") or c.get("reason") or "") for c in found if c.get("status") == "False"]
     return messages[0] if messages and len(messages) == len(nodes) else ""
 
@@ -332,9 +328,9 @@ def _not_ready(
     what = "its network plugin" if is_network else "what the kubelet names"
     advice = Fix(
         f"Bring {what} back on {nodes[0]}: the node then becomes ready by itself",
-        (describe("node", nodes[0]), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={nodes[0]}")),
+        (describe("node", nodes[0]), show_pods_on(nodes[0])),
     )
-    pods = f": {names(affected)} {'is' if len(affected) == 1 else 'are'} there" if affected else ""
+    pods = f": {clause(affected, 'is')} there" if affected else ""
     sentence = f"node {', '.join(nodes)} is not ready, as its kubelet reports{pods}: {message}"
     objects = [*(f"Node/{n}" for n in nodes), *(p.label for p in affected)]
     if missing is not None:
@@ -359,23 +355,21 @@ def _turned_away(case: Case, unreachable: frozenset[str]) -> list[str]:
         for p in case.in_stage("unscheduled")
         if "taint" in p.message or "unschedulable" in p.message or "volume" in p.message
     ]
-    nodes = {n: node for n in unreachable if (node := case.evidence.get("nodes", "", n)) is not None}
+    nodes = {n: node for n in unreachable if (node := case.node_named(n)) is not None}
     return sorted(n for n, node in nodes.items() if any(could_hold(node, p.pod) for p in waiting))
 
 
 def _sentence(
     case: Case, nodes: list[str], affected: list[PodState], terminating: list[PodState], age: str | None
 ) -> str:
-    text = f"node {', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not answer" + (
-        f" (for {age})" if age else ""
-    )
+    text = f"node {', '.join(nodes)} {verb(nodes, 'does')} not answer" + (f" (for {age})" if age else "")
     if terminating and case.kind == "StatefulSet":
         return (
-            f"{text}: {names(terminating)} {verb(terminating, 'stays')} Terminating, and a StatefulSet creates no second pod of a name while "
+            f"{text}: {clause(terminating, 'stays')} Terminating, and a StatefulSet creates no second pod of a name while "
             "the first may still run"
         )
     if affected:
-        return f"{text}, and {names(affected)} {'is' if len(affected) == 1 else 'are'} there"
+        return f"{text}, and {clause(affected, 'is')} there"
     return f"{text}, and {names(case.in_stage('unscheduled'))} cannot run elsewhere"
 
 
@@ -388,12 +382,9 @@ def _node_lost_of_node(case: Case) -> Hypothesis | None:
     meaning = meaning_of(case.evidence, message)
     why = f": {meaning.text}" if meaning is not None else ""
     assessment = Assessment().supports(
-        0.9,
-        f"Ready is {ready.get('status')} {message}".strip(),
-        f"{case.label} condition Ready",
-        instant(ready.get("lastTransitionTime")),
+        0.9, f"Ready is {ready.get('status')} {message}".strip(), f"{case.label} condition Ready", transition_at(ready)
     )
-    commands = (describe("node", case.name), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={case.name}"))
+    commands = (describe("node", case.name), show_pods_on(case.name))
     advice = Fix(
         meaning.advice
         if meaning is not None and meaning.advice
@@ -459,7 +450,7 @@ def detect_evicted(case: Case) -> Hypothesis | None:
             evicted[0].since,
         )
     if events:
-        assessment.supports(0.6, events[-1].message, f"event on {events[-1].regarding}", events[-1].first)
+        assessment.cites_event(0.6, events[-1])
     if pressures:
         assessment.supports(
             0.5, f"node {pressures[0][0]} has {pressures[0][1]}", f"Node/{pressures[0][0]} status.conditions"
@@ -513,7 +504,7 @@ def _eaten(
         (describe("node", nodes[0]), get(eater.label.lower(), n=meta.get("namespace"), o="yaml")),
         "with a limit, its own pods end when they reach it, and no longer its neighbours",
     )
-    if meta["uid"] == case.obj["metadata"]["uid"]:
+    if meta["uid"] == uid_of(case.obj):
         title = "It uses up its node, which evicts pods"
         sentence = f"{eater.label} uses up the {eater.resource} of {node}: {used}{where}. The node evicts it and its neighbours"
         return assessment.finding(sentence, title=title, objects=[eater.label], severity=severity, advice=advice)
@@ -525,16 +516,12 @@ def _eaten(
 
 def _pressed(case: Case) -> list[tuple[str, str]]:
     own_nodes = {p.node for p in case.pods}
-    if own_nodes == {""} and len(nodes := case.evidence.list("nodes")) == 1:
-        own_nodes = {nodes[0]["metadata"]["name"]}  # a table of pods does not tell where they were
+    if own_nodes == {""} and len(nodes := case.all_nodes) == 1:
+        own_nodes = {name_of(nodes[0])}  # a table of pods does not tell where they were
     out = []
-    for node in case.evidence.list("nodes"):
-        if node["metadata"]["name"] in own_nodes:
-            out += [
-                (node["metadata"]["name"], kind)
-                for kind in PRESSURES
-                if (condition(node, kind) or {}).get("status") == "True"
-            ]
+    for node in case.all_nodes:
+        if name_of(node) in own_nodes:
+            out += [(name_of(node), kind) for kind in PRESSURES if is_true(node, kind)]
     return out
 
 
@@ -574,17 +561,17 @@ def _of_logs(case: Case) -> Hypothesis | None:
         return None
     nodes = sorted({p.node for p in problem.pods if p.node})
     wrong = next(((n, e) for n in nodes if (e := clock_error(case.evidence, n)) is not None), None)
-    text = problem.message.text
-    if problem.message.kind != "clock":
+    text = problem.text
+    if problem.kind != "clock":
         wrong = (wrong or _by_message(case, problem)) if _OF_TIME.search(text) else None
         if wrong is None:
             return None
-    assessment = logged_problems_assess(case, problem)
-    sentence = f"{state_of_pods(problem)}: the clock of {', '.join(nodes)} differs from that of its server: {text}"
+    assessment = problem.assess()
+    sentence = f"{problem.state}: the clock of {', '.join(nodes)} differs from that of its server: {text}"
     risk = ""
     if wrong is not None:
         node, error = wrong
-        sentence = f"{state_of_pods(problem)}: the clock of {node} {error.text}: {text}"
+        sentence = f"{problem.state}: the clock of {node} {error.text}: {text}"
         assessment.supports(0.85, f"the clock of {node} {error.text}", error.where)
         nodes, risk = [node], RISK
     objects = [*(f"Node/{n}" for n in nodes), *problem.labels, case.label]
@@ -602,7 +589,7 @@ def _of_events(case: Case) -> Hypothesis | None:
         if error is None:
             continue
         assessment = Assessment().supports(0.85, f"the clock of {pod.node} {error.text}", error.where)
-        assessment.supports(0.8, event.message, f"event on {pod.label}", event.first)
+        assessment.cites_event(0.8, event, pod)
         sentence = f"{pod.name} cannot start: the clock of {pod.node} {error.text}, so the node refuses what is valid: {event.message}"
         advice = _synchronise([pod.node], RISK)
         return assessment.finding(sentence, objects=[f"Node/{pod.node}", pod.label], advice=advice)
@@ -619,7 +606,7 @@ def _synchronise(nodes: list[str], risk: str) -> Fix:
 
 def _by_message(case: Case, problem: LoggedProblem) -> tuple[str, ClockError] | None:
     """Find a wrong clock by the time that a log names, or as other nodes accept the same certificate."""
-    pod, text, where = problem.first, problem.message.text, f"log of {problem.first.label}"
+    pod, text, where = problem.first, problem.text, f"log of {problem.first.label}"
     if (error := _by_own_time(case, pod, text, where)) is not None:
         return pod.node, error
     match = _TIMES.search(text)
@@ -637,10 +624,7 @@ def _by_message(case: Case, problem: LoggedProblem) -> tuple[str, ClockError] | 
 def _by_own_time(case: Case, pod: PodState, text: str, where: str) -> ClockError | None:
     """Find a wrong clock by the time that a message names: it lies in the future, or before its pod was created."""
     match = _TIMES.search(text)
-    own, created = (
-        instant(match[1]) if match is not None else None,
-        instant(pod.pod["metadata"].get("creationTimestamp")),
-    )
+    own, created = (instant(match[1]) if match is not None else None, created_at(pod.pod))
     if own is None:
         return None
     if own > case.now + MINUTE:
@@ -675,7 +659,7 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
     last = evicted[-1]
     match = _LIMIT.search(last.message)
     assert match is not None
-    times = [instant((condition(p.pod, "DisruptionTarget") or {}).get("lastTransitionTime")) for p in evicted]
+    times = [transition_at(condition(p.pod, "DisruptionTarget")) for p in evicted]
     assessment = Assessment().supports(
         0.9,
         last.message.strip(),
@@ -692,7 +676,7 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
         "what it wrote there is lost with each pod",
     )
     return assessment.finding(
-        f"{names(evicted)} {'was' if len(evicted) == 1 else 'were'} evicted: {what} grew beyond {size}",
+        f"{names(evicted)} {verb(evicted, 'was')} evicted: {what} grew beyond {size}",
         objects=[case.label, *(p.label for p in evicted)],
         severity="notice" if is_over else "problem",
         advice=advice,
@@ -702,7 +686,7 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
 def _raise(case: Case, volume: str, container: str) -> tuple[Step, ...]:
     """Return the command that sets another limit. Pods without a template cannot be changed so."""
     if case.kind not in ROLLED_OUT:
-        return (describe(case.resource, n=case.namespace),)
+        return (case.describe(case.resource),)
     if not volume:
         return (set_resources(case.obj, container, limits={"ephemeral-storage": placeholder("size")}),)
     return (patch_pod_spec(case.ref, volumes=[{"name": volume, "emptyDir": {"sizeLimit": placeholder("size")}}]),)

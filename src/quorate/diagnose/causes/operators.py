@@ -2,19 +2,30 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
-from typing import Any
-
 from quorate.checks.finalizers import keeper_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
-from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
-from quorate.diagnose.cluster.rbac import grant_advice, refused_access
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.cluster.chaos import Experiment
+from quorate.diagnose.cluster.chaos import IN_PODS
+from quorate.diagnose.cluster.chaos import ONCE
+from quorate.diagnose.cluster.chaos import experiments_of
+from quorate.diagnose.cluster.custom_resources import references
+from quorate.diagnose.cluster.custom_resources import without_targets
+from quorate.diagnose.cluster.custom_resources import wrong_reference
+from quorate.diagnose.cluster.rbac import grant_advice
+from quorate.diagnose.cluster.rbac import refused_access
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Severity
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.logs.messages import OperatorError, meaning_of, operator_error
+from quorate.diagnose.logs.messages import OperatorError
+from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.logs.messages import operator_error
 from quorate.diagnose.logs.problems import logged_problems
-from quorate.diagnose.network.calls import calls_of, pods_behind, service_of_host
+from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import workload_of
@@ -22,17 +33,32 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
+from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import Command, command, describe, get, logs
-from quorate.model.events import instant
+from quorate.model.command import Command
+from quorate.model.command import command
+from quorate.model.command import get
+from quorate.model.command import logs
 from quorate.model.evidence import Evidence
-from quorate.model.external_owners import is_person, owner_of_object
-from quorate.model.fix import Fix, ObjectRef
-from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
-from quorate.model.operator_status import Complaint, complaints, is_custom
-from quorate.model.unseen import UNNAMED, UNSEEN_GROUP, is_from_text
+from quorate.model.external_owners import is_person
+from quorate.model.external_owners import owner_of_object
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.managed_fields import ManagedFieldsEntry
+from quorate.model.managed_fields import SYSTEM_MANAGERS
+from quorate.model.objects import created_at
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import uid_of
+from quorate.model.operator_status import Complaint
+from quorate.model.operator_status import complaints
+from quorate.model.operator_status import is_custom
+from quorate.model.unseen import UNNAMED
+from quorate.model.unseen import UNSEEN_GROUP
+from quorate.model.unseen import is_from_text
+from typing import Any
 
 ENDS = ("completionTime", "completionTimestamp", "finishedAt", "completedAt")
 """Fields with the end of work that is done once."""
@@ -51,7 +77,7 @@ def custom_resource_failing(case: Case) -> Hypothesis | None:
     group = str(case.obj.get("apiVersion") or "").rpartition("/")[0]
     if (wrong := wrong_reference(case) or without_targets(case)) is not None:
         return wrong
-    if not is_custom(case.obj) or case.obj["metadata"].get("deletionTimestamp"):
+    if not is_custom(case.obj) or is_terminating(case.obj):
         return None
     return _impossible(case, group) or _reported(case, group) or _ignored(case, group) or _only_logged(case)
 
@@ -66,7 +92,7 @@ def _impossible(case: Case, group: str) -> Hypothesis | None:
     assessment = Assessment().supports(0.88, f"{name}: request {request}, limit {limit}", f"{case.label} {where}")
     advice = Fix(
         f"Set {where}.limits.{name} to at least {request}, or lower the request",
-        (get(_resource(case, group), n=case.namespace, o="yaml"),),
+        (case.show(_resource(case, group), o="yaml"),),
     )
     return assessment.finding(sentence, title="Its pods would be invalid", objects=[case.label], advice=advice)
 
@@ -90,7 +116,7 @@ def _above_limit(value: Any, where: str) -> Iterator[tuple[str, str, str, str]]:
 
 def _reported(case: Case, group: str) -> Hypothesis | None:
     found = [c for c in complaints(case.obj) if c.kind == "failed" or c.since is None or case.now - c.since > PATIENCE]
-    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    created = created_at(case.obj)
     if not found or (found[0].kind == "busy" and created is not None and case.now - created < PATIENCE):
         return None
     first = found[0]
@@ -112,7 +138,7 @@ def _reported(case: Case, group: str) -> Hypothesis | None:
     # An event says what has just failed, a condition often only that something has.
     messages = (*(e.message for e in events), *(c.message for c in found))
     meaning = next((m for message in messages if (m := meaning_of(case.evidence, message)) is not None), None)
-    commands = (describe(_resource(case, group), n=case.namespace),)
+    commands = (case.describe(_resource(case, group)),)
     summary = "Do what its message says: correct the custom resource, or what it refers to. The operator then tries again by itself"
     advice = Fix(summary, commands)
     why, title = "", ""
@@ -124,7 +150,7 @@ def _reported(case: Case, group: str) -> Hypothesis | None:
     if not why and troubled is None and (error := operator_error(case.evidence, case.obj)) is not None:
         assessment.supports(0.3, f"its operator logs: {error.text}", error.where)
         sentence, advice = f"{sentence}; its operator logs: {error.text}", _advice_for(case, error)
-        objects.append(f"Pod/{error.pod['metadata']['name']}")
+        objects.append(f"Pod/{name_of(error.pod)}")
     elif not why and troubled is None and not events and all(map(_says_nothing, found)):
         assessment.contradicts(0.25, "its status does not say why")
         advice = Fix("Read in the log of its operator why", (*commands, _operator_command(case, group)))
@@ -147,7 +173,7 @@ def _only_logged(case: Case) -> Hypothesis | None:
         return None
     assessment = Assessment().supports(0.75, f"its operator logs: {error.text}", error.where)
     sentence = f"{case.label} has no status, and its operator logs: {error.text}"
-    objects = [case.label, f"Pod/{error.pod['metadata']['name']}"]
+    objects = [case.label, f"Pod/{name_of(error.pod)}"]
     return assessment.finding(sentence, objects=objects, advice=_advice_for(case, error))
 
 
@@ -174,7 +200,7 @@ def _is_past_run(case: Case) -> bool:
     if not any(case.status.get(f) for f in ENDS):
         return False
     created = str(case.obj["metadata"].get("creationTimestamp") or "")
-    same = case.evidence.list(resource_of(case.obj), case.namespace)
+    same = case.listed(resource_of(case.obj))
     later = [o for o in same if str(o["metadata"].get("creationTimestamp") or "") > created]
     return any(not any(c.kind == "failed" for c in complaints(o)) for o in later)
 
@@ -190,11 +216,11 @@ def _resource(case: Case, group: str) -> str:
 def _troubled(case: Case) -> ObjectRef | None:
     """Return an object that it refers to and that is in trouble itself, workloads first: that is mostly the reason."""
     found = references(case.evidence, case.obj) + concerned_objects(case.evidence, case.obj)
-    others = [Case(case.evidence, obj) for obj in found]
+    others = [case.other(obj) for obj in found]
     workloads = [c for c in others if c.kind in (*WORKLOADS, "Pod")]
     troubled = [c for c in workloads if c.pods_read and (c.unhealthy_pods or c.missing_count)]
-    owned = case.evidence.objects.indexed("*", "owners", case.obj["metadata"]["uid"])
-    claims = [Case(case.evidence, o) for o in owned if o["kind"] == "PersistentVolumeClaim"]
+    owned = case.evidence.objects.indexed("*", "owners", uid_of(case.obj))
+    claims = [case.other(o) for o in owned if o["kind"] == "PersistentVolumeClaim"]
     troubled += [c for c in claims if c.pending_claims or c.status.get("conditions")]
     troubled += [c for c in workloads if c.strategy == "OnDelete" and c.outdated]
     troubled += [c for c in others if is_custom(c.obj) and any(m.kind == "failed" for m in complaints(c.obj))]
@@ -206,11 +232,11 @@ def _troubled(case: Case) -> ObjectRef | None:
 def _ignored(case: Case, group: str) -> Hypothesis | None:
     """Find a spec that its operator has not observed: it does not run, or cannot read it."""
     generation, observed = case.generation, case.status.get("observedGeneration")
-    changed = case.spec_changed_at or instant(case.obj["metadata"].get("creationTimestamp"))
+    changed = case.spec_changed_at or created_at(case.obj)
     if not isinstance(observed, int) or observed >= generation or changed is None or case.now - changed < PATIENCE:
         return None
     keeper = keeper_of(case.evidence, group)
-    age = human_duration(case.now - changed)
+    age = case.age(changed)
     assessment = Assessment().supports(
         0.6,
         f"generation is {generation}, and its operator has observed {observed}",
@@ -270,7 +296,7 @@ def owner_fights(case: Case) -> Hypothesis | None:
     sentence = f"{owner.name} reverts what {other.manager} changes in {case.label}"
     advice = Fix(
         f"Make the change in the source of {owner.name} (the repository or the custom resource), or suspend it first",
-        (get(case.resource, n=case.namespace, o="yaml", show_managed_fields=True),),
+        (case.show(case.resource, o="yaml", show_managed_fields=True),),
         "direct changes do not last",
     )
     return assessment.finding(sentence, objects=[case.label], advice=advice)
@@ -301,10 +327,8 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
     if _is_tuned(case, writers):
         return None
     assessment = Assessment()
-    created = instant(case.obj["metadata"].get("creationTimestamp"))
-    recent = [
-        r for r in case.revisions if (instant(r.obj["metadata"].get("creationTimestamp")) or 0) > case.now - RATE_WINDOW
-    ]
+    created = created_at(case.obj)
+    recent = [r for r in case.revisions if (created_at(r.obj) or 0) > case.now - RATE_WINDOW]
     is_new = created is not None and case.now - created < RATE_WINDOW
     count = len(recent) - (1 if is_new else 0)
     if count >= MANY:
@@ -316,7 +340,7 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
     age = None if created is None else max(case.now - created, MINUTE)
     changed = case.spec_changed_at
     is_recent = changed is None or case.now - changed < 2 * MINUTE
-    written_text = "" if changed is None else f", last written {human_duration(case.now - changed)} ago"
+    written_text = "" if changed is None else f", last written {case.age(changed)} ago"
     if age is not None and case.generation >= 10 and case.generation * MINUTE / age >= 0.5 and is_recent:
         assessment.supports(
             0.7,
@@ -331,7 +355,7 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
     if not assessment.supporting:
         return None
     if not is_recent and changed is not None:
-        assessment.contradicts(0.5, f"it was last written {human_duration(case.now - changed)} ago: it has stopped")
+        assessment.contradicts(0.5, f"it was last written {case.age(changed)} ago: it has stopped")
     client = writers[0].manager if writers else ""
     if client:
         assessment.supports(
@@ -352,7 +376,7 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
     )
     advice = Fix(
         f"Stop {client or 'the writer'}, or the client that it competes with: only one client should own a field",
-        (get(case.resource, n=case.namespace, o="yaml", show_managed_fields=True),),
+        (case.show(case.resource, o="yaml", show_managed_fields=True),),
     )
     return assessment.finding(sentence, objects=[case.label], advice=advice)
 
@@ -411,9 +435,9 @@ def experiment_running(case: Case) -> Hypothesis | None:
         if not troubled:
             continue
         services = [
-            *(c.service for c in calls_of(case.evidence, case.obj)),
+            *(c.service for c in case.calls),
             # A log names servers that stand in no setting.
-            *(service_of_host(case.evidence, p.named("host"), case.namespace) for p in logged_problems(case)),
+            *(case.service_of_host(p.named("host")) for p in logged_problems(case)),
         ]
         called = (p for s in services if s is not None for p in pods_behind(case.evidence, s))
         if any(experiment.disturbs(p) for p in called):
@@ -424,7 +448,7 @@ def experiment_running(case: Case) -> Hypothesis | None:
 def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | None:
     subject = experiment.subject
     pods = [p for p in case.evidence.list("pods") if experiment.disturbs(p)]
-    owners = sorted({f"{p['metadata'].get('namespace', '')}/{p['metadata']['name']}" for p in pods})
+    owners = sorted({f"{own_namespace(p)}/{name_of(p)}" for p in pods})
     is_flag = subject.kind == "ConfigMap"
     text = f"{subject.label}: {experiment.effect}" if is_flag else f"{subject.label} runs ({experiment.effect})"
     more = f" and {len(owners) - 2} more" if len(owners) > 2 else ""
@@ -458,7 +482,7 @@ def change_unfinished(case: Case) -> Hypothesis | None:
     change = unfinished_change(case)
     if change is None:
         return None
-    age = f", begun {human_duration(case.now - change.since)} ago" if change.since is not None else ""
+    age = f", begun {case.age(change.since)} ago" if change.since is not None else ""
     assessment = Assessment().supports(
         0.9, f"{change.record} records a {change.kind} that has not ended", change.record, change.since
     )
@@ -517,7 +541,7 @@ def trouble_told(case: Case) -> Hypothesis | None:
 
 def _subject(evidence: Evidence) -> Obj | None:
     """Return the object at which it is reported: what leads visitors to pods, or else the pod of which nothing is known."""
-    found = (o for r in RESOURCES for o in evidence.list(r) if o["metadata"]["name"] != "kubernetes")
+    found = (o for r in RESOURCES for o in evidence.list(r) if name_of(o) != "kubernetes")
     pods = evidence.list("pods")
-    unnamed = next((p for p in pods if p["metadata"]["name"] == UNNAMED), None)
+    unnamed = next((p for p in pods if name_of(p) == UNNAMED), None)
     return unnamed or next(found, None) or next((workload_of(evidence, p) for p in pods), None)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.nodes.scheduling import (
@@ -15,7 +15,6 @@ from quorate.diagnose.nodes.scheduling import (
     affinity_text,
     allowed_nodes,
     anti_terms,
-    assess,
     domains,
     find_unschedulable,
     lost_node,
@@ -38,10 +37,8 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches_affinity, matches_selector, required_affinity, selector, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
-from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.disruption import gate
-from quorate.model.events import instant
 from quorate.model.fix import (
     Delete,
     Fix,
@@ -55,6 +52,7 @@ from quorate.model.fix import (
     scale,
     set_labels,
 )
+from quorate.model.objects import created_at, labels_of, name_of, spec_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import verb
@@ -75,22 +73,22 @@ def anti_affinity(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *REASONS)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment = assess(case, blocked_pods, *REASONS)
+    pod = blocked_pods.first
+    assessment = blocked_pods.assess(case)
     shared = _shared_node(case, pod)
     if shared is not None:
         sentence = f"{pod.name} cannot be scheduled: {shared.text}, and anti-affinity keeps them apart"
         assessment.supports(0.8, shared.text, f"PersistentVolume/{shared.volume} spec.nodeAffinity")
         objects = [pod.label, f"PersistentVolumeClaim/{shared.claim}"]
         return assessment.finding(sentence, objects=objects, advice=_other_volume(case, pod, shared))
-    term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.template.get("spec") or {}}))
+    term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.pod_spec}))
     key = str((term or {}).get("topologyKey") or "")
     domain_values = domains(case, key) if key else set()
     from quorate.diagnose.nodes.fit import meant_nodes  # With the scheduler, which few diagnoses need.
 
-    meant = {(f.node["metadata"].get("labels") or {}).get(key) for f in meant_nodes(case.evidence, pod.pod)}
+    meant = {labels_of(f.node).get(key) for f in meant_nodes(case.evidence, pod.pod)}
     domain_values &= meant or domain_values
-    were_read = bool(case.evidence.list("nodes"))
+    were_read = bool(case.all_nodes)
     # If its pods exclude as many nodes as it wants pods, the waiting one is one more.
     is_more = not were_read and key == "kubernetes.io/hostname" and case.desired == _excluded(blocked_pods.failure)
     count = case.desired if is_more else len(domain_values)
@@ -155,16 +153,14 @@ class _SharedNode:
 def _shared_node(case: Case, pod: PodState) -> _SharedNode | None:
     own = [p for p in case.pods if p.node and p.stage not in ("failed", "succeeded")]
     for volume in volumes_of(case, pod.pod):
-        nodes = (
-            {n["metadata"]["name"] for n in volume_nodes(case, volume)} if volume["spec"].get("nodeAffinity") else set()
-        )
+        nodes = {name_of(n) for n in volume_nodes(case, volume)} if volume["spec"].get("nodeAffinity") else set()
         there = [p for p in own if p.node in nodes]
         if not nodes or len({p.node for p in there}) < len(nodes):
             continue
         name = str((volume["spec"].get("claimRef") or {}).get("name"))
-        claim = case.evidence.get("persistentvolumeclaims", case.namespace, name)
-        created = instant(claim["metadata"].get("creationTimestamp")) if claim is not None else None
-        born = instant(pod.pod["metadata"].get("creationTimestamp"))
+        claim = case.claim_named(name)
+        created = created_at(claim) if claim is not None else None
+        born = created_at(pod.pod)
         # The StatefulSet controller creates a claim together with the first pod that uses it.
         is_new = (
             created is not None
@@ -172,16 +168,16 @@ def _shared_node(case: Case, pod: PodState) -> _SharedNode | None:
             and abs(born - created) < 5 * SECOND
             and not _may_hold_data(claim or {}, volume, created)
         )
-        text = f"the volume of its claim {name} is on {', '.join(sorted(nodes))}, where {names(there)} {verb(there, 'runs')}"
-        return _SharedNode(name, volume["metadata"]["name"], text, is_new)
+        text = f"the volume of its claim {name} is on {', '.join(sorted(nodes))}, where {clause(there, 'runs')}"
+        return _SharedNode(name, name_of(volume), text, is_new)
     return None
 
 
 def _may_hold_data(claim: Obj, volume: Obj, created: Instant) -> bool:
     """Whether a claim that no pod has used can have data: restored, copied from a source, or left on an older volume."""
-    spec = claim.get("spec") or {}
-    labels = {**(claim["metadata"].get("labels") or {}), **(volume["metadata"].get("labels") or {})}
-    made = instant(volume["metadata"].get("creationTimestamp"))
+    spec = spec_of(claim)
+    labels = {**labels_of(claim), **labels_of(volume)}
+    made = created_at(volume)
     is_older = made is not None and made < created - 5 * SECOND
     return bool(
         spec.get("dataSource")
@@ -203,12 +199,12 @@ def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
             (describe("pv", shared.volume),),
             f"{shared.claim} may have data: do not delete it before the member has them elsewhere",
         )
-    volume = case.evidence.get("persistentvolumes", "", shared.volume) or {}
+    volume = case.volume_named(shared.volume) or {}
     by_hand = "pv.kubernetes.io/provisioned-by" not in ((volume.get("metadata") or {}).get("annotations") or {})
     first = "Make a volume on another node. Then create" if by_hand else "Create"
     return Fix(
         f"{first} the claim {shared.claim} again: no pod has ever used it, so it is empty. {class_hint}",
-        (Delete(case.ref_to("PersistentVolumeClaim", shared.claim), wait=False), Delete(case.ref_to("Pod", pod.name))),
+        (Delete(case.ref_to("PersistentVolumeClaim", shared.claim), wait=False), case.delete_pod(pod.name)),
         "delete only this claim: those of the members that run have their data",
     )
 
@@ -228,20 +224,18 @@ NODE_AFFINITY_UNMATCHED_REASONS = (
 def node_affinity_unmatched(case: Case) -> Hypothesis | None:
     """No node matches the pod's required node affinity."""
     blocked_pods = find_unschedulable(case, *NODE_AFFINITY_UNMATCHED_REASONS)
-    if blocked_pods is None or required_affinity(blocked_pods.pods[0].pod) is None:
+    if blocked_pods is None or required_affinity(blocked_pods.first.pod) is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment, affinity = assess(case, blocked_pods, *NODE_AFFINITY_UNMATCHED_REASONS), affinity_text(pod.pod)
-    nodes = case.evidence.list("nodes")
+    pod = blocked_pods.first
+    assessment, affinity = blocked_pods.assess(case), affinity_text(pod.pod)
+    nodes = case.all_nodes
     fitting = [n for n in nodes if matches_affinity(pod.pod, n)]
     if nodes and not fitting:
         assessment.supports(
             0.7, f"none of {len(nodes)} nodes matches {affinity}", f"{pod.label} spec.affinity.nodeAffinity"
         )
     elif fitting:
-        assessment.contradicts(
-            0.6, f"{fitting[0]['metadata']['name']} matches {affinity}: it is rejected for another reason"
-        )
+        assessment.contradicts(0.6, f"{name_of(fitting[0])} matches {affinity}: it is rejected for another reason")
     sentence = (
         f"{names(blocked_pods.pods)} cannot be scheduled: {'no' if not fitting else 'hardly any'} node matches its "
         f"required affinity ({affinity})"
@@ -276,25 +270,25 @@ def node_selector_unmatched(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, REASON)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    selector = pod.pod["spec"].get("nodeSelector") or {}
+    pod = blocked_pods.first
+    selector = pod.spec.get("nodeSelector") or {}
     if not selector or (is_from_text(pod.pod) and all(k.endswith("/os") and v == "linux" for k, v in selector.items())):
         return _unread(case, blocked_pods)
-    assessment, labels = assess(case, blocked_pods, REASON), selector_text(pod.pod)
-    nodes = case.evidence.list("nodes")
+    assessment, labels = blocked_pods.assess(case), selector_text(pod.pod)
+    nodes = case.all_nodes
     fitting = [n for n in nodes if matches_selector(pod.pod, n)]
     if nodes and not fitting:
         assessment.supports(0.7, f"none of {len(nodes)} nodes has {labels}", f"{pod.label} spec.nodeSelector")
     elif fitting:
-        assessment.contradicts(0.6, f"{fitting[0]['metadata']['name']} has {labels}: it is rejected for another reason")
+        assessment.contradicts(0.6, f"{name_of(fitting[0])} has {labels}: it is rejected for another reason")
     else:
         assessment.missing("the nodes were not read")
     sentence = (
         f"{names(blocked_pods.pods)} cannot be scheduled: {'no' if not fitting else 'hardly any'} node has the "
         f"label(s) {labels}"
     )
-    wanted = pod.pod["spec"]["nodeSelector"]
-    known = [n["metadata"].get("labels") or {} for n in nodes]
+    wanted = pod.spec["nodeSelector"]
+    known = [labels_of(n) for n in nodes]
     key, value = next(
         ((k, v) for k, v in wanted.items() if not any(n.get(k) == v for n in known)), next(iter(wanted.items()))
     )
@@ -318,20 +312,20 @@ def node_selector_unmatched(case: Case) -> Hypothesis | None:
 
 def _unread(case: Case, blocked_pods: UnschedulablePods) -> Hypothesis | None:
     """Return what the scheduler says, if the spec of the pods was not read and so the labels are not known."""
-    pod = blocked_pods.pods[0]
-    is_described = any(c.get("image") for c in pod.pod["spec"].get("containers") or ())
-    if pod.pod["spec"].get("affinity") or (is_described and not is_from_text(pod.pod)):
+    pod = blocked_pods.first
+    is_described = any(c.get("image") for c in pod.containers)
+    if pod.spec.get("affinity") or (is_described and not is_from_text(pod.pod)):
         return None
     # A DaemonSet binds each pod to its node by an affinity, so all other nodes are counted.
     is_daemon = (controller_of(pod.pod) or {}).get("kind") == "DaemonSet"
     if is_described and (is_daemon or blocked_pods.failure.count(REASON) < _nodes_for_pods(blocked_pods)):
         return None
-    assessment = assess(case, blocked_pods, REASON)
+    assessment = blocked_pods.assess(case)
     unread = "kubectl describe prints no affinity" if is_described else "the spec of the pod was not read"
     assessment.missing(f"{unread}, so the labels that it asks for are not known")
     summary = "Compare the labels that it asks for (nodeSelector, or a required node affinity) with those of the nodes. Label a node, or correct the pod template"
     commands: tuple[Step, ...] = (
-        get("pod", pod.name, n=case.namespace, o="jsonpath={.spec.nodeSelector}{.spec.affinity}"),
+        case.show("pod", pod.name, o="jsonpath={.spec.nodeSelector}{.spec.affinity}"),
         get("nodes", show_labels=True),
     )
     if _KIND_INGRESS.search(case.evidence.text):
@@ -356,7 +350,7 @@ def _nodes_for_pods(blocked_pods: UnschedulablePods) -> int:
 def _select(case: Case, key: str, value: str | None) -> Step:
     """Return the command that gives the nodeSelector another value, or takes it out; pods without a template cannot be changed so."""
     if case.kind not in ROLLED_OUT:
-        return get(case.resource, n=case.namespace, o="yaml")
+        return case.show_yaml()
     return patch_pod_spec(case.ref, nodeSelector={key: value})
 
 
@@ -387,35 +381,35 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
     if blocked_pods is None:
         return None
     others = [n for n, reason in blocked_pods.failure.reasons if NODES_CORDONED_REASON not in reason]
-    if not case.evidence.list("nodes") and max(others, default=0) > blocked_pods.failure.count(NODES_CORDONED_REASON):
+    if not case.all_nodes and max(others, default=0) > blocked_pods.failure.count(NODES_CORDONED_REASON):
         return None  # What keeps it from most nodes decides, and tells of these, too.
-    assessment = assess(case, blocked_pods, NODES_CORDONED_REASON)
-    nodes = blocked_pods.nodes or case.evidence.list("nodes")
+    assessment = blocked_pods.assess(case)
+    nodes = blocked_pods.nodes or case.all_nodes
     cordoned = [n for n in nodes if n["spec"].get("unschedulable")]
     if cordoned:
         assessment.supports(
             0.6,
-            f"{node_names(cordoned)} {'is' if len(cordoned) == 1 else 'are'} cordoned",
-            f"Node/{cordoned[0]['metadata']['name']} spec.unschedulable",
+            f"{node_names(cordoned)} {verb(cordoned, 'is')} cordoned",
+            f"Node/{name_of(cordoned[0])} spec.unschedulable",
         )
-    elif case.evidence.list("nodes"):
+    elif case.all_nodes:
         assessment.contradicts(0.6, "no node is cordoned any more")
     node_text = node_names(cordoned) or "some nodes"
     sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: {node_text} {'is' if len(cordoned) == 1 else 'are'} cordoned, "
+        f"{names(blocked_pods.pods)} cannot be scheduled: {node_text} {verb(cordoned, 'is')} cordoned, "
         "and no other node fits"
     )
     usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
     advice = Fix(
         "Uncordon a node when its maintenance is over, or add one"
         + ("" if usable or not cordoned else f": {node_text} cannot run pods now, as the kubelet is not ready"),
-        tuple(cordon(n["metadata"]["name"], False) for n in usable[:3]),
+        tuple(cordon(name_of(n), False) for n in usable[:3]),
         "it may have been cordoned because it is broken",
-        tuple(Remedy("uncordon", f"Node/{n['metadata']['name']}") for n in usable[:3]),
+        tuple(Remedy("uncordon", f"Node/{name_of(n)}") for n in usable[:3]),
     )
     return assessment.finding(
         sentence,
-        objects=[*(p.label for p in blocked_pods.pods), *(f"Node/{n['metadata']['name']}" for n in cordoned)],
+        objects=[*(p.label for p in blocked_pods.pods), *(f"Node/{name_of(n)}" for n in cordoned)],
         advice=advice,
     )
 
@@ -448,14 +442,14 @@ def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, POD_AFFINITY_UNMATCHED_REASON)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment = assess(case, blocked_pods, POD_AFFINITY_UNMATCHED_REASON)
+    pod = blocked_pods.first
+    assessment = blocked_pods.assess(case)
     detail = ""
     for term in affinity_terms(pod.pod):
         pod_selector = selector(term.get("labelSelector"))
         running = [
             p
-            for p in case.evidence.list("pods", case.namespace)
+            for p in case.listed("pods")
             if pod_selector.matches(p["metadata"].get("labels")) and p["spec"].get("nodeName")
         ]
         detail = f"{text(term.get('labelSelector'))} in the same {term.get('topologyKey')}"
@@ -483,23 +477,21 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
     if not pods:
         return None
     pod = pods[0]
-    gates = sorted({g["name"] for p in pods for g in p.pod["spec"].get("schedulingGates") or ()})
-    age = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    gates = sorted({g["name"] for p in pods for g in p.spec.get("schedulingGates") or ()})
+    age = case.lasting(pod.since)
     assessment = Assessment().supports(
         0.9,
-        f"{names(pods)} {verb(pods, 'has')} the gate(s) {', '.join(gates)}{age}",
+        f"{clause(pods, 'has')} the gate(s) {', '.join(gates)}{age}",
         f"{pod.label} spec.schedulingGates",
         pod.since,
     )
     if pod.reason == "SchedulingGated":
         assessment.supports(0.6, "PodScheduled is False: SchedulingGated", f"{pod.label} condition PodScheduled")
-    sentence = (
-        f"{names(pods)} {verb(pods, 'is')} ignored by the scheduler: it still has the gate(s) {', '.join(gates)}{age}"
-    )
+    sentence = f"{clause(pods, 'is')} ignored by the scheduler: it still has the gate(s) {', '.join(gates)}{age}"
     advice = Fix(
         f"The controller that sets {', '.join(gates)} has to remove it: check that it runs. If it no longer exists, remove the "
         "gate from the template",
-        (get(case.resource, n=case.namespace, o="jsonpath={.spec.template.spec.schedulingGates}"),),
+        (case.show(case.resource, o="jsonpath={.spec.template.spec.schedulingGates}"),),
     )
     return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
 
@@ -536,9 +528,9 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *TAINTS_UNTOLERATED_REASONS)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment = assess(case, blocked_pods, *TAINTS_UNTOLERATED_REASONS)
-    nodes = blocked_pods.nodes or case.evidence.list("nodes")
+    pod = blocked_pods.first
+    assessment = blocked_pods.assess(case)
+    nodes = blocked_pods.nodes or case.all_nodes
     tainted = [(n, t) for n in nodes for t in untolerated_taints(pod.pod, n)]
     deliberate = [
         (n, t) for n, t in tainted if not str(t.get("key")).startswith(NODE_STATE_TAINTS) and t.get("key") not in USUAL
@@ -547,7 +539,7 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
     unread = all(is_from_text(n) and not n["spec"].get("taints") for n in nodes)
     keys = set(NAMED.findall(blocked_pods.failure.text)) or {str(t.get("key")) for _, t in tainted}
     own = {str(t.get("key")) for _, t in tainted} - {CORDON}
-    if own and own <= {*USUAL} and len(nodes) == len(allowed_nodes(case, pod.pod)) < len(case.evidence.list("nodes")):
+    if own and own <= {*USUAL} and len(nodes) == len(allowed_nodes(case, pod.pod)) < len(case.all_nodes):
         return _sent_to_control_planes(case, blocked_pods, assessment, min(own), nodes)
     if blocked_pods.share >= 1 and keys and keys <= {*USUAL}:
         return _only_control_planes(blocked_pods, assessment, sorted(keys), nodes)
@@ -555,12 +547,8 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
         return _in_a_state(blocked_pods, assessment, " or ".join(states))
     if deliberate:
         taints = sorted({taint_text(t) for _, t in deliberate})
-        detail = (
-            f"{node_names([n for n, _ in deliberate])} {'has' if len(deliberate) == 1 else 'have'} {', '.join(taints)}"
-        )
-        assessment.supports(
-            0.5 * blocked_pods.share, detail, f"Node/{deliberate[0][0]['metadata']['name']} spec.taints"
-        )
+        detail = f"{node_names([n for n, _ in deliberate])} {verb(deliberate, 'has')} {', '.join(taints)}"
+        assessment.supports(0.5 * blocked_pods.share, detail, f"Node/{name_of(deliberate[0][0])} spec.taints")
     elif tainted:
         kinds = sorted({taint_text(t) for _, t in tainted})
         assessment.contradicts(
@@ -605,7 +593,7 @@ def _tolerate(case: Case, taint: Obj) -> tuple[Step, ...]:
     if case.kind not in REVISION_RESOURCES:
         return ()
     toleration = {k: v for k, v in taint.items() if k in ("key", "value", "effect")}
-    tolerations = [*((case.template.get("spec") or {}).get("tolerations") or ()), toleration]
+    tolerations = [*(case.pod_spec.get("tolerations") or ()), toleration]
     return (patch_pod_spec(case.ref, tolerations=tolerations),)
 
 
@@ -619,7 +607,7 @@ def _sent_to_control_planes(
     case: Case, blocked: UnschedulablePods, assessment: Assessment, key: str, nodes: Sequence[Obj]
 ) -> Hypothesis | None:
     """Say that a pod asks for the nodes of the control plane, while the cluster has others."""
-    field = "nodeSelector" if blocked.pods[0].pod["spec"].get("nodeSelector") else "node affinity"
+    field = "nodeSelector" if blocked.pods[0].spec.get("nodeSelector") else "node affinity"
     sentence = (
         f"{names(blocked.pods)} cannot be scheduled: its {field} allows only {node_names(nodes)}, and the taint {key} keeps ordinary "
         "pods away from the control plane"
@@ -649,7 +637,7 @@ def _only_control_planes(
         tuple(Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)) for key in keys),
         "pods then share the machine with the API server and etcd, and can take memory from them",
     )
-    objects = [*(p.label for p in blocked.pods), *(f"Node/{n['metadata']['name']}" for n in nodes)]
+    objects = [*(p.label for p in blocked.pods), *(f"Node/{name_of(n)}" for n in nodes)]
     return assessment.finding(sentence, title="The cluster has only control planes", objects=objects, advice=advice)
 
 
@@ -678,12 +666,10 @@ def topology_spread(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, TOPOLOGY_SPREAD_REASON)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment = assess(case, blocked_pods, TOPOLOGY_SPREAD_REASON)
+    pod = blocked_pods.first
+    assessment = blocked_pods.assess(case)
     constraints = [
-        c
-        for c in pod.pod["spec"].get("topologySpreadConstraints") or ()
-        if c.get("whenUnsatisfiable") != "ScheduleAnyway"
+        c for c in pod.spec.get("topologySpreadConstraints") or () if c.get("whenUnsatisfiable") != "ScheduleAnyway"
     ]
     details = []
     for constraint in constraints:
@@ -692,9 +678,9 @@ def topology_spread(case: Case) -> Hypothesis | None:
             domains(case, str(constraint.get("topologyKey")), usable=False),
         )
         min_domains = int(constraint.get("minDomains") or 0)
-        count = f"{len(domain_values)} " if case.evidence.list("nodes") else ""
+        count = f"{len(domain_values)} " if case.all_nodes else ""
         details.append(f"maxSkew {constraint.get('maxSkew', 1)} over {count}{key}")
-        if not domain_values and case.evidence.list("nodes"):
+        if not domain_values and case.all_nodes:
             assessment.supports(0.7, f"no node has the label {key}", f"{pod.label} spec.topologySpreadConstraints")
         elif min_domains > len(domain_values) > 0:
             assessment.supports(
@@ -706,7 +692,7 @@ def topology_spread(case: Case) -> Hypothesis | None:
             assessment.supports(0.2, details[-1], f"{pod.label} spec.topologySpreadConstraints")
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
     summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
-    if not case.evidence.list("nodes") and (cordoned := blocked_pods.failure.count("were unschedulable")):
+    if not case.all_nodes and (cordoned := blocked_pods.failure.count("were unschedulable")):
         sentence += f", and {cordoned} {'node is' if cordoned == 1 else 'nodes are'} cordoned"
         summary = f"If a node is being drained, wait until it is uncordoned. Otherwise a{summary[1:]}"
     advice = advice_with_rollback(case, summary, get("nodes", L="topology.kubernetes.io/zone"))
@@ -731,8 +717,8 @@ def volume_zone(case: Case) -> Hypothesis | None:
     blocked_pods = find_unschedulable(case, *VOLUME_ZONE_REASONS)
     if blocked_pods is None:
         return None
-    pod = blocked_pods.pods[0]
-    assessment = assess(case, blocked_pods, *VOLUME_ZONE_REASONS)
+    pod = blocked_pods.first
+    assessment = blocked_pods.assess(case)
     pinned = next((v for v in volumes_of(case, pod.pod) if volume_affinity_text(v)), None)
     if pinned is None:
         assessment.missing("the volumes were not read, so their location is not known")
@@ -740,7 +726,7 @@ def volume_zone(case: Case) -> Hypothesis | None:
             assessment.contradicts(0.5, "the scheduler names another reason for nodes on which its volume is")
         sentence = f"{names(blocked_pods.pods)} cannot be scheduled: its volume is not where the pod may run"
         return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=_ADVICE)
-    volume, place, nodes = pinned["metadata"]["name"], volume_affinity_text(pinned), volume_nodes(case, pinned)
+    volume, place, nodes = name_of(pinned), volume_affinity_text(pinned), volume_nodes(case, pinned)
     claim = (pinned["spec"].get("claimRef") or {}).get("name")
     detail = f"claim {claim} is on volume {volume}, which needs {place}"
     assessment.supports(0.5, detail, f"PersistentVolume/{volume} spec.nodeAffinity")
@@ -769,19 +755,19 @@ def volume_zone(case: Case) -> Hypothesis | None:
             (get("nodes", L=key), get("csinodes")),
             "a volume cannot move between zones",
         )
-    elif not nodes and case.evidence.list("nodes"):
+    elif not nodes and case.all_nodes:
         where = "no node is there"
         assessment.supports(0.7, where, "Node labels")
     elif not nodes:
         where = "the pod cannot run there"
         assessment.missing("the nodes were not read, so it is not known what keeps the pod from that place")
     else:
-        where = f"only {node_names(nodes)} {'is' if len(nodes) == 1 else 'are'} there"
+        where = f"only {node_names(nodes)} {verb(nodes, 'is')} there"
         if nodes and not any(matches_selector(pod.pod, n) and matches_affinity(pod.pod, n) for n in nodes):
             where += ", which the pod's own node selector or affinity excludes"
             advice = Fix(
                 f"Let its nodeSelector and affinity allow {node_names(nodes)} again: its data is there",
-                (get("nodes", nodes[0]["metadata"]["name"], show_labels=True),),
+                (get("nodes", name_of(nodes[0]), show_labels=True),),
                 "elsewhere it would need a new claim, and its data from the peers or a backup",
             )
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {detail}, and {where}"
@@ -791,7 +777,7 @@ def volume_zone(case: Case) -> Hypothesis | None:
 
 def _label_of_no_node(case: Case, volume: Obj) -> str:
     """Return a label that the volume needs and that no node has, with whatever value; "" if there is none, or no labels were read."""
-    labels = {key for node in case.evidence.list("nodes") for key in node["metadata"].get("labels") or ()}
+    labels = {key for node in case.all_nodes for key in node["metadata"].get("labels") or ()}
     terms = volume["spec"]["nodeAffinity"].get("required", {}).get("nodeSelectorTerms") or ()
     keys = (e["key"] for term in terms for e in term.get("matchExpressions") or () if e.get("operator") == "In")
     return next((str(key) for key in keys if key not in labels), "") if labels else ""

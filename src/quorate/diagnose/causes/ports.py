@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity
 from quorate.diagnose.logs.servers import troubled_clients
@@ -21,7 +21,6 @@ from quorate.diagnose.network.calls import (
     is_headless,
     pod_at,
     ready_behind,
-    servers_of,
     signs_of,
     specs_behind,
 )
@@ -56,15 +55,16 @@ from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
-from quorate.model.command import VALUE, logs
+from quorate.model.command import VALUE
 from quorate.model.events import FORWARD_FAILED, Event
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch, patch_container, patch_template, set_env
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of, may_say
+from quorate.model.objects import annotations_of, containers_in, name_of, uid_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
 from quorate.software.servers import WEB, at_port, runs_one_of
 
 USUAL = (80, 443)
@@ -89,9 +89,7 @@ def call_port_wrong(case: Case) -> Hypothesis | None:
     """A workload is configured to call a Service on a port that the Service does not have."""
     if case.kind == "Service":
         return _renumbered(case)
-    findings = [
-        _assess(case, c) for c in calls_of(case.evidence, case.obj) if c.service is not None and not _has_port(case, c)
-    ]
+    findings = [_assess(case, c) for c in case.calls if c.service is not None and not _has_port(case, c)]
     return max((f for f in findings if f is not None), key=lambda f: f.confidence, default=None)
 
 
@@ -101,7 +99,7 @@ def _renumbered(case: Case) -> Hypothesis | None:
     if renumbered is None:
         return None
     port, called = renumbered
-    callers = [(Case(case.evidence, w), c) for w, c in _callers(case.evidence, case.obj) if c.port == called]
+    callers = [(case.other(w), c) for w, c in _callers(case.evidence, case.obj) if c.port == called]
     complaints = [
         complaint_about(case.evidence, c.obj, call) or passed_on(case.evidence, c.obj, c.services, call)
         for c, call in callers
@@ -114,7 +112,7 @@ def _renumbered(case: Case) -> Hypothesis | None:
     assessment.supports(0.5, f"its pods listen on {called}, too", f"{case.label} {port.field}.targetPort")
     are_well = not any(c.unhealthy_pods for c, _ in callers)
     if complaint is not None:
-        assessment.supports(0.7, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.7, complaint)
     elif are_well and any(logs_were_read(case.evidence, c.obj) for c, _ in callers):
         assessment.contradicts(0.35, "their logs do not complain about it")
     sentence = f"Service {case.name} has port {port.number}, but {names} call{'s' if len(callers) == 1 else ''} it on {called}, on which its pods listen"
@@ -137,8 +135,8 @@ def _callers(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
         for workload in workloads(evidence):
             for call in calls_of(evidence, workload):
                 if call.service is not None and call.port is not None and call.address.setting.logged:
-                    logged.setdefault(call.service["metadata"]["uid"], []).append((workload, call))
-    return logged.get(service["metadata"]["uid"], [])
+                    logged.setdefault(uid_of(call.service), []).append((workload, call))
+    return logged.get(uid_of(service), [])
 
 
 def _renumbered_port(evidence: Evidence, service: Obj) -> tuple[ServicePort, int] | None:
@@ -174,10 +172,10 @@ def _is_right(case: Case, other: Call, call: Call) -> bool:
 
 def _server_with_port(case: Case, call: Call) -> str:
     """Return the Service that is meant if not the port is wrong but the host: only it has this port, which is that of its software."""
-    calls = calls_of(case.evidence, case.obj)
+    calls = case.calls
     software = [name for name in at_port(call.port) if name not in WEB]
     found = [
-        s["metadata"]["name"]
+        name_of(s)
         for s in (case.evidence.list("services", call.namespace) if software else ())
         if any(p.number == call.port for p in ports_of(s))
         and s not in case.services
@@ -202,14 +200,14 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         case.evidence, case.obj, case.services, call
     )
     if complaint is not None:
-        assessment.supports(0.7, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.7, complaint)
     elif (complaint := hint_about(case.evidence, case.obj, call)) is not None:
-        assessment.supports(0.5, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.5, complaint)
     elif logs_were_read(case.evidence, case.obj) and not case.unhealthy_pods:
         assessment.contradicts(0.35, "its log does not complain about it")
     if complaint is None and not case.unhealthy_pods:
         # Such as the address for TLS, which is written beside the one that is used.
-        used = next((c for c in calls_of(case.evidence, case.obj) if _is_right(case, c, call)), None)
+        used = next((c for c in case.calls if _is_right(case, c, call)), None)
         if used is not None:
             assessment.contradicts(0.45, f"it also calls {used.text}, which exists", used.address.setting.holder)
     where = f" in {call.namespace}" if call.namespace != case.namespace else ""
@@ -288,7 +286,7 @@ def port_unserved(case: Case) -> Hypothesis | None:
 
 def _runs_another(case: Case, pod: PodState) -> Hypothesis | None:
     """Find the program of another workload by its name alone: where servers find each other by a registry, no call fails at its port."""
-    for container in pod_spec(case.obj).get("containers") or ():
+    for container in containers_in(pod_spec(case.obj)):
         changed = change_of(case, container)
         mismatch = program_of_another(case, container, changed=changed is not None)
         if mismatch is None:
@@ -298,7 +296,7 @@ def _runs_another(case: Case, pod: PodState) -> Hypothesis | None:
         )
         if changed is not None:
             assessment.supports(changed[1].weight, f"it {changed[1].text}", changed[1].where)
-        sentence = f"{names([pod])} {verb([pod], 'runs')}, but container {container['name']} {mismatch.text}"
+        sentence = f"{clause([pod], 'runs')}, but container {container['name']} {mismatch.text}"
         advice = _advice(case, container, mismatch, changed)
         return assessment.finding(
             sentence, title=ANOTHER, objects=[case.label, pod.label], since=pod.since, advice=advice
@@ -313,7 +311,7 @@ def _not_forwarded(case: Case, event: Event) -> Hypothesis | None:
     assessment = Assessment().supports(0.9, message, "the output of the command", event.last)
     advice = Fix(
         "Forward to the port on which the program listens, as its log or configuration says. If it is this one, the program is not up yet, or has stopped",
-        (logs(case.resource, case.namespace),) if case.kind == "Pod" else (),
+        (case.show_logs(case.resource),) if case.kind == "Pod" else (),
     )
     sentence = f"nothing listens on port {port} in {where}"
     return assessment.finding(sentence, title="Nothing listens on the port", objects=[case.label], advice=advice)
@@ -322,7 +320,7 @@ def _not_forwarded(case: Case, event: Event) -> Hypothesis | None:
 def _port_unserved_assess(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Hypothesis | None:
     spec = pod_spec(case.obj)
     declared = next((p for p in declared_ports(spec) if port.target in (p.number, p.name)), None)
-    containers = spec.get("containers") or ()
+    containers = containers_in(spec)
     if (declared is None and len(containers) > 1) or not containers:
         return None
     container = next((c for c in containers if declared is not None and c["name"] == declared.container), containers[0])
@@ -334,14 +332,10 @@ def _port_unserved_assess(case: Case, pod: PodState, service: Obj, port: Service
     changed = change_of(case, container)
     is_known = bool(refusals) or (is_idle(container) and declared is not None and changed is not None)
     # Without a probe nothing shows that a port is closed, and the logs of an ingress controller are mostly not read.
-    is_untried = (
-        case.is_asked_for
-        and len(pod.pod["spec"].get("containers") or ()) == 1
-        and not any(k.endswith("Probe") for k in container)
-    )
+    is_untried = case.is_asked_for and len(pod.containers) == 1 and not any(k.endswith("Probe") for k in container)
     if not is_known and not is_untried:
         return None
-    log = [line.text for line in log_of(case.evidence, pod.pod, container["name"]) if not line.is_frame]
+    log = [line.text for line in case.log_of(pod, container["name"]) if not line.is_frame]
     found = [
         *program_mismatches(case, container, number, log, answers=bool(strangers)),
         *([changed[1]] if changed is not None else ()),
@@ -364,13 +358,13 @@ def _port_unserved_assess(case: Case, pod: PodState, service: Obj, port: Service
     is_stranger = len(strangers) == len(refusals) > 0
     what = "knows nothing of what is asked on" if is_stranger else "does not serve"
     sentence = (
-        f"{names([pod])} {verb([pod], 'runs')}, but {what} port {number}, to which Service {service['metadata']['name']} "
+        f"{clause([pod], 'runs')}, but {what} port {number}, to which Service {name_of(service)} "
         f"sends: container {container['name']} {found[0].text}"
     )
     advice, listens = _advice(case, container, found[0], changed), LISTENS_ON.search(found[0].text)
     setting = setting_of_port(case, [int(listens[1])]) if listens else None
     if listens and setting is not None:
-        sentence += f", as {setting.place} of {setting.holder} says"
+        sentence += f", as {setting.where} says"
         advice = correct_setting(case, setting, listens[1], str(number))
     elif listens and declared is not None and isinstance(port.target, str) and changed is None:
         # The name leads to the number that the container declares.
@@ -400,17 +394,17 @@ def _refusals(case: Case, pod: PodState, container: Obj) -> Iterator[EvidenceIte
 
 def _taken_for_another(case: Case, service: Obj) -> Iterator[EvidenceItem]:
     """Yield the callers to which the server answers that it does not know what they ask for."""
-    stem = re.sub(r"-?(service|svc|server)$|-", "", str(service["metadata"]["name"]))
+    stem = re.sub(r"-?(service|svc|server)$|-", "", name_of(service))
     for workload, _ in callers_of(case.evidence, service):
         for pod in pods_of(case.evidence, workload)[:1]:
-            for container in pod["spec"].get("containers") or ():
+            for container in containers_in(pod["spec"]):
                 lines = [
                     w
                     for w in _unknown(case.evidence, pod, container["name"])
                     if stem in re.sub(r"[-_ ]", "", w.text.lower())
                 ]
                 if len(lines) > 1:
-                    name = pod["metadata"]["name"]
+                    name = name_of(pod)
                     answer = UNKNOWN.search(lines[-1].text)
                     quoted = lines[-1].text[max(0, answer.start() - 60) if answer is not None else 0 :][:200]
                     yield EvidenceItem(f'{name} says: "{quoted}"', 0.4, f"log of {name}", lines[-1].at)
@@ -419,7 +413,7 @@ def _taken_for_another(case: Case, service: Obj) -> Iterator[EvidenceItem]:
 def _unknown(evidence: Evidence, pod: Obj, container: str) -> list[LogLine]:
     """Return the lines of a log that tell of calls which a server does not know."""
     known: dict[tuple[str, str], list[LogLine]] = evidence.cache.setdefault("unknown calls", {})
-    key = pod["metadata"]["uid"], container
+    key = uid_of(pod), container
     if key not in known:
         known[key] = [w for w in log_of(evidence, pod, container) if is_unknown(w.text)]
     return known[key]
@@ -457,7 +451,7 @@ def _advice(case: Case, container: Obj, mismatch: ProgramMismatch, changed: tupl
 def _listen_for_all(case: Case, container: Obj, text: str) -> Fix:
     """Advise to change the setting that makes a server listen only for its own pod, or to set the one that its framework reads."""
     what, risk = "Let it listen on 0.0.0.0", "its pods are replaced"
-    for setting in settings_of(case.evidence, case.obj):
+    for setting in case.settings:
         if (local := OWN_HOST.search(setting.value)) and LOOPBACK.search(f"{setting.key.upper()}={setting.value}"):
             return replace(correct_setting(case, setting, local[0], "0.0.0.0"), risk=risk)
     port = next(iter(re.findall(r"(?:127\.0\.0\.1|localhost):(\d+)", text)), "8080")
@@ -492,7 +486,7 @@ _REFUSED = lazy_regex(
 def sidecar_port_wrong(case: Case) -> Hypothesis | None:
     """A sidecar passes requests on to a port of its own pod on which the application does not listen."""
     for pod in case.in_stage("crashing", "unready", "ready")[:2]:
-        containers, template = pod.pod["spec"].get("containers") or (), case.template.get("spec") or {}
+        containers, template = pod.containers, case.pod_spec
         for sidecar in [c for c in containers if is_proxy(c, template)] if len(containers) > 1 else ():
             for port, line in _missed(case, pod, sidecar):
                 finding = _sidecar_port_wrong_assess(case, pod, sidecar, port, line)
@@ -506,14 +500,14 @@ def _missed(case: Case, pod: PodState, sidecar: Obj) -> Iterator[tuple[int, LogL
     if not may_say(case.evidence, pod.pod, sidecar["name"], ("port ", "refused", "111")):
         return
     last = {}
-    for line in log_of(case.evidence, pod.pod, sidecar["name"]):
+    for line in case.log_of(pod, sidecar["name"]):
         if match := _WAITS.search(line.text) or _REFUSED.search(line.text):
             last[int(match["port"] or match["other"])] = line
     yield from last.items()
 
 
 def _sidecar_port_wrong_assess(case: Case, pod: PodState, sidecar: Obj, port: int, line: LogLine) -> Hypothesis | None:
-    others = [c for c in pod.pod["spec"]["containers"] if c is not sidecar and not only_watches(c)]
+    others = [c for c in pod.spec["containers"] if c is not sidecar and not only_watches(c)]
     listening = {n: c["name"] for c in others for n in _ports(case, pod, c)}
     if not listening or port in listening or any(str(port) in json.dumps(c) for c in others):
         return None  # It may be slow to listen there.
@@ -529,7 +523,7 @@ def _sidecar_port_wrong_assess(case: Case, pod: PodState, sidecar: Obj, port: in
 
 def _ports(case: Case, pod: PodState, container: Obj) -> list[int]:
     """Return the ports on which a container serves: by its log or, if that does not say so, as it declares."""
-    lines = [w.text for w in log_of(case.evidence, pod.pod, container["name"])]
+    lines = [w.text for w in case.log_of(pod, container["name"])]
     own = (w for w in lines if not (SIDE_PORTS.search(w) or OF_SERVER.search(w)))
     logged = list(dict.fromkeys(int(m[1]) for w in own for m in LISTENS.finditer(w)))
     declared = [p for p in container.get("ports") or () if not SIDE_PORTS.search(str(p.get("name") or ""))]
@@ -538,7 +532,7 @@ def _ports(case: Case, pod: PodState, container: Obj) -> list[int]:
 
 def _correct(case: Case, pod: PodState, sidecar: Obj, port: int, right: int) -> tuple[str, Fix]:
     """Return where the sidecar has the port from, and how to correct it. Injected ones have it from an annotation."""
-    annotations = pod.pod["metadata"].get("annotations") or {}
+    annotations = annotations_of(pod.pod)
     key = next((k for k, v in annotations.items() if str(v) == str(port) and "port" in k.lower()), "")
     if key:
         summary = f"Set the annotation {key} of the template to {right or 'the port of the application'}"
@@ -547,9 +541,9 @@ def _correct(case: Case, pod: PodState, sidecar: Obj, port: int, right: int) -> 
         command = patch_template(case.ref, {"metadata": {"annotations": {key: str(right)}}})
         return f", as annotation {key} says", Fix(summary, (command,), "its pods are replaced")
     number = re.compile(rf"(?<![\d.]){port}(?!\d)")
-    setting = next((s for s in settings_of(case.evidence, case.obj) if number.search(s.value)), None)
+    setting = next((s for s in case.settings if number.search(s.value)), None)
     if setting is not None:
-        place = f", as {setting.place} of {setting.holder} says"
+        place = f", as {setting.where} says"
         return place, correct_setting(case, setting, str(port), str(right or ""))
     return "", Fix(f"Give {sidecar['name']} the port on which the application listens")
 
@@ -569,7 +563,7 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
     ports, declared = forwarding(case)
     names, numbers = {p.name for p in declared}, {p.number for p in declared}
     port = next((p for p in ports if isinstance(p.target, str) and p.target not in names), None)
-    if port is None or any(is_from_text(pod) for pod in case.evidence.list("pods", case.namespace)):
+    if port is None or any(is_from_text(pod) for pod in case.listed("pods")):
         return None  # kubectl describe does not print the names of ports
     have = f"they have {port_names(declared)}" if declared else "they declare no ports"
     assessment = Assessment().supports(
@@ -577,13 +571,9 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
         f"no container of its pods has a port named {port.target}: {have}",
         f"{case.label} {port.field}.targetPort",
     )
-    slices = [
-        s for s in case.evidence.list("endpointslices.discovery.k8s.io", case.namespace) if _belongs(s, case.name)
-    ]
+    slices = [s for s in case.listed("endpointslices.discovery.k8s.io") if _belongs(s, case.name)]
     if any(s.get("endpoints") and not s.get("ports") for s in slices):
-        assessment.supports(
-            0.6, "its endpoints have addresses, but no port", f"EndpointSlice/{slices[0]['metadata']['name']}"
-        )
+        assessment.supports(0.6, "its endpoints have addresses, but no port", f"EndpointSlice/{name_of(slices[0])}")
     complains = add_complaints(assessment, case, 0.5, port=port)
     sentence = f"Service {case.name} forwards port {port.number} to the port named {port.target}, which no container of its pods has: {have}"
     same_number = [p for p in declared if p.number == port.number]
@@ -660,7 +650,7 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
             case.evidence, caller, call, "no-such-path", "server-error", "refused"
         ) or hint_about(case.evidence, caller, call)
         if call.port == port.number and complaint is not None:
-            assessment.supports(0.6, complaint.text, complaint.where, complaint.message.since)
+            assessment.cites(0.6, complaint)
     sentence = f"Service {case.name} forwards port {port.number} to {port_names([target])}, the port for metrics, not to {port_names([right])}"
     advice = set_port(case, port, "targetPort", right.number, f"Set the target port to {right.number}")
     return assessment.finding(
@@ -692,7 +682,7 @@ def _target_port_unserved_assess(
             f"the Service forwards nothing to {port_names([right])}",
             case.label,
         )
-        for server in servers_of(case.evidence, case.obj)[:1]:
+        for server in case.servers_of(case.obj)[:1]:
             own = next(
                 (
                     s
@@ -710,18 +700,14 @@ def _target_port_unserved_assess(
     if declared or ready_behind(case.evidence, case.obj):
         # A timeout has other causes, too, such as a NetworkPolicy: alone it does not show that nothing listens.
         add_complaints(assessment, case, 0.6, "" if declared else "refused", port)
-    for server in servers_of(case.evidence, case.obj)[:1] if declared else ():
+    for server in case.servers_of(case.obj)[:1] if declared else ():
         # An ingress controller calls the pods themselves, so its log has the target port.
-        refused = (
-            p
-            for _, p in troubled_clients(Case(case.evidence, server), "refused")
-            if p.named("port") == str(port.target)
-        )
+        refused = (p for _, p in troubled_clients(case.other(server), "refused") if p.named("port") == str(port.target))
         if (
             problem := next((p for p in refused if pod_at(case.evidence, p.named("host")) is not None), None)
         ) is not None:
             assessment.supports(
-                0.6, f"{problem.first.name} says: {problem.message.text[:300]}", problem.where, problem.message.since
+                0.6, f"{problem.first.name} says: {problem.text[:300]}", problem.where, problem.message.since
             )
     for sign in dict.fromkeys(signs_of(case.evidence, case.obj, port.target)):  # type: ignore[arg-type]
         assessment.contradicts(0.9, sign)
@@ -746,7 +732,7 @@ def _target_port_unserved_assess(
 def _is_forgotten(case: Case, port: ContainerPort) -> bool:
     """Whether the pods serve on a port that no Service leads to, and no caller's log shows that it does well without."""
     is_probed = any(sign.startswith("the probe") for sign in signs_of(case.evidence, case.obj, port.number))
-    services = [s for w in servers_of(case.evidence, case.obj) for s in Case(case.evidence, w).services]
+    services = [s for w in case.servers_of(case.obj) for s in case.other(w).services]
     is_served = any(p.target in (port.number, port.name) for s in services for p in ports_of(s))
     return (
         is_probed
@@ -760,7 +746,7 @@ def _logged_port(case: Case) -> tuple[int, str] | None:
     for pod in ready_behind(case.evidence, case.obj)[:3]:
         ports = own_ports(line for c in pod["spec"]["containers"] for line in case.evidence.log(pod, c["name"]))
         if len(ports) == 1:
-            return ports.pop(), pod["metadata"]["name"]
+            return ports.pop(), name_of(pod)
     return None
 
 
@@ -841,7 +827,7 @@ def _undeclared(case: Case, port: ServicePort, ports: list[ServicePort]) -> Hypo
     if port.protocol == "TCP" or _is_meant(port, ports):
         return None
     software = at_port(port.target, unless_speaks="udp")
-    containers = [c for spec in specs_behind(case.evidence, case.obj) for c in spec.get("containers") or ()]
+    containers = [c for spec in specs_behind(case.evidence, case.obj) for c in containers_in(spec)]
     assessment = Assessment()
     if is_known := any(runs_one_of(c, software) for c in containers):
         assessment.supports(0.8, f"{software[0]} speaks TCP", f"{case.label} {port.field}.protocol")

@@ -3,12 +3,12 @@
 import re
 from dataclasses import replace
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import meaning_of, unfinished_work
 from quorate.diagnose.logs.servers import waiting
-from quorate.diagnose.pods.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
+from quorate.diagnose.pods.crashes import Crash, largest_crash, last_log_lines, log_command, run_before_kill
 from quorate.diagnose.pods.probes import (
     TOO_SLOW,
     Probe,
@@ -26,9 +26,10 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, kubectl, logs
+from quorate.model.command import kubectl
 from quorate.model.fix import Fix
-from quorate.model.logs.messages import is_probed, log_of
+from quorate.model.logs.messages import is_probed
+from quorate.model.objects import is_true, status_of
 from quorate.model.pod_state import exit_of
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -57,7 +58,7 @@ def liveness_probe_wrong(case: Case) -> Hypothesis | None:
     if probe is None:
         return None
     flaw = find_flaw(case, pod, probe)
-    assessment = assess(case, crash, 0.5)
+    assessment = crash.assess(0.5)
     killing = [t for t in case.events_of(pod.pod, "Killing") if "liveness" in t.message]
     if killing:
         assessment.supports(
@@ -79,12 +80,12 @@ def liveness_probe_wrong(case: Case) -> Hypothesis | None:
         where = f"{pod.label} spec.containers[{pod.container}].livenessProbe"
         assessment.supports(0.6, f"the probe {flaw.text}", where)
     slow_start = _before_it_was_up(run_before_kill(crash), probe.time_to_failure)
-    ready = (condition(pod.pod, "Ready") or {}).get("status") == "True"
+    ready = is_true(pod.pod, "Ready")
     if slow_start and flaw is None and not ready:
         assessment.contradicts(0.25, "it is killed as early as the probe allows, so it may just be slow to start")
     problem = flaw.text if flaw is not None else f"fails ({probe.message.strip() or probe.target})"
     often = "restarted repeatedly" if pod.restarts > 1 else "killed and restarted"
-    sentence = f"{names(crash.pods)} {verb(crash.pods, 'is')} {often}: the liveness probe {problem}"
+    sentence = f"{clause(crash.pods, 'is')} {often}: the liveness probe {problem}"
     summary = (
         repair_summary("liveness", flaw)
         if flaw is not None
@@ -95,7 +96,7 @@ def liveness_probe_wrong(case: Case) -> Hypothesis | None:
         summary = "If it needs longer to start, add a startupProbe that waits longer than the slowest start. Else see in its log what it waits for, and on which port it listens"
     meaning = meaning_of_output(case, probe) if flaw is None else None
     if meaning is not None and meaning.advice:
-        sentence = f"{names(crash.pods)} {verb(crash.pods, 'is')} {often}: the liveness probe fails: {meaning.text}: {meaning.line}"
+        sentence = f"{clause(crash.pods, 'is')} {often}: the liveness probe fails: {meaning.text}: {meaning.line}"
         summary = meaning.advice
     commands = repair_command(case, pod, "liveness", flaw)
     return assessment.finding(
@@ -112,8 +113,8 @@ def _kills_between(case: Case) -> Crash | None:
     """Return the pods that are ready again after their liveness probe has killed a container not long ago."""
     killed = []
     for pod in case.in_stage("ready", "unready", "succeeded"):
-        sidecars = (pod.pod.get("status") or {}).get("initContainerStatuses") or []
-        for status in (*((pod.pod.get("status") or {}).get("containerStatuses") or ()), *sidecars):
+        sidecars = status_of(pod.pod).get("initContainerStatuses") or []
+        for status in (*(status_of(pod.pod).get("containerStatuses") or ()), *sidecars):
             name = status["name"]
             events = [
                 t
@@ -167,10 +168,10 @@ def readiness_probe_wrong(case: Case) -> Hypothesis | None:
             assessment.supports(
                 0.2, "only pods of the newest revision are affected", f"{case.label} status.updateRevision"
             )
-        sentence = f"{names(pods)} {verb(pods, 'runs')}, but the readiness probe ({probe.target}) {flaw.text}"
+        sentence = f"{clause(pods, 'runs')}, but the readiness probe ({probe.target}) {flaw.text}"
         commands = repair_command(case, pod, "readiness", flaw)
         advice = advice_with_rollback(
-            case, repair_summary("readiness", flaw), *(commands or (describe("pod", pod.name, n=case.namespace),))
+            case, repair_summary("readiness", flaw), *(commands or (case.describe("pod", pod.name),))
         )
         return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
     return None
@@ -201,11 +202,11 @@ def startup_probe_wrong(case: Case) -> Hypothesis | None:
         return _not_let_in(case, crash, probe)
     pod = crash.first
     kind = "sidecar" if pod.init else "container"
-    assessment = assess(case, crash, 0.5)
+    assessment = crash.assess(0.5)
     assessment.supports(0.8, f"the probe {flaw.text}", f"{pod.label} startupProbe of {kind} {pod.container}")
     if probe.event is not None:
         assessment.supports(0.5, probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
-    sentence = f"{names(crash.pods)} {verb(crash.pods, 'does')} not start: the startup probe of {kind} {pod.container} {flaw.text}"
+    sentence = f"{clause(crash.pods, 'does')} not start: the startup probe of {kind} {pod.container} {flaw.text}"
     advice = advice_with_rollback(
         case,
         repair_summary("startup", flaw) + (f" of {pod.container}" if flaw.advice is None else ""),
@@ -218,10 +219,8 @@ def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
     meaning = refused_login(case, probe)
     if meaning is None:
         return None
-    sentence = (
-        f"{names(crash.pods)} {verb(crash.pods, 'is')} killed by the startup probe: {meaning.text}: {meaning.line}"
-    )
-    assessment = assess(case, crash, 0.5).supports(0.7, meaning.line, f"event on {crash.first.label}")
+    sentence = f"{clause(crash.pods, 'is')} killed by the startup probe: {meaning.text}: {meaning.line}"
+    assessment = crash.assess(0.5).supports(0.7, meaning.line, f"event on {crash.first.label}")
     advice = Fix(meaning.advice, (log_command(case, crash.first),), "its data is whole: do not delete the claim")
     return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
 
@@ -234,7 +233,7 @@ def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
 )
 def readiness_gate(case: Case) -> Hypothesis | None:
     """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
-    pods = [p for p in case.in_stage("unready") if _open(p.pod) and p.in_stage_for(case.now, case.startup_limit(p))]
+    pods = [p for p in case.in_stage("unready") if _open(p.pod) and case.is_late(p)]
     if not pods:
         return None
     pod = pods[0]
@@ -245,10 +244,10 @@ def readiness_gate(case: Case) -> Hypothesis | None:
         f"{pod.label} spec.readinessGates",
         pod.since,
     )
-    sentence = f"{names(pods)} {verb(pods, 'is')} not ready: the containers are, but readiness gate {', '.join(gates)} is not met"
+    sentence = f"{clause(pods, 'is')} not ready: the containers are, but readiness gate {', '.join(gates)} is not met"
     advice = Fix(
         f"Check that the controller that sets {gates[0]} (of a load balancer or service mesh) runs and knows the pod",
-        (get("pod", pod.name, n=case.namespace, o="jsonpath={.status.conditions}"),),
+        (case.show("pod", pod.name, o="jsonpath={.status.conditions}"),),
     )
     return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
 
@@ -326,11 +325,11 @@ _ANSWERS = (
 )
 def not_ready(case: Case) -> Hypothesis | None:
     """A pod runs but does not become ready, and no other cause explains it. An ordered rollout waits for it forever."""
-    pods = [p for p in case.in_stage("unready") if p.in_stage_for(case.now, case.startup_limit(p))]
+    pods = [p for p in case.in_stage("unready") if case.is_late(p)]
     if not pods:
         return _now_and_then(case)
     pod = pods[0]
-    since = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    since = case.lasting(pod.since)
     assessment = Assessment().supports(
         0.8,
         f"{names(pods)}: container {pod.container} runs and has not been ready{since}",
@@ -363,7 +362,7 @@ def not_ready(case: Case) -> Hypothesis | None:
     meaning = meaning_of(case.evidence, output) if output else None
     answer, summary = _answer(events[-1].message) if events and meaning is None else ("", _WAITS)
     server = waiting(pod) if meaning is None and not answer else None
-    lines = log_of(case.evidence, pod.pod, pod.container)
+    lines = case.log_of(pod)
     if (
         meaning is None
         and (work := unfinished_work(lines))
@@ -382,7 +381,7 @@ def not_ready(case: Case) -> Hypothesis | None:
     if other is not None:
         answer = answer.replace("readiness", other[1].lower())
     sentence = (
-        f"{names(pods)} {'runs' if len(pods) == 1 else 'run'} but {'does' if len(pods) == 1 else 'do'} not "
+        f"{names(pods)} {'runs' if len(pods) == 1 else 'run'} but {verb(pods, 'does')} not "
         f"become ready{since}{waits}{f': {meaning.text}: {meaning.line}' if meaning is not None else answer}"
     )
     ending = [line.text for line in lines if not is_probed(line.text)][-2:]
@@ -391,8 +390,8 @@ def not_ready(case: Case) -> Hypothesis | None:
     advice = advice_with_rollback(
         case,
         meaning.advice if meaning is not None and meaning.advice else summary,
-        logs(pod.name, case.namespace, pod.container),
-        describe("pod", pod.name, n=case.namespace),
+        case.show_logs(pod.name, pod.container),
+        case.describe("pod", pod.name),
     )
     if server is not None:
         command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
@@ -428,7 +427,7 @@ def _now_and_then(case: Case) -> Hypothesis | None:
         advice = Fix(
             "Raise timeoutSeconds of the readiness probe, say to 5, where the pod is defined: for pods of an operator in its custom resource. If the "
             "answers became slower, look at the CPU limit. Keep the probe",
-            (describe("pod", pod.name, n=case.namespace),),
+            (case.describe("pod", pod.name),),
         )
         return assessment.finding(
             sentence, title="The readiness probe fails now and then", objects=[pod.label], advice=advice

@@ -1,41 +1,52 @@
 """Causes for which no volume is provisioned."""
 
-import re
 from collections import Counter
-
-from quorate.checks.mistakes import is_made_by_hand, mark_as_default
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.checks.mistakes import is_made_by_hand
+from quorate.checks.mistakes import mark_as_default
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.messages import last_error, meaning_of
-from quorate.diagnose.nodes.scheduling import assess as scheduling_assess
+from quorate.diagnose.logs.messages import last_error
+from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.scheduling import find_unschedulable
 from quorate.diagnose.nodes.states import format_quantity
-from quorate.diagnose.storage import (
-    CLASSES,
-    LIST_CLASSES,
-    NO_PROVISIONER,
-    PendingClaim,
-    assess,
-    change_class,
-    concerned_objects,
-    has_class_name,
-    list_names,
-    pending_claims,
-    repeated_provisioning,
-    waits_for_node,
-)
+from quorate.diagnose.storage import CLASSES
+from quorate.diagnose.storage import LIST_CLASSES
+from quorate.diagnose.storage import NO_PROVISIONER
+from quorate.diagnose.storage import PendingClaim
+from quorate.diagnose.storage import change_class
+from quorate.diagnose.storage import concerned_objects
+from quorate.diagnose.storage import has_class_name
+from quorate.diagnose.storage import list_names
+from quorate.diagnose.storage import pending_claims
+from quorate.diagnose.storage import repeated_provisioning
+from quorate.diagnose.storage import waits_for_node
 from quorate.kube import Obj
-from quorate.kube.claims import default_class, has_class, storage_class_name
-from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.claims import default_class
+from quorate.kube.claims import has_class
+from quorate.kube.claims import storage_class_name
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, grep, logs
-from quorate.model.components import find_component, words_of
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import logs
+from quorate.model.components import find_component
+from quorate.model.components import words_of
 from quorate.model.fix import Fix
+from quorate.model.objects import annotations_of
+from quorate.model.objects import name_of
+from quorate.model.objects import resources_of
+from quorate.model.objects import status_of
 from quorate.model.wording import plural
+from quorate.model.wording import verb
+import re
 
 _EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
 
@@ -53,8 +64,8 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
         return None
     claim = claims[0]
     age = None if claim.since is None else case.now - claim.since
-    assessment = assess(
-        claim, 0.5, f"claim {claim.name} is Pending" + (f" for {human_duration(age)}" if age is not None else "")
+    assessment = claim.assess(
+        0.5, f"claim {claim.name} is Pending" + (f" for {human_duration(age)}" if age is not None else "")
     )
     waiting = claim.newest_event("ExternalProvisioning")
     provisioner = _provisioner(claim)
@@ -78,13 +89,13 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
         assessment.supports(
             0.4, f"{provisioner or 'the provisioner'} has reported nothing about it", f"events on {claim.label}"
         )
-    elif case.evidence.was_read("events", case.namespace):
+    elif case.was_read("events"):
         # A provisioner that fails retries and emits an event each time.
         assessment.missing("no events about it are left, and only they would show a failure")
     else:
         assessment.contradicts(0.5, "the events were not read, and only they would show that the provisioner fails")
     drivers = case.evidence.list("csidrivers.storage.k8s.io")
-    driver_names = {d["metadata"]["name"] for d in drivers}
+    driver_names = {name_of(d) for d in drivers}
     if (
         provisioner
         and "/" not in provisioner
@@ -124,14 +135,14 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
 
 
 def _provisioner(claim: PendingClaim) -> str:
-    annotation = (claim.obj["metadata"].get("annotations") or {}).get("volume.kubernetes.io/storage-provisioner")
+    annotation = annotations_of(claim.obj).get("volume.kubernetes.io/storage-provisioner")
     waiting = claim.newest_event("ExternalProvisioning")
     named = _EXTERNAL.search(waiting.message) if waiting is not None else None
     return str((claim.storage_class or {}).get("provisioner") or annotation or (named[1] if named is not None else ""))
 
 
 def _silent(case: Case, claim: PendingClaim) -> bool:
-    if claim.volume_name or waits_for_node(case, claim) or claim.obj["metadata"].get("deletionTimestamp"):
+    if claim.volume_name or waits_for_node(case, claim) or is_terminating(claim.obj):
         return False
     failed = claim.newest_event("ProvisioningFailed")
     if failed is not None or repeated_provisioning(claim) is not None:
@@ -179,7 +190,7 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
     if not found:
         return None
     claim, event = found[0]
-    assessment, where = assess(claim, 0.3, f"claim {claim.name} is Pending"), f"event on {claim.label}"
+    assessment, where = claim.assess(0.3, f"claim {claim.name} is Pending"), f"event on {claim.label}"
     if event.reason == "Provisioning":
         # Each try emits two events, and the rate limit for events then suppresses the second one, which has the error.
         assessment.supports(
@@ -195,7 +206,7 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
         assessment.supports(0.3, f"reported {plural(event.count, 'time')}", f"event on {claim.label}", event.last)
     provisioner = (
         (claim.storage_class or {}).get("provisioner")
-        or (claim.obj["metadata"].get("annotations") or {}).get("volume.kubernetes.io/storage-provisioner")
+        or annotations_of(claim.obj).get("volume.kubernetes.io/storage-provisioner")
         or "the provisioner"
     )
     waiting = [f for f, _ in found]
@@ -207,7 +218,7 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
         f"{meaning.advice}. The provisioner retries by itself"
         if meaning is not None and meaning.advice
         else f"Fix the error that {provisioner} reports (storage quota, parameters of the class, credentials): it retries by itself",
-        (describe("pvc", claim.name, n=case.namespace), get("storageclass", claim.class_name, o="yaml")),
+        (case.describe("pvc", claim.name), get("storageclass", claim.class_name, o="yaml")),
     )
     modes = [m for m in claim.obj["spec"].get("accessModes") or () if m != "ReadWriteOnce"]
     if modes and event.reason != "Provisioning" and _MODES.search(event.message):
@@ -215,7 +226,7 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
         advice = Fix(
             "Create the claim again, where it comes from (a manifest, a chart), with ReadWriteOnce if one node is enough for its pods, or "
             "with a class of shared files (NFS, CephFS, EFS, Azure Files, Filestore): its access modes cannot be changed",
-            (describe("pvc", claim.name, n=case.namespace), get("storageclass")),
+            (case.describe("pvc", claim.name), get("storageclass")),
         )
     return assessment.finding(
         sentence,
@@ -240,7 +251,7 @@ def storage_capacity(case: Case) -> Hypothesis | None:
     waiting = find_unschedulable(case, _REASON)
     if waiting is None:
         return None
-    assessment = scheduling_assess(case, waiting, _REASON)
+    assessment = waiting.assess(case)
     claim = next((c for c in pending_claims(case) if c.storage_class is not None), None)
     if claim is None:
         advice = Fix("Free storage on a node, or claim less", (get("csistoragecapacities", A=True),))
@@ -288,7 +299,7 @@ def storage_capacity(case: Case) -> Hypothesis | None:
 
 
 def _size(claim: PendingClaim) -> str:
-    return str(((claim.obj["spec"].get("resources") or {}).get("requests") or {}).get("storage") or "enough")
+    return str(resources_of(claim.obj["spec"], "requests").get("storage") or "enough")
 
 
 @cause(
@@ -324,7 +335,7 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     if not found:
         return None
     claim, event = found[0]
-    assessment = assess(claim, 0.3, f"claim {claim.name} is Pending")
+    assessment = claim.assess(0.3, f"claim {claim.name} is Pending")
     if classes_read:
         assessment.supports(
             0.9, f"there is no storage class {claim.class_name}", f"{claim.label} spec.storageClassName"
@@ -332,17 +343,17 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     else:
         assessment.missing("the storage classes were not read, so it may exist by now")
     if event is not None:
-        assessment.supports(0.8, event.message, f"event on {claim.label}", event.first)
-    classes = [c["metadata"]["name"] for c in case.evidence.list(CLASSES)]
+        assessment.cites_event(0.8, event, claim)
+    classes = [name_of(c) for c in case.evidence.list(CLASSES)]
     suggestions = nearest(claim.class_name, classes, 1)
-    alternatives = f"; there {'is' if len(classes) == 1 else 'are'} {', '.join(classes)}" if classes else ""
+    alternatives = f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else ""
     waiting = [f for f, _ in found]
     default = default_class(case.evidence.list(CLASSES))
-    other = suggestions[0] if suggestions else default["metadata"]["name"] if default is not None else ""
+    other = suggestions[0] if suggestions else name_of(default) if default is not None else ""
     create = f"Create the class {claim.class_name}{f' (or was {suggestions[0]} meant?)' if suggestions else ''}"
     by_hand = _made_by_hand(case, classes) if classes_read and not suggestions else None
     if by_hand is not None:
-        name, other_class = by_hand["metadata"]["name"], storage_class_name(by_hand)
+        name, other_class = name_of(by_hand), storage_class_name(by_hand)
         create = (
             f"Create a PersistentVolume with storageClassName {claim.class_name} for it, as {name} is one with {other_class}, which is no class "
             "of the cluster either"
@@ -360,7 +371,7 @@ def _has_volume(case: Case, claim: PendingClaim) -> bool:
     Such a class needs no object: its name only pairs claims with volumes that people create.
     """
     wanted = case.namespace, claim.name
-    volumes = [v for v in case.evidence.list("persistentvolumes") if storage_class_name(v) == claim.class_name]
+    volumes = [v for v in case.all_volumes if storage_class_name(v) == claim.class_name]
     refs = [v["spec"].get("claimRef") or {} for v in volumes]
     is_free = any(not ref and is_made_by_hand(v) for v, ref in zip(volumes, refs, strict=True))
     return is_free or any((ref.get("namespace"), ref.get("name")) == wanted for ref in refs)
@@ -371,7 +382,7 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
     return next(
         (
             v
-            for v in case.evidence.list("persistentvolumes")
+            for v in case.all_volumes
             if storage_class_name(v) not in ("", *classes) and is_made_by_hand(v) and v["spec"].get("claimRef")
         ),
         None,
@@ -391,15 +402,15 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
     default = default_class(case.evidence.list(CLASSES))
     if not claims or (default is not None and any(not has_class(p.obj) for p in claims)):
         return None
-    volumes = [v for v in case.evidence.list("persistentvolumes") if not v["spec"].get("storageClassName")]
+    volumes = [v for v in case.all_volumes if not v["spec"].get("storageClassName")]
     if volumes and has_class(claims[0].obj):
         return None  # It needs an existing volume: no_matching_volume.py explains why none fits.
     claim = claims[0]
     event = claim.newest_event("FailedBinding")
-    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending and names no storage class")
+    assessment = claim.assess(0.4, f"claim {claim.name} is Pending and names no storage class")
     if event is not None:
-        assessment.supports(0.8, event.message, f"event on {claim.label}", event.first)
-    if all((p.obj.get("status") or {}).get("phase") and not has_class(p.obj) for p in claims):
+        assessment.cites_event(0.8, event, claim)
+    if all(status_of(p.obj).get("phase") and not has_class(p.obj) for p in claims):
         text = "a default class would have been set in it when it was created"
         assessment.supports(0.5, text, f"{claim.label} spec.storageClassName")
     if classes_read and default is None:
@@ -410,11 +421,11 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
         f"claim {list_names(claims)} cannot be bound: it names no storage class, and "
         f"{'it asks for none' if has_class(claim.obj) else 'there is no default'}"
     )
-    classes = [c["metadata"]["name"] for c in case.evidence.list(CLASSES)]
+    classes = [name_of(c) for c in case.evidence.list(CLASSES)]
     used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
     likely = max(classes, key=lambda name: used[name], default="")
     mark = mark_as_default(likely)
-    existing = {str(v["spec"]["storageClassName"]) for v in case.evidence.list("persistentvolumes") if _is_free(v)}
+    existing = {str(v["spec"]["storageClassName"]) for v in case.all_volumes if _is_free(v)}
     hint = f". The volumes that are free are of class {', '.join(sorted(existing))}" if existing else ""
     if has_class(claim.obj):
         # A default class would do nothing for this claim, and would change where everybody else's new volumes go.
@@ -423,7 +434,7 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
             f"already, it needs a PersistentVolume without a class{hint}"
         )
         if case.evidence.was_read("persistentvolumes"):
-            advice = change_class(case, claim, default["metadata"]["name"] if default is not None else likely, by_hand)
+            advice = change_class(case, claim, name_of(default) if default is not None else likely, by_hand)
         else:
             risk = "the volumes were not read: one of them may have its data, and with a class it gets an empty one"
             advice = Fix(by_hand, (LIST_CLASSES, get("pv")), risk)
@@ -437,4 +448,4 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
 
 
 def _is_free(volume: Obj) -> bool:
-    return bool(volume["spec"].get("storageClassName")) and (volume.get("status") or {}).get("phase") == "Available"
+    return bool(volume["spec"].get("storageClassName")) and status_of(volume).get("phase") == "Available"

@@ -1,37 +1,54 @@
 """Causes in ResourceQuotas and LimitRanges."""
 
-import re
 from collections.abc import Iterator
-
 from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
-from quorate.diagnose.cluster.admission import (
-    StatusError,
-    assess,
-    claim_limit_violations,
-    find_creation_failure,
-    full_count,
-    limit_violations,
-    missing_pods,
-    retried_soon,
-)
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.network.calls import calls_of, declared_ports
-from quorate.diagnose.network.names import LIMITS, full_quota, is_unserved, unserved_workload
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.cluster.admission import StatusError
+from quorate.diagnose.cluster.admission import claim_limit_violations
+from quorate.diagnose.cluster.admission import find_creation_failure
+from quorate.diagnose.cluster.admission import full_count
+from quorate.diagnose.cluster.admission import limit_violations
+from quorate.diagnose.cluster.admission import missing_pods
+from quorate.diagnose.cluster.admission import retried_soon
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.network.calls import calls_of
+from quorate.diagnose.network.calls import declared_ports
+from quorate.diagnose.network.names import LIMITS
+from quorate.diagnose.network.names import full_quota
+from quorate.diagnose.network.names import is_unserved
+from quorate.diagnose.network.names import unserved_workload
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
-from quorate.kube.claims import default_class, has_class
+from quorate.kube.claims import default_class
+from quorate.kube.claims import has_class
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import claim_names, totals
-from quorate.kube.quantity import add, compare, parse, subtract
-from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import totals
+from quorate.kube.quantity import add
+from quorate.kube.quantity import compare
+from quorate.kube.quantity import parse
+from quorate.kube.quantity import subtract
+from quorate.kube.quota import matches_scopes
+from quorate.kube.quota import scopes_of
+from quorate.kube.quota import unspecified_resources
+from quorate.kube.quota import usage
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, get
-from quorate.model.fix import Fix, Patch, Remedy, set_resources
+from quorate.model.fix import Fix
+from quorate.model.fix import Patch
+from quorate.model.fix import Remedy
+from quorate.model.fix import set_resources
+from quorate.model.objects import containers_in
+from quorate.model.objects import name_of
+from quorate.model.objects import resources_of
+from quorate.model.objects import status_of
 from quorate.model.unseen import UNNAMED_CONTAINER
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
+from quorate.model.wording import verb
+import re
 
 _MESSAGE = lazy_regex(
     r"(minimum|maximum) \S+ (?:usage|limit to request ratio|storage usage) per (?:Container|Pod|PersistentVolumeClaim)|max limit to request ratio"
@@ -52,31 +69,29 @@ def limit_range_refused(case: Case) -> Hypothesis | None:
     failure = find_creation_failure(case, _MESSAGE) or _lowered(case)
     if failure is None and (not case.missing_count or case.waits_for_earlier_pod or case.creation_failures):
         return None
-    assessment = assess(failure) if failure is not None else Assessment()
+    assessment = failure.assess(case) if failure is not None else Assessment()
     violations = []
     names = []
-    for limit_range in case.evidence.list("limitranges", case.namespace):
-        found = limit_violations(limit_range, {"spec": case.template.get("spec") or {}})
+    for limit_range in case.listed("limitranges"):
+        found = limit_violations(limit_range, {"spec": case.pod_spec})
         for template in case.spec.get("volumeClaimTemplates") or () if case.missing else ():
             found += claim_limit_violations(limit_range, template)
         if found:
-            names.append(limit_range["metadata"]["name"])
+            names.append(name_of(limit_range))
             violations += found
-            assessment.supports(
-                0.5 if failure else 0.8, found[0], f"LimitRange/{limit_range['metadata']['name']} spec.limits"
-            )
+            assessment.supports(0.5 if failure else 0.8, found[0], f"LimitRange/{name_of(limit_range)} spec.limits")
     if failure is None:
         if not violations:
             return None
         assessment.missing("no event shows the refusal: events expire after an hour, and repeated ones are suppressed")
-    elif not violations and case.evidence.list("limitranges", case.namespace):
+    elif not violations and case.listed("limitranges"):
         assessment.missing("the template does not show which limit is violated")
     message = failure.message if failure is not None else violations[0]
     sentence = f"LimitRange {', '.join(names) or 'of the namespace'} refuses {failure.subject if failure else 'its pods'}: {message}"
     changes = [*_within_bounds(case)]
     advice = Fix(
         "Request what the LimitRange allows, or change the LimitRange",
-        (describe("limitrange", n=case.namespace), *changes),
+        (case.describe("limitrange"), *changes),
         "a change of the template restarts all pods. If the application needs more than the LimitRange allows, its owner decides",
         (Remedy("resources", case.label, to_set=as_settings(changes[0]) if len(changes) == 1 else None),),
     )
@@ -85,8 +100,8 @@ def limit_range_refused(case: Case) -> Hypothesis | None:
 
 def _within_bounds(case: Case) -> Iterator[Patch]:
     """Yield a patch for each container whose requests or limits are outside of what a LimitRange allows for containers."""
-    bounds = [i for r in case.evidence.list("limitranges", case.namespace) for i in r["spec"].get("limits") or ()]
-    for container in (case.template.get("spec") or {}).get("containers") or ():
+    bounds = [i for r in case.listed("limitranges") for i in r["spec"].get("limits") or ()]
+    for container in containers_in(case.pod_spec):
         resources = container.get("resources") or {}
         new: dict[str, dict[str, str]] = {}
         for item in bounds if case.kind in WORKLOADS else ():
@@ -104,10 +119,10 @@ def _within_bounds(case: Case) -> Iterator[Patch]:
 def _lowered(case: Case) -> StatusError | None:
     """Find a request above a limit that the template does not set: a LimitRange has added that limit."""
     failure = find_creation_failure(case, _LIMIT)
-    containers = (case.template.get("spec") or {}).get("containers") or ()
+    containers = containers_in(case.pod_spec)
     if failure is None or int(failure.match[1]) >= len(containers):
         return None
-    limits = (containers[int(failure.match[1])].get("resources") or {}).get("limits") or {}
+    limits = resources_of(containers[int(failure.match[1])], "limits")
     return None if failure.match[2] in limits else failure
 
 
@@ -140,9 +155,9 @@ def _refused(case: Case) -> Hypothesis | None:
             sentence = f"quota {unspecified[1]} requires every pod to set {unspecified[2].strip()}, and the pods of {case.label} do not"
             return _unspecified(case, assessment, sentence, unspecified[1], unspecified[2])
         assert exceeded is not None
-        quota = case.evidence.get("resourcequotas", case.namespace, exceeded[1])
+        quota = case.find("resourcequotas", exceeded[1])
         if quota is None:
-            if case.evidence.was_read("resourcequotas", case.namespace):
+            if case.was_read("resourcequotas"):
                 assessment.contradicts(0.4, f"there is no quota {exceeded[1]} any more", f"ResourceQuota/{exceeded[1]}")
             else:
                 assessment.missing("the quotas were not read, so their present use is not known")
@@ -178,8 +193,8 @@ def _full(case: Case) -> Hypothesis | None:
     """Detect it without an event: pods are missing, and a quota has no room for one more."""
     if not case.missing_count or case.waits_for_earlier_pod:
         return None
-    for quota in case.evidence.list("resourcequotas", case.namespace):
-        status, name = quota.get("status") or {}, quota["metadata"]["name"]
+    for quota in case.listed("resourcequotas"):
+        status, name = status_of(quota), name_of(quota)
         hard, used = status.get("hard") or quota["spec"].get("hard") or {}, status.get("used") or {}
         for resource, obj in (("pods", _pod(case)), *(("persistentvolumeclaims", c) for c in _claims(case))):
             if not matches_scopes(resource, obj, scopes_of(quota)):
@@ -192,9 +207,7 @@ def _full(case: Case) -> Hypothesis | None:
             message = f"has no room for another of its {noun}s: used {usage_text}"
             if not exceeded:
                 unset = (
-                    unspecified_resources(obj, hard)
-                    if resource == "pods" and not case.evidence.list("limitranges", case.namespace)
-                    else ""
+                    unspecified_resources(obj, hard) if resource == "pods" and not case.listed("limitranges") else ""
                 )
                 if not unset:
                     continue
@@ -223,12 +236,12 @@ def _without_claim(case: Case) -> Hypothesis | None:
         name
         for pod in case.in_stage("unscheduled", "creating")
         for name in claim_names(pod.pod)
-        if case.evidence.get("persistentvolumeclaims", case.namespace, name) is None
+        if case.claim_named(name) is None
     ]
-    if not missing or not case.evidence.was_read("persistentvolumeclaims", case.namespace):
+    if not missing or not case.was_read("persistentvolumeclaims"):
         return None
-    for quota in case.evidence.list("resourcequotas", case.namespace):
-        status, name = quota.get("status") or {}, quota["metadata"]["name"]
+    for quota in case.listed("resourcequotas"):
+        status, name = status_of(quota), name_of(quota)
         hard, used = status.get("hard") or {}, status.get("used") or {}
         full = [
             r
@@ -249,7 +262,7 @@ def _without_claim(case: Case) -> Hypothesis | None:
 
 def _pod(case: Case) -> Obj:
     """Return the pod that the controller would create. One whose template was not read has at least a container."""
-    spec = case.template.get("spec") or {}
+    spec = case.pod_spec
     if not spec.get("containers") and case.creation_failures:
         spec = {**spec, "containers": [{"name": UNNAMED_CONTAINER}]}
     return {"metadata": {"name": "", "namespace": case.namespace}, "spec": spec}
@@ -257,21 +270,21 @@ def _pod(case: Case) -> Obj:
 
 def _claims(case: Case) -> list[Obj]:
     """Return the claims of a StatefulSet's first missing pod that do not exist yet."""
-    if not case.missing or not case.evidence.was_read("persistentvolumeclaims", case.namespace):
+    if not case.missing or not case.was_read("persistentvolumeclaims"):
         return []
-    names = [(f"{t['metadata']['name']}-{case.missing[0]}", t) for t in case.spec.get("volumeClaimTemplates") or ()]
-    missing = [t for n, t in names if case.evidence.get("persistentvolumeclaims", case.namespace, n) is None]
+    names = [(f"{name_of(t)}-{case.missing[0]}", t) for t in case.spec.get("volumeClaimTemplates") or ()]
+    missing = [t for n, t in names if case.claim_named(n) is None]
     default = default_class(case.evidence.list("storageclasses.storage.k8s.io"))
-    of_class = {"storageClassName": default["metadata"]["name"]} if default is not None else {}
+    of_class = {"storageClassName": name_of(default)} if default is not None else {}
     return [t if has_class(t) else {**t, "spec": {**t["spec"], **of_class}} for t in missing]
 
 
 def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missing: str) -> Hypothesis | None:
     objects = [f"ResourceQuota/{quota}", *(f"Pod/{n}" for n in case.missing)]
-    obj = case.evidence.get("resourcequotas", case.namespace, quota)
+    obj = case.find("resourcequotas", quota)
     limits = _raised(case, obj, missing) if obj is not None else {}
     resources = {n.rpartition(".")[2] for n in (*limits, *_amounts(missing))} & {"cpu", "memory"}
-    need = totals(case.template.get("spec") or {}, "requests")
+    need = totals(case.pod_spec, "requests")
     each = ", ".join(f"{k}={v}" for k, v in sorted(need.items()) if k in resources)
     listed = "pvc" if any("persistentvolumeclaims" in n or "storage" in n for n in limits) else "pods"
     columns = ",".join(f"{r.upper()}:.spec.containers[*].resources.requests.{r}" for r in sorted(resources))
@@ -288,8 +301,8 @@ def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missin
             else ""
         ),
         (
-            describe("resourcequota", quota, n=case.namespace),
-            get(listed, n=case.namespace, o=columns and f"custom-columns=NAME:.metadata.name,{columns}"),
+            case.describe("resourcequota", quota),
+            case.show(listed, o=columns and f"custom-columns=NAME:.metadata.name,{columns}"),
             *((Patch(case.ref_to("ResourceQuota", quota), {"spec": {"hard": limits}}),) if limits else ()),
         ),
         "the quota may be there to protect other tenants: ask its owner",
@@ -300,10 +313,10 @@ def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missin
 
 def _raised(case: Case, quota: Obj, missing: str) -> dict[str, str]:
     """Return the limits that let everything in that is missing, and no others."""
-    hard, used = quota["spec"].get("hard") or {}, (quota.get("status") or {}).get("used") or {}
+    hard, used = quota["spec"].get("hard") or {}, status_of(quota).get("used") or {}
     needed: dict[str, str] = {n: add(hard[n], a) for n, a in _amounts(missing).items() if n in hard}
     spaces = [n for p in case.in_stage("unscheduled", "creating") for n in claim_names(p.pod)]
-    lacking = [n for n in spaces if case.evidence.get("persistentvolumeclaims", case.namespace, n) is None]
+    lacking = [n for n in spaces if case.claim_named(n) is None]
     wanted = [("pods", _pod(case))] * case.missing_count
     wanted += [("persistentvolumeclaims", c) for c in _claims(case) for _ in case.missing]
     total = {"persistentvolumeclaims": str(len(lacking))} if lacking and not missing else {}
@@ -330,7 +343,7 @@ def _unspecified(case: Case, assessment: Assessment, sentence: str, quota: str, 
     advice = Fix(
         f"Let the containers of {case.label} say what they need: {', '.join(names)}. Begin with what they use on average",
         (
-            describe("resourcequota", quota, n=case.namespace),
+            case.describe("resourcequota", quota),
             *((set_resources(case.obj, "", **kinds),) if any(kinds.values()) else ()),
         ),
         "a container that uses more memory than its limit is killed",
@@ -344,27 +357,27 @@ def _exceeds(used: str, more: str, hard: str) -> bool:
 
 
 def _has_room_now(quota: Obj, requested: str) -> bool:
-    status = quota.get("status") or {}
+    status = status_of(quota)
     hard, used = status.get("hard") or {}, status.get("used") or {}
     return not any(n in hard and _exceeds(used.get(n, "0"), a, hard[n]) for n, a in _amounts(requested).items())
 
 
 def _unused_claims(case: Case) -> list[str]:
     """Return the claims of the namespace that no pod uses and no StatefulSet may want back, with their sizes."""
-    if not case.evidence.was_read("pods", case.namespace):
+    if not case.was_read("pods"):
         return []
     wanted = [
-        f"{t['metadata']['name']}-{s['metadata']['name']}-"
-        for s in case.evidence.list("statefulsets.apps", case.namespace)
+        f"{name_of(t)}-{name_of(s)}-"
+        for s in case.listed("statefulsets.apps")
         for t in s["spec"].get("volumeClaimTemplates") or ()
         if s["spec"].get("replicas", 1)
     ]
     out = []
-    for claim in case.evidence.list("persistentvolumeclaims", case.namespace):
-        name = str(claim["metadata"]["name"])
+    for claim in case.listed("persistentvolumeclaims"):
+        name = name_of(claim)
         used = case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{name}")
         if not used and not any(name.startswith(w) and name.removeprefix(w).isdecimal() for w in wanted):
-            size = ((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage")
+            size = resources_of(claim["spec"], "requests").get("storage")
             out.append(f"{name} ({size})")
     return out
 
@@ -414,7 +427,7 @@ def service_quota_full(case: Case) -> Hypothesis | None:
                 and call.namespace == case.namespace
                 and unserved_workload(evidence, call) is not None
             ):
-                callers.setdefault(call.name, []).append(workload["metadata"]["name"])
+                callers.setdefault(call.name, []).append(name_of(workload))
     if not callers:
         return _silent(case)
     name, callers_of_first = next(iter(callers.items()))
@@ -433,8 +446,8 @@ def service_quota_full(case: Case) -> Hypothesis | None:
 def _silent(case: Case) -> Hypothesis | None:
     """Notice workloads with ports but without a Service: nothing shows that somebody misses one."""
     names = [
-        w["metadata"]["name"]
-        for w in case.evidence.list("deployments.apps", case.namespace)
+        name_of(w)
+        for w in case.listed("deployments.apps")
         if declared_ports(pod_spec(w)) and is_unserved(case.evidence, w)
     ]
     if not names or _limit(case)[0] in TYPES:

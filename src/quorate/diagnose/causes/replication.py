@@ -1,54 +1,71 @@
 """Causes in replication, leader election and bootstrap."""
 
-import re
 from collections.abc import Iterator
-
-from quorate.checks.mistakes import PARALLEL, PUBLISH
+from quorate.checks.mistakes import PARALLEL
+from quorate.checks.mistakes import PUBLISH
 from quorate.diagnose.advice.settings import correct_setting
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, ROLLOUT_STALLS, cause
-from quorate.diagnose.cluster.controllers import (
-    MANAGER,
-    OBSERVE_LIMIT,
-    last_controller_event,
-    leader_of,
-    peers,
-    unobserved_for,
-)
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    OF_MEMBERS,
-    LoggedProblem,
-    advice_of,
-    assess,
-    assess_complaint,
-    explained,
-    log_command,
-    logged,
-    logged_problems,
-    state_of_pods,
-)
-from quorate.diagnose.logs.servers import called_server, possible_servers
-from quorate.diagnose.network.calls import Call, calls_of, ready_behind, servers_of, service_named
-from quorate.diagnose.network.complaints import Complaint, complaints_of, repeated_error
-from quorate.diagnose.network.settings import Setting, settings_of, words_of
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.cluster.controllers import MANAGER
+from quorate.diagnose.cluster.controllers import OBSERVE_LIMIT
+from quorate.diagnose.cluster.controllers import last_controller_event
+from quorate.diagnose.cluster.controllers import leader_of
+from quorate.diagnose.cluster.controllers import peers
+from quorate.diagnose.cluster.controllers import unobserved_for
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import OF_MEMBERS
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.logs.servers import called_server
+from quorate.diagnose.logs.servers import possible_servers
+from quorate.diagnose.network.calls import Call
+from quorate.diagnose.network.calls import ready_behind
+from quorate.diagnose.network.calls import service_named
+from quorate.diagnose.network.complaints import Complaint
+from quorate.diagnose.network.complaints import complaints_of
+from quorate.diagnose.network.complaints import repeated_error
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import alert_about
-from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT, pods_of
+from quorate.diagnose.workload import REVISION_RESOURCES
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, get, grep, kubectl, logs
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import kubectl
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import restart
+from quorate.model.fix import set_env
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import log_of, may_say, messages_of
+from quorate.model.logs.messages import may_say
+from quorate.model.logs.messages import messages_of
+from quorate.model.objects import command_words
+from quorate.model.objects import containers_in
+from quorate.model.objects import label_of
+from quorate.model.objects import labels_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import verb
 from quorate.software.configuration import says
 from quorate.software.entry import catalogue
 from quorate.software.servers import runs_one_of
+import re
 
 
 @cause(
@@ -70,7 +87,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         or len(case.missing) != case.desired - 1
     ):
         return None
-    if first.stage == "unready" and not first.in_stage_for(case.now, case.startup_limit(first)):
+    if first.stage == "unready" and not case.is_late(first):
         return None
     peers = _peers_named(case)
     messages = messages_of(case.evidence, first.pod, first.container)
@@ -96,12 +113,12 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         )
     if log_lines:
         assessment.supports(0.8, f"its log says: {log_lines[-1]}", f"log of {first.label}")
-    service = case.evidence.get("services", case.namespace, str(case.spec.get("serviceName") or ""))
+    service = case.service_named(str(case.spec.get("serviceName") or ""))
     if service is not None and not service["spec"].get("publishNotReadyAddresses"):
         assessment.supports(
             0.3,
-            f"Service {service['metadata']['name']} publishes no DNS names for pods that are not ready",
-            f"Service/{service['metadata']['name']} spec.publishNotReadyAddresses",
+            f"Service {name_of(service)} publishes no DNS names for pods that are not ready",
+            f"Service/{name_of(service)} spec.publishNotReadyAddresses",
         )
     sentence = (
         f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once "
@@ -123,8 +140,8 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
 def _peers_named(case: Case) -> list[str]:
     """Return the missing pods whose names occur in commands, arguments or variables of the template."""
     texts: list[str] = []
-    for container in (case.template.get("spec") or {}).get("containers") or ():
-        texts += [str(t) for t in (*(container.get("command") or ()), *(container.get("args") or ()))]
+    for container in containers_in(case.pod_spec):
+        texts += [str(t) for t in command_words(container)]
         texts += [str(v.get("value")) for v in container.get("env") or () if v.get("value")]
     whole = "\n".join(texts)
     return [n for n in case.missing if re.search(rf"\b{re.escape(n)}\b", whole)]
@@ -149,23 +166,21 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     problem = logged(case, "no-bootstrap")
     if problem is None:
         return _each_waits(case)
-    if (finding := explained(case, problem)) is not None:
+    if (finding := problem.explained()) is not None:
         return finding
-    servers = set(problem.message.phrase.servers)
+    servers = set(problem.phrase.servers)
     entries = (e for e in catalogue().values() if any(servers.intersection(sign.images) for sign in e.recognise))
     entry = next((e for e in entries if e.members.bootstrap is not None), None)
     if entry is None or (bootstrap := entry.members.bootstrap) is None:
-        sentence = f"{state_of_pods(problem)}: no member may start the group by itself: {problem.message.text}"
-        return assess(case, problem).finding(
-            sentence, objects=[*problem.labels, case.label], advice=_start_newest(case)
-        )
-    assessment = assess(case, problem)
+        sentence = f"{problem.state}: no member may start the group by itself: {problem.text}"
+        return problem.assess().finding(sentence, objects=[*problem.labels, case.label], advice=_start_newest(case))
+    assessment = problem.assess()
     if case.ready:
         ports = ", ".join(map(str, entry.server.peer_ports))
-        sentence = f"{state_of_pods(problem)}: it does not reach the other members, of which {case.ready} serve: {problem.message.text}"
+        sentence = f"{problem.state}: it does not reach the other members, of which {case.ready} serve: {problem.text}"
         advice = Fix(
             f"Let it reach the others on all ports of the group ({ports}), by the names in its configuration. Found no new group",
-            (log_command(case, problem),),
+            (problem.log_command,),
         )
         return assessment.finding(
             sentence, title="A member does not reach its group", objects=[*problem.labels, case.label], advice=advice
@@ -183,15 +198,15 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     )
     advice = Fix(
         f"Start the group from one member, and let the others join it: {which}. {bootstrap.start}",
-        tuple(logs(p.name, case.namespace, p.container or problem.container, tail=100) for p in case.pods[:3]),
+        tuple(case.show_logs(p.name, p.container or problem.container, tail=100) for p in case.pods[:3]),
         "from any other member the newest writes are lost; delete no claim",
     )
     claims = [f"PersistentVolumeClaim/{c}" for p in case.pods for c in claim_names(p.pod)[:1]]
     stopped = "all members were stopped, and none may start the group by itself"
-    if says(problem.message.text, bootstrap.unreached) and case.desired < 2:
+    if says(problem.text, bootstrap.unreached) and case.desired < 2:
         # The others may as well run and only not be reached.
         stopped = "it reaches no member that is at work. If all were stopped, none may start the group by itself"
-    sentence = f"{state_of_pods(problem)}: {stopped}: {problem.message.text}"
+    sentence = f"{problem.state}: {stopped}: {problem.text}"
     return assessment.finding(sentence, objects=[*problem.labels, case.label, *claims], advice=advice)
 
 
@@ -206,7 +221,7 @@ def _each_waits(case: Case) -> Hypothesis | None:
     # If all ask the same one, the trouble is that one's.
     if len(waiting) < len(problems) or len(hosts) < 2 or {q.name for p in waiting for q in p.pods} != members:
         return None
-    assessment = assess(case, waiting[0]).contradicts(0.2, "a wrong port for the members would look the same")
+    assessment = waiting[0].assess().contradicts(0.2, "a wrong port for the members would look the same")
     sentence = (
         f"no member of {case.label} serves, and each waits for another one to start first: {waiting[0].message.text}"
     )
@@ -218,7 +233,7 @@ def _start_newest(case: Case) -> Fix:
     return Fix(
         "Find in their logs the member that led last, or has the newest data. Start that one without the others, as the documentation of "
         "the software says for a stop of the whole group; the others then join it",
-        tuple(logs(p.name, case.namespace, p.container, tail=100) for p in case.pods[:3]),
+        tuple(case.show_logs(p.name, p.container, tail=100) for p in case.pods[:3]),
         "from any other member the newest writes are lost; delete no claim",
     )
 
@@ -227,8 +242,8 @@ def _positions(case: Case, pattern: str) -> dict[str, int]:
     """Return the last transaction of each member whose log tells it."""
     out: dict[str, int] = {}
     for pod in case.pods:
-        for container in pod.pod["spec"].get("containers") or ():
-            lines = log_of(case.evidence, pod.pod, container["name"])
+        for container in pod.containers:
+            lines = case.log_of(pod, container["name"])
             found = (m[1] or "" for line in lines for m in re.finditer(pattern, line.text, re.I))
             numbers = [int(text) for text in found if text.isdecimal()]
             if numbers:
@@ -244,7 +259,7 @@ def leader_churn(case: Case) -> Hypothesis | None:
         return None
     advice = Fix(
         "Find out why the leader misses its heartbeats: its log names a slow disk or slow peers; else look at its CPU limit",
-        (logs(case.resource, case.namespace, all_pods=True, since="30m", tail=None),),
+        (case.show_logs(case.resource, all_pods=True, since="30m", tail=None),),
     )
     assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
     sentence = f"{case.label}: {sign.text}; writes stall at each election"
@@ -300,11 +315,11 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
     if (found := _became_a_copy(case)) is not None:
         return found
     complaints = [c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "read-only"]
-    calls = [c for c in calls_of(case.evidence, case.obj) if c.service is not None]
+    calls = case.service_calls
     complaints = complaints or _failed_writes(case, calls)
     if not complaints:
         return None
-    assessment = Assessment().supports(0.6, complaints[0].text, complaints[0].where, complaints[0].message.since)
+    assessment = Assessment().cites(0.6, complaints[0])
     for call in calls:
         writer = _writer(case, call)
         if writer:
@@ -323,20 +338,18 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
         if (finding := _only_copies(case, call, assessment)) is not None:
             return finding
     for call in calls:
-        for server in servers_of(case.evidence, call.service or {}):
+        for server in case.servers_of(call.service or {}):
             setting = next((s for s in settings_of(case.evidence, server) if _is_on(s)), None)
             if setting is not None:
-                label = f"{server['kind']}/{server['metadata']['name']}"
-                assessment.supports(
-                    0.8, f"{setting.place} of {setting.holder} sets {setting.key} to {setting.value}", setting.holder
-                )
-                place = setting.place if setting.holder == label else f"{setting.place} of {setting.holder}"
+                label = label_of(server)
+                assessment.supports(0.8, f"{setting.where} sets {setting.key} to {setting.value}", setting.holder)
+                place = setting.place if setting.holder == label else f"{setting.where}"
                 sentence = (
                     f"{case.label} writes to {label}, which {place} sets to read-only ({setting.key}={setting.value})"
                 )
                 advice = Fix(
                     f"Turn {setting.key} off, unless {label} is meant to be a copy",
-                    tuple(_turn_off(Case(case.evidence, server), setting)),
+                    tuple(_turn_off(case.other(server), setting)),
                     "its pods have to be restarted to read it",
                 )
                 return assessment.finding(sentence, objects=[label, setting.holder, case.label], advice=advice)
@@ -356,15 +369,15 @@ def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis |
     """Find a Service that selects copies alone, by the roles in the labels of all members."""
     service = call.service or {}
     behind = ready_behind(case.evidence, service)
-    roles = _roles_of([p for server in servers_of(case.evidence, service) for p in pods_of(case.evidence, server)])
+    roles = _roles_of([p for server in case.servers_of(service) for p in pods_of(case.evidence, server)])
     if roles is None or not behind or any(p["metadata"]["labels"].get(roles[0]) == roles[1] for p in behind):
         return None
     key, writer, copy = roles
-    text = f"Service {call.name} selects only {', '.join(p['metadata']['name'] for p in behind)} ({key}={copy})"
+    text = f"Service {call.name} selects only {', '.join(name_of(p) for p in behind)} ({key}={copy})"
     assessment.supports(0.85, text, f"Service/{call.name} spec.selector")
     sentence = f"{case.label} writes to a read-only copy: {text}, not the pod with {key}={writer}"
     services = case.evidence.list("services", call.namespace)
-    right = next((s["metadata"]["name"] for s in services if (s["spec"].get("selector") or {}).get(key) == writer), "")
+    right = next((name_of(s) for s in services if (s["spec"].get("selector") or {}).get(key) == writer), "")
     if right:
         advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, right, 1))
         return assessment.finding(sentence, objects=[call.address.setting.holder, case.label], advice=advice)
@@ -379,7 +392,7 @@ def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis |
 
 def _roles_of(pods: list[Obj]) -> tuple[str, str, str] | None:
     """Return the label that tells primary and copies apart, with a value of each, if both are among the pods; else None."""
-    labels = [p["metadata"].get("labels") or {} for p in pods]
+    labels = [labels_of(p) for p in pods]
     for key in dict.fromkeys(k for pod in labels for k in pod if k not in OF_CONTROLLERS):
         values = dict.fromkeys(str(pod.get(key, "")) for pod in labels)
         writers = [v for v in values if WRITERS & {*words_of(v)}]
@@ -393,7 +406,7 @@ def _both_selected(
     case: Case, call: Call, service: Obj, key: str, writer: str, copy: str, assessment: Assessment
 ) -> Hypothesis | None:
     selected = ",".join(f"{k}={v}" for k, v in sorted(service["spec"]["selector"].items()))
-    pods = [(p["metadata"]["name"], p["metadata"]["labels"].get(key)) for p in ready_behind(case.evidence, service)]
+    pods = [(name_of(p), p["metadata"]["labels"].get(key)) for p in ready_behind(case.evidence, service)]
     copies = ", ".join(name for name, value in pods if value != writer)
     assessment.supports(0.85, f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
     return assessment.finding(
@@ -415,7 +428,7 @@ def _both_selected(
 def _became_a_copy(case: Case) -> Hypothesis | None:
     """Find a server that has become a copy of another one while others write to it, at itself and at those."""
     if _turned(case) is not None:
-        clients = (Case(case.evidence, w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
+        clients = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
         complaints = [(c, p) for c in clients if (p := logged(c, "read-only")) is not None]
         found = [(c, p) for c, p in complaints if case.obj in possible_servers(c, p.message)]
         if found:
@@ -423,19 +436,19 @@ def _became_a_copy(case: Case) -> Hypothesis | None:
             return _copied(case, *min(found, key=lambda f: "rpc error" in f[1].message.text), None)
     problem = logged(case, "read-only")
     for server in possible_servers(case, problem.message) if problem is not None else ():
-        if problem is not None and _turned(Case(case.evidence, server)) is not None:
+        if problem is not None and _turned(case.other(server)) is not None:
             by = ObjectRef.of(server)
-            return _copied(Case(case.evidence, server), case, problem, by)
+            return _copied(case.other(server), case, problem, by)
     return None
 
 
 def _turned(server: Case) -> tuple[PodState, LogLine, str] | None:
     """Return the pod that has become a copy according to its log, the line, and of which server; None if there is none."""
     for pod in server.in_stage("ready"):
-        for container in pod.pod["spec"].get("containers") or ():
+        for container in pod.containers:
             if not may_say(server.evidence, pod.pod, container["name"], COPY_WORDS):
                 continue
-            lines = log_of(server.evidence, pod.pod, container["name"])
+            lines = server.log_of(pod, container["name"])
             last = next((w for w in reversed(lines) if BECAME.search(w.text) or LEADS.search(w.text)), None)
             if last is not None and BECAME.search(last.text):
                 others = (m for w in lines if (m := BECAME.search(w.text)) and (m["of"] or m["of2"]))
@@ -447,12 +460,12 @@ def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | 
     turned = _turned(server)
     assert turned is not None
     pod, line, of = turned
-    assessment = assess_complaint(problem)
+    assessment = problem.assess_complaint()
     assessment.supports(0.8, f"{pod.name} says: {line.text[:200]}", f"log of {pod.label}", line.at)
     call = called_server(client, problem.message)
     where = f"{call.where} of {client.name}" if call is not None else f"the address in {client.name}"
     summary = f"Decide which of the two takes the writes. If it is {of or 'the other one'}, let {where} name that one"
-    commands: tuple[Step, ...] = (logs(pod.name, server.namespace),)
+    commands: tuple[Step, ...] = (server.show_logs(pod.name),)
     if call is not None and of and service_named(server.evidence, of, server.namespace):
         commands = correct_setting(client, call.address.setting, call.host, of).steps
     return assessment.finding(
@@ -472,11 +485,7 @@ def _writer(case: Case, call: Call) -> str:
     if not COPIES & {*words}:
         return ""
     stem = [w for w in words if w not in COPIES]
-    names = [
-        s["metadata"]["name"]
-        for s in case.evidence.list("services", call.namespace)
-        if s["metadata"]["name"] != call.name
-    ]
+    names = [name_of(s) for s in case.evidence.list("services", call.namespace) if name_of(s) != call.name]
     same = [n for n in names if [w for w in words_of(n) if w not in WRITERS] == stem]
     return max(same, key=lambda n: len(WRITERS & {*words_of(n)}), default="")
 
@@ -490,7 +499,7 @@ def _turn_off(server: Case, setting: Setting) -> Iterator[Patch]:
     if setting.container:
         yield set_env(server.obj, setting.container, {setting.key: off})
         return
-    holder = server.evidence.get("configmaps", server.namespace, name) if kind == "ConfigMap" else server.template
+    holder = server.config_map_named(name) if kind == "ConfigMap" else server.template
     key = setting.key.rpartition(".")[2]  # without the section of the file
     written = re.compile(rf"(?<![\w-]){re.escape(key)}\s*[=:]\s*{re.escape(setting.value)}(?!\w)")
     found = next((m[0] for text in strings_in(holder) if (m := written.search(text))), "")
@@ -517,15 +526,14 @@ def replication_stopped(case: Case) -> Hypothesis | None:
     if problem is None:
         return None
     runs = f"{names(problem.pods)} {verb(problem.pods, 'runs' if problem.is_running else 'crashes')}"
-    state = f"{runs}, but does not follow its primary" if problem.first.stage != "unseen" else state_of_pods(problem)
-    sentence = f"{state}: {problem.message.meaning}: {problem.message.text}"
-    advice = advice_of(
-        problem,
+    state = f"{runs}, but does not follow its primary" if problem.first.stage != "unseen" else problem.state
+    sentence = f"{state}: {problem.message.meaning}: {problem.text}"
+    advice = problem.advice(
         "Build the copy again from its primary, and let clients read from the primary until then",
-        log_command(case, problem),
+        problem.log_command,
         risk="make sure that the primary has all data that counts",
     )
-    return assess(case, problem).finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+    return problem.assess().finding(sentence, objects=[*problem.labels, case.label], advice=advice)
 
 
 @cause(
@@ -555,13 +563,13 @@ def writes_rejected(case: Case) -> Hypothesis | None:
     if unobserved is not None and unobserved < OBSERVE_LIMIT:
         return None
     assessment, detail = Assessment(), ""
-    for quota in case.evidence.list("resourcequotas", case.namespace):
-        status = quota.get("status") or {}
+    for quota in case.listed("resourcequotas"):
+        status = status_of(quota)
         name = f"count/{REVISION_RESOURCES[case.kind]}"
         hard, used = (status.get("hard") or {}).get(name), (status.get("used") or {}).get(name, "0")
         if hard is not None and compare(used, hard) >= 0:
-            detail = f"quota {quota['metadata']['name']} allows {hard} {name.removeprefix('count/')}, and {used} exist"
-            assessment.supports(0.9, detail, f"ResourceQuota/{quota['metadata']['name']} status.used")
+            detail = f"quota {name_of(quota)} allows {hard} {name.removeprefix('count/')}, and {used} exist"
+            assessment.supports(0.9, detail, f"ResourceQuota/{name_of(quota)} status.used")
     leader = leader_of(case, MANAGER)
     if leader is not None and not leader.is_healthy:
         return None
@@ -599,7 +607,7 @@ def _found(case: Case, assessment: Assessment, message: str) -> Hypothesis | Non
     advice = Fix(
         f"Let the controller create {resource} again: raise the quota, or correct the webhook or policy that refuses them",
         (
-            describe("resourcequota", n=case.namespace),
+            case.describe("resourcequota"),
             get("validatingwebhookconfigurations,mutatingwebhookconfigurations,validatingadmissionpolicies"),
             kubectl("logs", n="kube-system", l="component=kube-controller-manager", tail=200) | grep(case.name),
         ),

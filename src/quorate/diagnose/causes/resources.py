@@ -1,40 +1,65 @@
 """Causes in the CPU, memory and other limits of a container."""
 
-import re
 from dataclasses import replace
 from fractions import Fraction
-from typing import Any
-
 from quorate.diagnose.advice.settings import correct_setting
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import has_default_limit
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, explained, logged, state_of_pods
-from quorate.diagnose.logs.problems import assess as logged_problems_assess
-from quorate.diagnose.logs.problems import log_command as logged_problems_log_command
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.network.complaints import complaint_about
-from quorate.diagnose.network.settings import settings_of
 from quorate.diagnose.nodes.states import format_quantity
-from quorate.diagnose.pods.containers import SHARE, leaves_too_little, runtime_limit
-from quorate.diagnose.pods.crashes import assess, largest_crash, log_command
+from quorate.diagnose.pods.containers import SHARE
+from quorate.diagnose.pods.containers import leaves_too_little
+from quorate.diagnose.pods.containers import runtime_limit
+from quorate.diagnose.pods.crashes import largest_crash
+from quorate.diagnose.pods.crashes import log_command
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
+from quorate.diagnose.telemetry import DEGRADED
+from quorate.diagnose.telemetry import signs_about
+from quorate.diagnose.telemetry import troubled_callers
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import condition
-from quorate.kube.quantity import add, compare, parse
+from quorate.kube.quantity import add
+from quorate.kube.quantity import compare
+from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, kubectl, logs, placeholder
-from quorate.model.events import instant
-from quorate.model.fix import Fix, Patch, Remedy, Step, patch_pod_spec, set_env, set_resources
+from quorate.model.command import describe
+from quorate.model.command import kubectl
+from quorate.model.command import placeholder
+from quorate.model.fix import Fix
+from quorate.model.fix import Patch
+from quorate.model.fix import Remedy
+from quorate.model.fix import Step
+from quorate.model.fix import patch_pod_spec
+from quorate.model.fix import set_env
+from quorate.model.fix import set_resources
 from quorate.model.measurements import Sign
+from quorate.model.objects import all_containers_in
+from quorate.model.objects import annotations_of
+from quorate.model.objects import containers_in
+from quorate.model.objects import name_of
+from quorate.model.objects import resources_of
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import UNSEEN_EXIT_CODE, is_from_text
-from quorate.model.wording import verb
+from quorate.model.unseen import UNSEEN_EXIT_CODE
+from quorate.model.unseen import is_from_text
 from quorate.software.log_phrases import GENERAL
+from typing import Any
+import re
 
 LOW = "100m"
 """Runtimes such as Java need about a whole cpu for some seconds to start; with a tenth they take ten times as long."""
@@ -58,8 +83,8 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
     if case.kind not in WORKLOADS and case.kind != "Pod":
         return None
     for pod in [p for p in case.pods if p.stage in ("unready", "crashing", "ready")][:3]:
-        for container in pod.pod["spec"].get("containers") or ():
-            limit = str(((container.get("resources") or {}).get("limits") or {}).get("cpu") or "")
+        for container in pod.containers:
+            limit = str(resources_of(container, "limits").get("cpu") or "")
             if not limit or compare(limit, LOW) > 0:
                 continue
             name, events = container["name"], case.events_of(pod.pod, "Unhealthy")
@@ -80,7 +105,7 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
             if late:
                 assessment.supports(0.7, f"{late[-1].message.strip()[:200]}", f"event on {pod.label}", late[-1].first)
             for complaint in complaints[:1]:
-                assessment.supports(0.5, complaint.text, complaint.where, complaint.message.since)
+                assessment.cites(0.5, complaint)
             advice = advice_with_rollback(
                 case,
                 "Raise or remove the cpu limit; kubectl top shows whether it is reached",
@@ -120,9 +145,9 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     if crash is None or crash.exit is None:
         return _told(case)
     pod = crash.first
-    limit = ((pod.container_spec().get("resources") or {}).get("limits") or {}).get("memory")
+    limit = resources_of(pod.container_spec(), "limits").get("memory")
     killed = crash.exit.reason == "OOMKilled"
-    assessment = assess(case, crash, 0.94 if killed else 0.55)
+    assessment = crash.assess(0.94 if killed else 0.55)
     if not killed:
         assessment.missing("SIGKILL without the reason OOMKilled: something else may have killed it")
     if logged(case, "out-of-memory") is not None:
@@ -132,10 +157,10 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
             0.2, f"its memory limit is {limit}", f"{pod.label} spec.containers[{pod.container}].resources.limits"
         )
     sentence = (
-        f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: {'init ' if pod.init else ''}container {pod.container} uses more memory than "
+        f"{clause(crash.pods, 'crashes')}: {'init ' if pod.init else ''}container {pod.container} uses more memory than "
         f"{f'its limit of {limit}' if limit else 'the node has left'}"
     )
-    defaults = str((pod.pod["metadata"].get("annotations") or {}).get("kubernetes.io/limit-ranger") or "")
+    defaults = str(annotations_of(pod.pod).get("kubernetes.io/limit-ranger") or "")
     if limit and re.search(
         rf"memory[\w, ]* limit for (?:init )?container {re.escape(pod.container)}(?:;|$)", " ".join(defaults.split())
     ):
@@ -147,17 +172,17 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     objects = [p.label for p in crash.pods]
     if limit and has_default_limit(pod.pod, pod.container, "memory"):
         ranges = [
-            f"LimitRange/{r['metadata']['name']}"
-            for r in case.evidence.list("limitranges", case.namespace)
+            f"LimitRange/{name_of(r)}"
+            for r in case.listed("limitranges")
             if any("memory" in (item.get("default") or {}) for item in r["spec"].get("limits") or ())
         ]
         sentence += f", which is the default of {ranges[0] if ranges else 'a LimitRange'}: it has no limit of its own"
         objects += ranges[:1]
-    settings = [s for s in settings_of(case.evidence, case.obj) if s.container in ("", pod.container)]
+    settings = [s for s in case.settings if s.container in ("", pod.container)]
     own = runtime_limit(settings, limit) if limit else None
     commands: tuple[Step, ...] = ()
     if limit and own is not None and leaves_too_little(own, limit):
-        size, place = format_quantity("memory", Fraction(own.size)), f"{own.setting.place} of {own.setting.holder}"
+        size, place = format_quantity("memory", Fraction(own.size)), f"{own.setting.where}"
         assessment.supports(0.5, f"{place} lets its {own.what} grow to {size} ({own.text})", own.setting.holder)
         sentence += f", as its {own.what} may grow to {size} ({own.text} in {place})"
         if float(parse(more)) * SHARE < own.size:
@@ -188,7 +213,7 @@ def _told(case: Case) -> Hypothesis | None:
     problem = logged(case, "memory-limit")
     if problem is None or (problem.first.exit is not None and problem.first.exit.code != UNSEEN_EXIT_CODE):
         return None
-    return explained(case, problem, "the change restarts all pods, one after the other")
+    return problem.explained("the change restarts all pods, one after the other")
 
 
 SETTING = lazy_regex(
@@ -241,7 +266,7 @@ AREAS = {
 
 def _beside_the_heap(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Return the finding that threads or another area have no memory left: a larger heap would leave them even less."""
-    text, assessment = problem.message.text, logged_problems_assess(case, problem)
+    text, assessment = problem.text, problem.assess()
     area = next((a for a in AREAS if a.lower() in text.lower()), "")
     if THREADS.search(text):
         what, title = "it can start no further thread", "The application has too many threads"
@@ -255,8 +280,8 @@ def _beside_the_heap(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         summary = f"Raise {AREAS[area]}, and the memory limit by as much. Do not enlarge the heap, which is beside it. If its use only grows, it has a leak"
     else:
         return None
-    commands = (logged_problems_log_command(case, problem),)
-    sentence = f"{state_of_pods(problem)}: {what}: {text}"
+    commands = (problem.log_command,)
+    sentence = f"{problem.state}: {what}: {text}"
     return assessment.finding(
         sentence, title=title, objects=[*problem.labels, case.label], advice=Fix(summary, commands)
     )
@@ -273,26 +298,26 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
     problem = logged(case, "out-of-memory")
     if problem is None:
         return None
-    if (finding := explained(case, problem) or _beside_the_heap(case, problem)) is not None:
+    if (finding := problem.explained() or _beside_the_heap(case, problem)) is not None:
         return finding
-    assessment, spec = logged_problems_assess(case, problem), problem.spec
+    assessment, spec = problem.assess(), problem.spec
     words = [
         *map(str, spec.get("command") or ()),
         *map(str, spec.get("args") or ()),
         *(f"{v['name']}={v.get('value')}" for v in spec.get("env") or ()),
     ]
     set_to = SETTING.search(" ".join(words))
-    limit = ((spec.get("resources") or {}).get("limits") or {}).get("memory")
+    limit = resources_of(spec, "limits").get("memory")
     if set_to is not None:
         assessment.supports(
             0.3,
             f"its runtime may use no more than {set_to[0]}",
             f"{problem.first.label} spec.containers[{problem.container}]",
         )
-    software = problem.message.phrase.software
+    software = problem.phrase.software
     runtime = "its runtime" if software == GENERAL else software
     bounds = ", ".join([*([set_to[0]] if set_to else []), *([f"memory limit {limit}"] if limit else [])])
-    sentence = f"{state_of_pods(problem)}: {runtime} in container {problem.container} is out of memory{f' ({bounds})' if bounds else ''}"
+    sentence = f"{problem.state}: {runtime} in container {problem.container} is out of memory{f' ({bounds})' if bounds else ''}"
     summary = f"Give the runtime more memory ({FLAGS.get(software, 'its own setting')}), and the container a limit above that. If its use only grows, it has a leak"
     more = add(limit, limit) if limit else placeholder("more")
     resources = set_resources(case.obj, problem.container, limits={"memory": more}, requests={"memory": more})
@@ -342,14 +367,11 @@ def _advice(case: Case, sign: Sign) -> Fix:
 
     if sign.kind == "volume-nearly-full":
         claim = sign.labels.get("persistentvolumeclaim", "")
-        return Fix(
-            "Free space on its volume, or expand the claim",
-            (describe("pvc", *filter(None, [claim]), n=case.namespace),),
-        )
+        return Fix("Free space on its volume, or expand the claim", (case.describe("pvc", *filter(None, [claim])),))
     if sign.kind not in RESOURCES:
         return Fix(
             "Find out which client holds the connections, and limit its pool; a higher maximum needs more memory",
-            (logs(case.resource, case.namespace),),
+            (case.show_logs(case.resource),),
         )
     resource, (container, limit) = RESOURCES[sign.kind], _limit(case, sign)
     number = re.fullmatch(r"(\d+(?:\.\d+)?)([A-Za-z]*)", limit)
@@ -369,9 +391,9 @@ def _advice(case: Case, sign: Sign) -> Fix:
 
 def _limit(case: Case, sign: Sign) -> tuple[str, str]:
     """Return the container that a sign is about and its limit; "" if it has none, or the sign is about something else."""
-    for container in (case.template.get("spec") or {}).get("containers") or () if sign.kind in RESOURCES else ():
+    for container in containers_in(case.pod_spec) if sign.kind in RESOURCES else ():
         if sign.labels.get("container", container["name"]) == container["name"]:
-            limits = (container.get("resources") or {}).get("limits") or {}
+            limits = resources_of(container, "limits")
             return str(container["name"]), str(limits.get(RESOURCES[sign.kind]) or "")
     return "", ""
 
@@ -418,7 +440,7 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
             continue
         assessment = Assessment()
         if events:
-            assessment.supports(0.9, events[-1].message, f"event on {pod.label}", events[-1].first)
+            assessment.cites_event(0.9, events[-1], pod)
         else:
             assessment.supports(0.9, stated, pod.status_path, pod.since)
         if limit:
@@ -433,7 +455,7 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
         if re.fullmatch(r"\d{2,5}m?", limit):
             more = f"{limit.removesuffix('m')}Mi"
         # A request in the same wrong unit would leave the scheduler blind.
-        request = ((_named(pod, container).get("resources") or {}).get("requests") or {}).get("memory")
+        request = resources_of(_named(pod, container), "requests").get("memory")
         requests = {"memory": more} if limit and request == limit else {}
         to_set = (f"memory={more}", *([f"requests.memory={more}"] if requests else []))
         advice = Fix(
@@ -452,11 +474,11 @@ def _named(pod: PodState, container: str) -> dict[str, Any]:
 
 def _smallest(pod: PodState) -> tuple[str, str]:
     """Return the container with the smallest memory limit, and that limit; "" if none has one."""
-    spec = pod.pod["spec"]
+    spec = pod.spec
     limits = [
         (parse(limit), str(c["name"]), str(limit))
-        for c in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ()))
-        if (limit := ((c.get("resources") or {}).get("limits") or {}).get("memory"))
+        for c in all_containers_in(spec)
+        if (limit := resources_of(c, "limits").get("memory"))
     ]
     if not limits:
         return str((spec.get("containers") or ({"name": "?"},))[0]["name"]), ""
@@ -481,11 +503,11 @@ def _pending(pod: Obj) -> tuple[str, str, Instant | None, str] | None:
     pending, running = condition(pod, "PodResizePending"), condition(pod, "PodResizeInProgress")
     for found, reasons in ((pending, ("Deferred", "Infeasible")), (running, ("Error",))):
         if found is not None and found.get("status") == "True" and found.get("reason") in reasons:
-            since = instant(found.get("lastTransitionTime"))
+            since = transition_at(found)
             return str(found["reason"]), str(found.get("message") or ""), since, f"condition {found['type']}"
     if pending is not None and pending.get("status") == "True" and is_from_text(pod):
         return "Pending", "", None, "condition PodResizePending"  # A description does not print the reason.
-    word = str((pod.get("status") or {}).get("resize") or "")
+    word = str(status_of(pod).get("resize") or "")
     return (word, "", None, "status.resize") if word in ("Deferred", "Infeasible") else None
 
 

@@ -2,7 +2,7 @@
 
 from quorate.checks.mistakes import NO_PARTITION, next_to_replace
 from quorate.diagnose.advice.source import change_above, field_above
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.pods.crashes import find_churn
@@ -12,11 +12,11 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, kubectl, logs
+from quorate.model.command import kubectl
 from quorate.model.disruption import gate
-from quorate.model.events import instant
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy
+from quorate.model.objects import containers_in, created_at, name_of, transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -96,7 +96,7 @@ def broken_rollback(case: Case) -> Hypothesis | None:
     assessment.supports(
         0.4, "the controller replaces no pod before this one is ready", f"{case.label} spec.podManagementPolicy"
     )
-    template_changed_at, created = case.spec_changed_at, instant(pod.pod["metadata"].get("creationTimestamp"))
+    template_changed_at, created = case.spec_changed_at, created_at(pod.pod)
     if template_changed_at is not None and created is not None and template_changed_at >= created:
         assessment.supports(
             0.5,
@@ -114,7 +114,7 @@ def broken_rollback(case: Case) -> Hypothesis | None:
     advice = Fix(
         f"The template is correct now, so delete {pod.name}. The new pod runs {case.update_hash}, and the rollout "
         "continues",
-        (Delete(case.ref_to("Pod", pod.name)),),
+        (case.delete_pod(pod.name),),
         "check first that the template is correct: otherwise the new pod fails too",
         (Remedy("delete-pod", pod.label, (("uid", pod.pod["metadata"].get("uid")), ("revision", revision))),),
     )
@@ -138,7 +138,7 @@ def _never_replaced(case: Case) -> Hypothesis | None:
     sentence = f"{names(stuck)} cannot start with an old revision, and under OnDelete {case.label} does not replace it by {case.update_hash}, which runs"
     advice = Fix(
         f"Delete {names(stuck)}: the new pods have the present template",
-        tuple(Delete(case.ref_to("Pod", p.name)) for p in stuck),
+        tuple(case.delete_pod(p.name) for p in stuck),
         "delete no pod that serves",
     )
     return assessment.finding(sentence, objects=[*(p.label for p in stuck), case.label], advice=advice)
@@ -146,12 +146,10 @@ def _never_replaced(case: Case) -> Hypothesis | None:
 
 def _by_image(case: Case) -> Hypothesis | None:
     """Find it in descriptions, which show no revisions: the only pod that fails has another image than the template."""
-    wanted = {
-        c.get("name"): str(c.get("image") or "") for c in (case.template.get("spec") or {}).get("containers") or ()
-    }
+    wanted = {c.get("name"): str(c.get("image") or "") for c in containers_in(case.pod_spec)}
     for pod in case.in_stage("image", "crashing") if len(case.unhealthy_pods) == 1 else ():
         old, new = str(pod.container_spec().get("image") or ""), wanted.get(pod.container)
-        others = {c.get("image") for p in case.in_stage("ready") for c in p.pod["spec"].get("containers") or ()}
+        others = {c.get("image") for p in case.in_stage("ready") for c in p.containers}
         # Admission may put a mirror before the name, or a digest behind it. Ready pods that were not described may have the old one.
         if (
             not old
@@ -169,7 +167,7 @@ def _by_image(case: Case) -> Hypothesis | None:
         )
         advice = Fix(
             f"The template has another image now, so delete {pod.name}. The new pod runs {new}",
-            (Delete(case.ref_to("Pod", pod.name)),),
+            (case.delete_pod(pod.name),),
             "check first that the template is correct: otherwise the new pod fails too",
         )
         return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
@@ -215,7 +213,7 @@ def deployment_paused(case: Case) -> Hypothesis | None:
     progressing = condition(case.obj, "Progressing") or {}
     since = None
     if progressing.get("reason") == "DeploymentPaused":
-        since = instant(progressing.get("lastTransitionTime"))
+        since = transition_at(progressing)
         assessment.supports(
             0.5, "Progressing is Unknown: DeploymentPaused", f"{case.label} condition Progressing", since
         )
@@ -240,7 +238,7 @@ def deployment_paused(case: Case) -> Hypothesis | None:
 
 def _unmade(case: Case) -> bool:
     """Whether the present template has no ReplicaSet yet. Without ReplicaSets in the evidence the pods decide."""
-    if case.evidence.was_read("replicasets.apps", case.namespace) or case.revisions:
+    if case.was_read("replicasets.apps") or case.revisions:
         return case.new_replica_set is None or (not case.revisions and case.desired > 0)
     return bool(case.pods) and not case.update_hash
 
@@ -258,8 +256,7 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
         return None
     assessment = Assessment().supports(
         0.8,
-        f"updateStrategy is OnDelete, and {names(case.outdated)} {'is' if len(case.outdated) == 1 else 'are'} not "
-        "of the newest revision",
+        f"updateStrategy is OnDelete, and {clause(case.outdated, 'is')} not of the newest revision",
         f"{case.label} spec.updateStrategy.type",
     )
     since = case.spec_changed_at
@@ -283,11 +280,11 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
     first = next(p for p in case.outdated if p.pod is chosen)
     decision = gate(case.evidence, [Delete(ObjectRef.of(first.pod))])
     blocker = None if decision else decision.reason
-    watch = get("pods", n=case.namespace)
+    watch = case.show("pods")
     advice = Fix(
         "Delete the pods one at a time, and wait each time until the new pod is ready. Or set the strategy to RollingUpdate"
         + (f". Not now: {blocker}" if blocker else ""),
-        (watch,) if blocker else (Delete(case.ref_to("Pod", first.name)), watch),
+        (watch,) if blocker else (case.delete_pod(first.name), watch),
         "a deletion ignores disruption budgets: check first that the other pods are ready and in sync",
         () if blocker else (Remedy("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),)),),
     )
@@ -330,7 +327,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     assessment.supports(
         0.8,
-        f"partition is {case.partition}, and {names(held_back)} below it {'is' if len(held_back) == 1 else 'are'} not of the "
+        f"partition is {case.partition}, and {names(held_back)} below it {verb(held_back, 'is')} not of the "
         "newest revision",
         f"{case.label} spec.updateStrategy.rollingUpdate.partition",
     )
@@ -339,9 +336,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     all_healthy = all(p.is_healthy for p in case.pods)
     updated = [p for p in case.pods if not case.held_back(p) and case.updated(p)]
     if updated and all(p.is_healthy for p in updated):
-        assessment.supports(
-            0.3, f"{names(updated)} at or above it {'is' if len(updated) == 1 else 'are'} updated and ready"
-        )
+        assessment.supports(0.3, f"{names(updated)} at or above it {verb(updated, 'is')} updated and ready")
     elif case.partition >= case.desired:
         assessment.supports(0.3, "it is above every ordinal, so no pod is updated", f"{case.label} spec.replicas")
     if age is None:
@@ -364,7 +359,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
         advice = Fix(
             f"Leave the partition as it is: {names(broken)} with the newest revision cannot serve, and it keeps the other pods "
             f"from that revision. Correct the revision first{back}",
-            (describe("pod", broken[0].name, n=case.namespace),),
+            (case.describe("pod", broken[0].name),),
         )
     else:
         advice = Fix(
@@ -381,7 +376,7 @@ def _since(case: Case) -> Instant | None:
     if case.spec_changed_at is not None:
         return case.spec_changed_at
     newest = next((r for r in case.revisions if r.hash == case.update_hash), None)
-    return instant(newest.obj["metadata"].get("creationTimestamp")) if newest is not None else None
+    return created_at(newest.obj) if newest is not None else None
 
 
 @cause(
@@ -400,7 +395,7 @@ def progress_deadline(case: Case) -> Hypothesis | None:
     waiting = [p for p in case.unhealthy_pods if case.updated(p)]
     if waiting and all(case.awaited_job(p) is not None for p in waiting):
         return None  # It goes on when their Job is done, however late that is.
-    at = instant(progressing.get("lastTransitionTime"))
+    at = transition_at(progressing)
     seconds = case.spec.get("progressDeadlineSeconds", 600)
     assessment = Assessment().supports(
         0.8, progressing.get("message") or "ProgressDeadlineExceeded", f"{case.label} condition Progressing", at
@@ -444,7 +439,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     jobs = [job for p in unhealthy if (job := case.awaited_job(p)) is not None]
     if jobs:
-        name = jobs[0]["metadata"]["name"]
+        name = name_of(jobs[0])
         assessment.supports(0.85, f"{unhealthy[0].name} waits for Job/{name}, which runs", f"Job/{name} status")
     elif last_change is not None:
         allowed = (
@@ -465,11 +460,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
             assessment.supports(0.3, f"{plural(left, 'pod')} {verb(left, 'is')} left")
     if not assessment.supporting:
         return None
-    starting = [
-        p
-        for p in unhealthy
-        if p.stage in ("unready", "creating", "init") and not p.in_stage_for(case.now, case.startup_limit(p))
-    ]
+    starting = [p for p in unhealthy if p.stage in ("unready", "creating", "init") and not case.is_late(p)]
     if starting:
         assessment.supports(0.4, f"{starting[0].name} is still within its normal start time")
     becoming_available = [p for p in case.pods if case.is_becoming_available(p)]
@@ -489,13 +480,13 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
     # kubectl knows no rollout status for OnDelete.
     status = kubectl("rollout", "status", case.resource, n=case.namespace, watch="false")
     has_status = case.has_generation and case.strategy != "OnDelete"
-    advice = Fix("Wait", (status if has_status else get(case.resource, n=case.namespace),))
+    advice = Fix("Wait", (status if has_status else case.show(case.resource),))
     if jobs:
-        name = jobs[0]["metadata"]["name"]
+        name = name_of(jobs[0])
         time_left = f": its new pods wait for Job/{name}, which runs"
         advice = Fix(
             f"Wait until Job/{name} is done. Do not go back to an earlier revision, or delete the Job, while it changes the data",
-            (logs(f"job/{name}", case.namespace, all_containers=True),),
+            (case.show_logs(f"job/{name}", all_containers=True),),
         )
     sentence = (
         f"{case.label} is changing: {done} of {case.desired} pods are done"
@@ -528,17 +519,14 @@ def unhealthy_surge(case: Case) -> Hypothesis | None:
     unhealthy = [
         p
         for p in case.unhealthy_pods
-        if case.updated(p)
-        and p.stage != "terminating"
-        and p.in_stage_for(case.now, case.startup_limit(p))
-        and case.awaited_job(p) is None
+        if case.updated(p) and p.stage != "terminating" and case.is_late(p) and case.awaited_job(p) is None
     ]
     ready = [p for p in case.outdated if p.stage == "ready"]
     if not unhealthy or not ready:
         return None
     assessment = Assessment().supports(
         0.55,
-        f"{names(unhealthy)}, of the newest revision, {'is' if len(unhealthy) == 1 else 'are'} not available",
+        f"{names(unhealthy)}, of the newest revision, {verb(unhealthy, 'is')} not available",
         f"{unhealthy[0].label} condition Ready",
         unhealthy[0].since,
     )
@@ -548,10 +536,10 @@ def unhealthy_surge(case: Case) -> Hypothesis | None:
         f"{case.label} status.availableReplicas",
     )
     sentence = (
-        f"the rollout of {case.label} waits: {names(unhealthy)} {verb(unhealthy, 'does')} not become available, and "
+        f"the rollout of {case.label} waits: {clause(unhealthy, 'does')} not become available, and "
         f"{plural(len(ready), 'old pod')} still {verb(ready, 'serves')}"
     )
     advice = advice_with_rollback(
-        case, "Find out why the new pods are not available", describe("pod", unhealthy[0].name, n=case.namespace)
+        case, "Find out why the new pods are not available", case.describe("pod", unhealthy[0].name)
     )
     return assessment.finding(sentence, objects=[case.label, *(p.label for p in unhealthy)], advice=advice)

@@ -1,64 +1,91 @@
 """Causes at a server that the workload calls."""
 
-import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
+from dataclasses import dataclass
+from dataclasses import replace
 from functools import lru_cache
-
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    MANY,
-    STILL,
-    LoggedProblem,
-    advice_of,
-    assess,
-    assess_complaint,
-    log_command,
-    logged,
-    logged_problems,
-    title_of,
-)
-from quorate.diagnose.logs.servers import possible_servers, runs, server_of, stopped_consumer
-from quorate.diagnose.network.calls import (
-    Call,
-    all_callers_of,
-    calls_of,
-    is_awaited,
-    is_outside,
-    pod_serving,
-    ready_behind,
-    servers_called,
-    servers_of,
-    uses_host_network,
-)
-from quorate.diagnose.network.complaints import complaint_about, hint_about
-from quorate.diagnose.network.settings import Setting, pod_spec, settings_of
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import MANY
+from quorate.diagnose.logs.problems import STILL
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.logs.servers import possible_servers
+from quorate.diagnose.logs.servers import runs
+from quorate.diagnose.logs.servers import server_of
+from quorate.diagnose.logs.servers import stopped_consumer
+from quorate.diagnose.network.calls import Call
+from quorate.diagnose.network.calls import all_callers_of
+from quorate.diagnose.network.calls import is_awaited
+from quorate.diagnose.network.calls import is_outside
+from quorate.diagnose.network.calls import pod_serving
+from quorate.diagnose.network.calls import ready_behind
+from quorate.diagnose.network.calls import servers_called
+from quorate.diagnose.network.calls import uses_host_network
+from quorate.diagnose.network.complaints import complaint_about
+from quorate.diagnose.network.complaints import hint_about
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.pods.containers import volatile_place
-from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch
+from quorate.diagnose.rollouts import TemplateChange
+from quorate.diagnose.rollouts import latest_changes
+from quorate.diagnose.rollouts import newest
+from quorate.diagnose.rollouts import undo_patch
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
-from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.clock import HOUR
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.names import repository
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import claim_names, is_ready
-from quorate.kube.quantity import add, parse
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import is_ready
+from quorate.kube.quantity import add
+from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.times import human_duration
-from quorate.model.command import get, grep, kubectl, logs
-from quorate.model.events import instant
+from quorate.model.command import get
+from quorate.model.command import grep
+from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
-from quorate.model.logs.lines import LogLine, searcher
-from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, messages_of, phrases_for
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import patch_container
+from quorate.model.fix import set_resources
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.lines import searcher
+from quorate.model.logs.messages import ASIDE
+from quorate.model.logs.messages import is_probed
+from quorate.model.logs.messages import is_request
+from quorate.model.logs.messages import log_of
+from quorate.model.logs.messages import message_in
+from quorate.model.logs.messages import messages_of
+from quorate.model.logs.messages import phrases_for
+from quorate.model.objects import containers_in
+from quorate.model.objects import created_at
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import resources_of
+from quorate.model.objects import status_of
+from quorate.model.objects import uid_of
 from quorate.software.log_phrases import built_in_files
 from quorate.software.servers import runs_one_of
+import re
 
 _LOGIN = lazy_regex(r"auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b", re.I)
 _DATA = lazy_regex(r"\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create", re.I)
@@ -158,7 +185,7 @@ def _changed_server(client: Case, problem: LoggedProblem) -> Case | None:
         server
         for obj in possible_servers(client, problem.message)
         if obj is not client.obj and obj["kind"] in ROLLED_OUT
-        if _finding(server := Case(client.evidence, obj), client, problem, is_server=False) is not None
+        if _finding(server := client.other(obj), client, problem, is_server=False) is not None
     ]
     return found[0] if len(found) == 1 else None
 
@@ -168,27 +195,27 @@ def _complaints(server: Case) -> list[tuple[Case, LoggedProblem]]:
     found: dict[str, list[tuple[Case, LoggedProblem]]] | None = server.evidence.cache.get("clients of changed servers")
     if found is None:
         found = server.evidence.cache["clients of changed servers"] = {}
-        for client in (Case(server.evidence, w) for w in workloads(server.evidence)):
+        for client in (server.other(w) for w in workloads(server.evidence)):
             problem = logged(client, *TOUCHES)
             if problem is not None and (changed := _changed_server(client, problem)) is not None:
-                found.setdefault(changed.obj["metadata"]["uid"], []).append((client, problem))
-    return found.get(server.obj["metadata"]["uid"], [])
+                found.setdefault(uid_of(changed.obj), []).append((client, problem))
+    return found.get(uid_of(server.obj), [])
 
 
 def _refusals(server: Case) -> Iterator[tuple[None, LoggedProblem]]:
     """Yield what its own log says of clients whose logs do not say why they fail, or were not read."""
     for pod in server.in_stage("ready"):
-        for container in pod.pod["spec"]["containers"]:
+        for container in pod.spec["containers"]:
             for message in messages_of(server.evidence, pod.pod, container["name"]):
                 is_of_client = message.kind == "login-denied" and runs_one_of(container, message.phrase.servers)
                 if is_of_client and message.count >= MANY and message.lines_after <= STILL:
-                    yield None, LoggedProblem([pod], container["name"], message, True)
+                    yield None, LoggedProblem(case, [pod], container["name"], message, True)
 
 
 def _change(server: Case, kind: str) -> Change | None:
     """Return the last change of a server if it can lead to such complaints."""
     revision = newest(server)
-    since = instant(revision.obj["metadata"].get("creationTimestamp")) if revision is not None else None
+    since = created_at(revision.obj) if revision is not None else None
     if revision is None or since is None:
         return None
     if found := [c for c in latest_changes(server) if _touches(c, kind)]:
@@ -196,7 +223,7 @@ def _change(server: Case, kind: str) -> Change | None:
         undo = undo_patch(server, server.revisions[-2])
         return Change(since, what, f"revisions of {server.label}", undo, any(c.what.startswith("image") for c in found))
     for pod in server.in_stage("ready") if kind == "other-release" else ():
-        made, image = instant(pod.pod["metadata"].get("creationTimestamp")), pod.pod["spec"]["containers"][0]["image"]
+        made, image = created_at(pod.pod), pod.spec["containers"][0]["image"]
         if made is not None and made > since + 10 * MINUTE and FLOATING.search(image):
             what = f"its new pod {pod.name} took what image {image} is now, as the image has no fixed tag"
             return Change(made, what, pod.label, None, True)
@@ -217,16 +244,16 @@ def _repository(image: str) -> str:
 
 
 def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_server: bool) -> Hypothesis | None:
-    kind = problem.message.kind
+    kind = problem.kind
     change = _change(server, kind)
     if change is None or not _began_then(client, problem, change.since):
         return None
-    ago, name = human_duration(server.now - change.since), client.label if client is not None else "its clients"
-    assessment = assess_complaint(problem)
+    ago, name = server.age(change.since), client.label if client is not None else "its clients"
+    assessment = problem.assess_complaint()
     assessment.supports(0.6, change.what, change.where, change.since)
     if client is not None:
         assessment.supports(0.3, f"{name} is older than that, and has not been changed since", name)
-    is_database = runs(server.obj, problem.message.phrase.servers)
+    is_database = runs(server.obj, problem.phrase.servers)
     lost = next((k for p in server.pods if is_database and (k := volatile_place(p))), "")
     risk = f"{server.name} restarts"
     if lost:
@@ -248,7 +275,7 @@ def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_se
     sentence = f"{server.label} was changed {ago} ago ({change.what}), and since then {WHAT[kind].format(client=name)}"
     labels = [server.label, *(p.label for p in server.pods), *problem.labels]
     return assessment.finding(
-        f"{sentence}: {problem.message.text[:300]}",
+        f"{sentence}: {problem.text[:300]}",
         objects=[*labels, *([name] if client is not None else [])],
         since=change.since,
         advice=advice,
@@ -261,7 +288,7 @@ def _earlier_image(server: Case) -> Step:
     container = pod_spec(server.obj)["containers"][0]
     name = repository(container["image"])
     present = {str(s.get("imageID")) for p in server.pods for s in p.pod["status"].get("containerStatuses") or ()}
-    images = (i for n in server.evidence.list("nodes") for i in (n.get("status") or {}).get("images") or ())
+    images = (i for n in server.all_nodes for i in status_of(n).get("images") or ())
     stored = {str(n) for i in images for n in i.get("names") or () if str(n).startswith(f"{name}@")}
     old = [image for image in stored if not any(p.endswith(image.partition("@")[2]) for p in present)]
     if len(old) == 1:
@@ -278,11 +305,11 @@ def _began_then(client: Case | None, problem: LoggedProblem, since: Instant) -> 
         return first is not None and first <= since + HOUR
     if first is not None and first > since + 2 * HOUR:
         # A log that says that all went well meanwhile tells of another cause.
-        lines = log_of(client.evidence, problem.first.pod, problem.container)
+        lines = problem.log
         if any(w.at is not None and since + HOUR < w.at < first - HOUR for w in lines):
             return False
     present = newest(client)
-    changed = instant((present.obj if present is not None else client.obj)["metadata"].get("creationTimestamp"))
+    changed = created_at(present.obj if present is not None else client.obj)
     return changed is not None and changed < since
 
 
@@ -306,35 +333,32 @@ def server_full(case: Case) -> Hypothesis | None:
     if case.kind not in WORKLOADS and case.kind != "Pod":
         return None
     problem = logged(case, "full")
-    is_own = problem is not None and runs(case.obj, problem.message.phrase.servers)
+    is_own = problem is not None and runs(case.obj, problem.phrase.servers)
     if problem is not None and not is_own:
         server = server_of(case, problem.message)
         if server is None:
             return None
         subject = ObjectRef.of(server)
-        sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.message.text}"
-        return assess(case, problem).finding(sentence, objects=[case.label, subject.label], caused_by=subject)
+        sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.text}"
+        return problem.assess().finding(sentence, objects=[case.label, subject.label], caused_by=subject)
     complaints = _server_full_complaints(case)
     if problem is None and not complaints:
         return None
-    assessment = assess(case, problem) if problem is not None else Assessment()
+    assessment = problem.assess() if problem is not None else Assessment()
     for caller, complaint in complaints[:3]:
         assessment.supports(0.8, f"{caller.label} cannot write to it: {complaint.message.text[:200]}", complaint.where)
     text = (problem or complaints[0][1]).message.text
     if "shared memory" in text:
         complaint = problem or complaints[0][1]
         sentence = f"{case.label} fails at queries: {complaint.message.meaning}: {text}"
-        return assessment.finding(
-            sentence, title=title_of(complaint), objects=[case.label], advice=advice_of(complaint, "")
-        )
+        return assessment.finding(sentence, title=complaint.title(), objects=[case.label], advice=complaint.advice(""))
     limit = _limit(case)
     objects, size = [case.label], ""
     if limit is not None:
-        assessment.supports(0.4, f"{limit.place} of {limit.holder} sets {limit.key} to {limit.value}", limit.holder)
+        assessment.supports(0.4, f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
         objects, size = [case.label, limit.holder], f" ({limit.key} is {limit.value})"
-    looks = log_command(case, problem) if problem is not None else logs(case.resource, case.namespace)
-    advice = advice_of(
-        problem or complaints[0][1],
+    looks = problem.log_command if problem is not None else case.show_logs(case.resource)
+    advice = (problem or complaints[0][1]).advice(
         "Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire, messages that "
         "nobody consumes, old indices",
         looks,
@@ -352,7 +376,7 @@ def server_full(case: Case) -> Hypothesis | None:
 
 def _limit(case: Case) -> Setting | None:
     """Return the setting that says how much the server may hold."""
-    return next((s for s in map(_with_key, settings_of(case.evidence, case.obj)) if LIMIT.search(s.key)), None)
+    return next((s for s in map(_with_key, case.settings) if LIMIT.search(s.key)), None)
 
 
 def _enlarge(case: Case, text: str) -> list[Step]:
@@ -360,16 +384,16 @@ def _enlarge(case: Case, text: str) -> list[Step]:
     limit, container = _limit(case), (pod_spec(case.obj).get("containers") or [{}])[0]
     if DISK.search(text):
         names = dict.fromkeys(n for p in case.pods for n in claim_names(p.pod))
-        claims = [c for n in names if (c := case.evidence.get("persistentvolumeclaims", case.namespace, n)) is not None]
+        claims = [c for n in names if (c := case.claim_named(n)) is not None]
         classes = [case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(c)) for c in claims]
         commands: list[Step] = [c for claim, of in zip(claims, classes, strict=True) for c in expansion(claim, of)]
         return commands or [kubectl("exec", case.resource, n=case.namespace).running("df", "-h")]
     commands, new, size = [], 0, SIZE.fullmatch(limit.value) if limit is not None else None
     if limit is not None and size is not None:
-        value = next(s for s in settings_of(case.evidence, case.obj) if _with_key(s) == limit)
+        value = next(s for s in case.settings if _with_key(s) == limit)
         commands += correct_setting(case, value, limit.value, f"{2 * int(size[1])}{size[2]}").steps
         new = 2 * int(size[1]) << 10 * " kmgt".index(size[2][:1].lower() or " ")
-    memory = ((container.get("resources") or {}).get("limits") or {}).get("memory")
+    memory = resources_of(container, "limits").get("memory")
     # A server needs more than its data does.
     if memory and (not new or parse(memory) < 1.5 * new):
         commands.insert(0, set_resources(case.obj, container["name"], limits={"memory": add(memory, memory)}))
@@ -387,12 +411,12 @@ def _server_full_complaints(case: Case) -> list[tuple[Case, LoggedProblem]]:
     found: dict[str, list[tuple[Case, LoggedProblem]]] | None = case.evidence.cache.get("complaints about full servers")
     if found is None:
         found = case.evidence.cache["complaints about full servers"] = {}
-        for caller in (Case(case.evidence, w) for w in workloads(case.evidence)):
+        for caller in (case.other(w) for w in workloads(case.evidence)):
             problem = logged(caller, "full")
             server = server_of(caller, problem.message) if problem is not None else None
             if problem is not None and server is not None and server is not caller.obj:
-                found.setdefault(server["metadata"]["uid"], []).append((caller, problem))
-    return found.get(case.obj["metadata"]["uid"], [])
+                found.setdefault(uid_of(server), []).append((caller, problem))
+    return found.get(uid_of(case.obj), [])
 
 
 @cause(
@@ -412,7 +436,7 @@ def _server_full_complaints(case: Case) -> list[tuple[Case, LoggedProblem]]:
 def server_unavailable(case: Case) -> Hypothesis | None:
     """A workload does not reach a server that it calls, because that one has a problem itself."""
     # Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it.
-    calls = [c for c in calls_of(case.evidence, case.obj) if c.service is not None]
+    calls = case.service_calls
     found = [*(_assess(case, c) for c in calls), _on_node(case)]
     return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
 
@@ -422,7 +446,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     complaint = complaint_about(
         case.evidence, case.obj, call, "refused", "unresolved", "no-leader", "too-many-connections"
     )
-    servers = [s for s in servers_of(case.evidence, call.service) if s is not case.obj]
+    servers = [s for s in case.servers_of(call.service) if s is not case.obj]
     is_awaited_ = is_awaited(case.evidence, case.obj, call) and bool(call.service["spec"].get("selector"))
     is_down = (bool(servers) or is_awaited_) and not ready_behind(case.evidence, call.service)
     waits = bool(case.in_stage("unready", "crashing", "init"))
@@ -431,9 +455,9 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         return _by_its_service(case, call) if waits else None
     assessment = Assessment()
     if hint is not None:
-        assessment.supports(0.6, hint.text, hint.where, hint.message.since)
+        assessment.cites(0.6, hint)
     if complaint is not None:
-        assessment.supports(0.8, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.8, complaint)
     if is_down:
         assessment.supports(
             0.6, f"{call.where} says {call.text}, and no pod of Service {call.name} is ready", f"Service/{call.name}"
@@ -441,8 +465,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     if is_down and is_awaited_:
         assessment.supports(0.6, "an init container waits for it", case.label)
     server, service = (
-        ObjectRef(o["kind"], call.namespace, o["metadata"]["name"])
-        for o in (*servers[:1], call.service, call.service)[:2]
+        ObjectRef(o["kind"], call.namespace, name_of(o)) for o in (*servers[:1], call.service, call.service)[:2]
     )
     # The Service comes first: a wrong port there explains why ready pods are not reached. Else they may fail themselves.
     return assessment.finding(
@@ -474,10 +497,10 @@ def _on_node(case: Case) -> Hypothesis | None:
         server = pod_serving(case.evidence, pod.pod, host, port)
         if server is None or is_ready(server):
             continue
-        name = server["metadata"]["name"]
-        assessment = assess(case, problem) if problem is not None else Assessment()
+        name = name_of(server)
+        assessment = problem.assess() if problem is not None else Assessment()
         assessment.supports(0.7, f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
-        subject = ObjectRef("Pod", server["metadata"].get("namespace", ""), name)
+        subject = ObjectRef("Pod", own_namespace(server), name)
         sentence = f"{pod.name} does not reach {name} on port {port}"
         return assessment.finding(sentence, objects=[pod.label, subject.label], caused_by=subject)
     return None
@@ -504,7 +527,7 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
     ):
         return None
     hosts, status = list(dict.fromkeys(p.named("host") for p in outside)), problem.named("status")
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     if status:
         assessment.supports(0.4, f"{hosts[0]} has answered, with status {status}: it can be reached", problem.where)
     elif len(hosts) > 1:
@@ -524,7 +547,7 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
     return assessment.finding(
         f"{hosts[0]}, outside of the cluster, {what}, and {case.label} needs it",
         objects=[case.label, *problem.labels],
-        advice=Fix(f"{summary}. {case.name} itself needs no change", (log_command(case, problem),)),
+        advice=Fix(f"{summary}. {case.name} itself needs no change", (problem.log_command,)),
     )
 
 
@@ -574,8 +597,8 @@ def requests_fail(case: Case) -> Hypothesis | None:
         return None
     complaints = [text for _, text in _requests_fail_complaints(case)]
     for pod in case.in_stage("ready")[:MAX_PODS]:
-        for container in pod.pod["spec"].get("containers") or ():
-            lines = log_of(case.evidence, pod.pod, container["name"])
+        for container in pod.containers:
+            lines = case.log_of(pod, container["name"])
             if not lines or runs_one_of(container, _servers()):
                 continue
             found = _repeated_to_callers(lines, complaints) or _own_error(lines)
@@ -632,15 +655,12 @@ def _requests_fail_assess(
         weight, f"its log says {times} times: {error.text[:300]}", f"log of {pod} ({container})", error.at
     )
     for caller, text in list(_requests_fail_complaints(case))[:2]:
-        named = any(re.search(rf"(?<![\w-]){re.escape(s['metadata']['name'])}(?![\w-])", text) for s in case.services)
-        name = caller["metadata"]["name"]
+        named = any(re.search(rf"(?<![\w-]){re.escape(name_of(s))}(?![\w-])", text) for s in case.services)
+        name = name_of(caller)
         assessment.supports(0.7 if named else 0.3, f"{name} is answered with errors: {text[:200]}", f"log of {name}")
     advice = Fix(
         f"This is for the developers of {case.name}. If it began with a new version or setting, go back to the one before",
-        (
-            logs(pod, case.namespace, container, tail=100),
-            kubectl("rollout", "history", case.resource, n=case.namespace),
-        ),
+        (case.show_logs(pod, container, tail=100), kubectl("rollout", "history", case.resource, n=case.namespace)),
     )
     return assessment.finding(
         f"{case.label} is ready, but requests fail in it: {error.text[:300]}",
@@ -652,9 +672,7 @@ def _requests_fail_assess(
 def _requests_fail_complaints(case: Case) -> Iterator[tuple[Obj, str]]:
     """Yield the callers that were answered with errors, with the last line that says so."""
     known: dict[str, str] = case.evidence.cache.setdefault("answered with errors", {})
-    callers = {
-        w["metadata"]["uid"]: w for s in case.services for w, _ in all_callers_of(case.evidence, s) if w is not case.obj
-    }
+    callers = {uid_of(w): w for s in case.services for w, _ in all_callers_of(case.evidence, s) if w is not case.obj}
     for uid, caller in callers.items():
         if uid not in known:
             known[uid] = _answered(case.evidence, caller)
@@ -667,7 +685,7 @@ def _answered(evidence: Evidence, caller: Obj) -> str:
     lines = (
         w.text
         for pod in reversed(pods_of(evidence, caller)[:MAX_PODS])
-        for container in reversed(pod["spec"].get("containers") or ())
+        for container in reversed(containers_in(pod["spec"]))
         for w in reversed(log_of(evidence, pod, container["name"]))
         if not w.is_frame and is_answered(w.text)
     )

@@ -6,7 +6,6 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.servers import label_of
 from quorate.diagnose.network.calls import (
     callers_of,
     calls_of,
@@ -30,8 +29,9 @@ from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
-from quorate.model.command import describe, get, kubectl, logs
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
+from quorate.model.command import kubectl
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template, replace_field
+from quorate.model.objects import containers_in, label_of, labels_of, name_of, spec_of
 from quorate.model.unseen import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
@@ -45,7 +45,7 @@ from quorate.software.servers import has_data
 )
 def endpoints_unfit(case: Case) -> Hypothesis | None:
     """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
-    endpoints = case.evidence.get("endpoints", case.namespace, case.name) if case.kind == "Service" else None
+    endpoints = case.find("endpoints", case.name) if case.kind == "Service" else None
     if endpoints is None or case.spec.get("selector"):
         return None
     wanted = [str(p.get("name") or "") for p in case.spec.get("ports") or ()]
@@ -84,7 +84,7 @@ def service_degraded(case: Case) -> Hypothesis | None:
         assessment.supports(
             0.5, f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
         )
-    recent = logs(case.resource, case.namespace, all_containers=True, since="1h", tail=100)
+    recent = case.show_logs(case.resource, all_containers=True, since="1h", tail=100)
     advice = Fix(
         "Compare its log with the time at which it began",
         (recent, kubectl("rollout", "history", case.resource, n=case.namespace))
@@ -122,9 +122,9 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
     selected, labels = dict(service["spec"].get("selector") or {}), labels_of_pods(workload)
     if not selected or not labels or of_labels(selected).matches(labels):
         return None
-    if not governing and workload["kind"] == "StatefulSet" and _without_role(Case(case.evidence, service)) is not None:
+    if not governing and workload["kind"] == "StatefulSet" and _without_role(case.other(service)) is not None:
         return _nothing_behind(case) if case.kind == "Service" else None
-    name, label = service["metadata"]["name"], f"{workload['kind']}/{workload['metadata']['name']}"
+    name, label = name_of(service), label_of(workload)
     assessment = Assessment().supports(
         0.85 if governing else 0.6,
         f"Service {name} selects {_text(selected)}; the pods have {_text(labels)}",
@@ -134,7 +134,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
     if not others:
         assessment.supports(0.4, f"no pod of {case.namespace} matches: it has no endpoints", f"Service/{name}")
     else:
-        other, pod = _with_own_service(case, service), others[0]["metadata"]["name"]
+        other, pod = _with_own_service(case, service), name_of(others[0])
         if other:
             assessment.supports(
                 0.5, f"it selects the pods of {other}, which has a Service of its own", f"Service/{name}"
@@ -142,7 +142,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
         else:
             assessment.contradicts(0.2 if governing else 0.7, f"it selects other pods, e.g. {pod}")
     for _, complaint in complaining_callers(case.evidence, service)[:1]:
-        assessment.supports(0.5, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.5, complaint)
     key = next(k for k, v in selected.items() if labels.get(k) != v)
     selects = "selects none of the pods of" if workload["kind"] != "Pod" else "does not select"
     sentence = (
@@ -152,7 +152,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
     right = dict(sorted(((workload["spec"].get("selector") or {}).get("matchLabels") or labels).items()))
     advice = Fix(
         "Set the selector of the Service to the labels of the pods",
-        (Patch(case.ref_to("Service", name), [{"op": "replace", "path": "/spec/selector", "value": right}], "json"),),
+        (replace_field(case.ref_to("Service", name), "/spec/selector", right),),
         "clients of the Service then reach these pods",
     )
     subject = None if case.kind == "Service" else ObjectRef("Service", case.namespace, name)
@@ -165,7 +165,7 @@ def _without_selector(case: Case) -> Hypothesis | None:
     slices = [
         s
         for s in evidence.list("endpointslices.discovery.k8s.io", case.namespace)
-        if (s["metadata"].get("labels") or {}).get("kubernetes.io/service-name") == case.name
+        if labels_of(s).get("kubernetes.io/service-name") == case.name
     ]
     written = (evidence.get("endpoints", case.namespace, case.name) or {}).get("subsets") or any(
         s.get("endpoints") for s in slices
@@ -182,12 +182,12 @@ def _without_selector(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(
         0.6, "it has no selector, and no endpoints were written for it", f"{case.label} spec.selector"
     )
-    assessment.supports(0.6, complaints[0][1].text, complaints[0][1].where, complaints[0][1].message.since)
+    assessment.cites(0.6, complaints[0][1])
     sentence = f"Service {case.name} leads nowhere: it has no selector, and no endpoints"
     if workload is None:
         advice = Fix(
             "Write an EndpointSlice with the addresses of its server, or give it a selector",
-            (describe("service", case.name, n=case.namespace),),
+            (case.describe("service", case.name),),
         )
     else:
         labels = (workload["spec"].get("selector") or {}).get("matchLabels") or labels_of_pods(workload)
@@ -232,7 +232,7 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
     sentence = f"nothing runs behind Service {case.name}: it selects {text}, and no workload has that. It was deleted, or never installed"
     summary = f"Install what {case.name} is for again, from where it came (manifest, chart, GitOps)"
     if complaint is not None:
-        assessment.supports(0.7, complaint.text, complaint.where, complaint.message.since)
+        assessment.cites(0.7, complaint)
     else:
         sentence = f"no pod is behind Service {case.name}: it selects {text}, and no pod of {case.namespace} has that"
         summary = f"Correct its selector, or the labels of the pods that it is for. If there are none: {summary[0].lower()}{summary[1:]}"
@@ -243,7 +243,7 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
         sentence = f"no pod is behind Service {case.name}: it selects {role}, and no member of {label_of(workload)} has that role"
         advice = Fix(
             "Its members, or their operator, set this label when one of them has the role: read in their logs why none has",
-            (logs(label_of(workload).lower(), case.namespace, all_containers=True),),
+            (case.show_logs(label_of(workload).lower(), all_containers=True),),
             "set neither the label nor another selector by hand: clients would write to a member that does not lead",
         )
         title = "No member has the role that a Service selects"
@@ -257,7 +257,7 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
     if ingress is not None:
         assessment.supports(0.3, f"Ingress {ingress} sends requests to it", f"Ingress/{ingress}")
         sentence += f". Ingress {ingress} sends requests to it"
-    advice = Fix(summary, (get("deployments,statefulsets,pods", n=case.namespace, show_labels=True),))
+    advice = Fix(summary, (case.show("deployments,statefulsets,pods", show_labels=True),))
     objects = [case.label]
     if (full := full_count(evidence, case.namespace, "deployments.apps", "count/statefulsets.apps")) is not None:
         sentence += f", and {full.text}"
@@ -280,10 +280,10 @@ def _without_role(case: Case) -> tuple[Obj, str] | None:
 
 def _ingress_to(case: Case) -> str | None:
     """Return the name of an Ingress that sends requests to the Service; None if there is none, or a table hides the labels of pods."""
-    if any(map(is_from_text, case.evidence.list("pods", case.namespace))):
+    if any(map(is_from_text, case.listed("pods"))):
         return None
-    ingresses = case.evidence.list("ingresses.networking.k8s.io", case.namespace)
-    return next((i["metadata"]["name"] for i in ingresses if case.name in backend_names(i.get("spec") or {})), None)
+    ingresses = case.listed("ingresses.networking.k8s.io")
+    return next((name_of(i) for i in ingresses if case.name in backend_names(spec_of(i))), None)
 
 
 def _pair(case: Case) -> tuple[Obj | None, Obj | None, bool]:
@@ -292,23 +292,23 @@ def _pair(case: Case) -> tuple[Obj | None, Obj | None, bool]:
     For other kinds it is the Service of the same name, if no Service selects the pods.
     """
     if case.kind == "Service":
-        for stateful_set in case.evidence.list(WORKLOADS["StatefulSet"], case.namespace):
+        for stateful_set in case.listed(WORKLOADS["StatefulSet"]):
             if stateful_set["spec"].get("serviceName") == case.name:
                 return case.obj, stateful_set, True
-        found = (case.evidence.get(WORKLOADS[kind], case.namespace, case.name) for kind in KINDS)
+        found = (case.find(WORKLOADS[kind], case.name) for kind in KINDS)
         workload = next((w for w in found if w is not None and is_unserved(case.evidence, w)), None)
         return case.obj, workload or _workload_alike(case) or _pod_alike(case), False
     if case.kind == "StatefulSet":
-        return case.evidence.get("services", case.namespace, str(case.spec.get("serviceName") or "")), case.obj, True
+        return case.service_named(str(case.spec.get("serviceName") or "")), case.obj, True
     if case.kind not in KINDS or case.services:
         return None, None, False
-    return case.evidence.get("services", case.namespace, case.name), case.obj, False
+    return case.service_named(case.name), case.obj, False
 
 
 def _workload_alike(case: Case) -> Obj | None:
     """Return the only workload without a Service that has a port and nearly the labels of a Service that is called in vain."""
     if (
-        servers_of(case.evidence, case.obj)
+        case.servers_of(case.obj)
         or pods_behind(case.evidence, case.obj)
         or not complaining_callers(case.evidence, case.obj)
     ):
@@ -322,7 +322,7 @@ def _workload_alike(case: Case) -> Obj | None:
         for w in workloads(case.evidence, case.namespace)
         if w["kind"] in KINDS and is_unserved(case.evidence, w)
         if any(targets & {p.number, p.name} for p in declared_ports(pod_spec(w)))
-        if w["metadata"]["name"] in case.name or any(nearest(v, [*labels_of_pods(w).values()], 1) for v in wanted)
+        if name_of(w) in case.name or any(nearest(v, [*labels_of_pods(w).values()], 1) for v in wanted)
     ]
     return found[0] if len(found) == 1 else None
 
@@ -332,7 +332,7 @@ def _pod_alike(case: Case) -> Obj | None:
     if case.status.get("endpoints") != NO_ENDPOINTS:
         return None
     wanted = [str(v) for v in (case.spec.get("selector") or {}).values()]
-    for pod in case.evidence.list("pods", case.namespace):
+    for pod in case.listed("pods"):
         values = list(labels_of_pods(pod).values())
         if is_ready(pod) and any(value in values or nearest(value, values, 1) for value in wanted):
             return pod
@@ -341,9 +341,9 @@ def _pod_alike(case: Case) -> Obj | None:
 
 def _with_own_service(case: Case, service: Obj) -> str:
     """Return the workload whose pods a Service selects, if another Service has its name; "" if it may be what was meant."""
-    for server in servers_of(case.evidence, service):
-        name = server["metadata"]["name"]
-        if name != service["metadata"]["name"] and case.evidence.get("services", case.namespace, name) is not None:
+    for server in case.servers_of(service):
+        name = name_of(server)
+        if name != name_of(service) and case.service_named(name) is not None:
             return f"{server['kind']}/{name}"
     return ""
 
@@ -367,15 +367,15 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
     # Compare images: versions, shards and roles of one application may well share a Service.
     if case.kind != "Service" or not case.spec.get("selector") or is_headless(case.obj):
         return None
-    servers = servers_of(case.evidence, case.obj)
-    own = next((s for s in servers if s["metadata"]["name"] == case.name), None)
+    servers = case.servers_of(case.obj)
+    own = next((s for s in servers if name_of(s) == case.name), None)
     is_named = own is not None
     if own is None:
         serving = [s for s in servers if _served_ports(case, s)]
         own = serving[0] if len(serving) == 1 else None
     if own is None:
         return None
-    name = own["metadata"]["name"]
+    name = name_of(own)
     others = [s for s in servers if not _is_related(s, own)]
     strangers = [s for s in others if is_named and _has_service(case, s, own)]
     why = "has a Service of its own"
@@ -383,7 +383,7 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
         strangers, why = [s for s in others if _lacks_ports(case, s, own)], "declares none of its ports"
     if not strangers:
         return None
-    other = strangers[0]["metadata"]["name"]
+    other = name_of(strangers[0])
     selected = ", ".join(f"{k}={v}" for k, v in sorted(case.spec["selector"].items()))
     assessment = Assessment().supports(
         0.85, f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
@@ -401,12 +401,12 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
         f"Let the Service select a label that only the pods of {name} have",
         (*commands, Patch(case.ref, selector, "json")),
     )
-    if commands and (own["kind"] == "StatefulSet" or any(map(has_data, pod_spec(own).get("containers") or ()))):
+    if commands and (own["kind"] == "StatefulSet" or any(map(has_data, containers_in(pod_spec(own))))):
         # A new label would restart the database.
         resource = f"{strangers[0]['kind'].lower()}/{other}"
         advice = Fix(
             f"Give the pods of {other} other labels than {selected}. If its selector has them, it has to be created again",
-            (get(resource, n=case.namespace, o="yaml"),),
+            (case.show(resource, o="yaml"),),
         )
     sentence = f"Service {case.name} sends a part of its requests to {other}: it selects {selected}, which both have"
     return assessment.finding(sentence, objects=[case.label], advice=advice)
@@ -414,7 +414,7 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
 
 def _is_related(workload: Obj, own: Obj) -> bool:
     """Whether both are parts or versions of one application, by their images or their names: web and web-canary."""
-    name, other = (_VERSION.sub("", o["metadata"]["name"]) for o in (own, workload))
+    name, other = (_VERSION.sub("", name_of(o)) for o in (own, workload))
     return (
         bool(_images(workload) & _images(own))
         or f"{other}-".startswith(f"{name}-")
@@ -438,14 +438,10 @@ def _served_ports(case: Case, workload: Obj) -> set[int]:
 
 
 def _images(workload: Obj) -> set[str]:
-    return {image_name(c) for c in pod_spec(workload).get("containers") or ()}
+    return {image_name(c) for c in containers_in(pod_spec(workload))}
 
 
 def _has_service(case: Case, workload: Obj, own: Obj) -> bool:
     """Whether another Service is for this workload and not for `own`."""
-    selectors = [
-        of_labels(s["spec"].get("selector"))
-        for s in case.evidence.list("services", case.namespace)
-        if s is not case.obj
-    ]
+    selectors = [of_labels(s["spec"].get("selector")) for s in case.listed("services") if s is not case.obj]
     return any(s.matches(labels_of_pods(workload)) and not s.matches(labels_of_pods(own)) for s in selectors)

@@ -1,14 +1,13 @@
 """Causes for which a pod does not finish starting."""
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import unfinished_work
-from quorate.diagnose.network.settings import addresses_in, settings_of
+from quorate.diagnose.network.settings import addresses_in
 from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import (
     ERROR_LINE,
-    assess,
     describe_exit,
     largest_crash,
     last_log_lines,
@@ -25,10 +24,11 @@ from quorate.kube.objects import WORKLOADS
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, logs
+from quorate.model.command import describe, get
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec
-from quorate.model.logs.messages import log_of, messages_of
+from quorate.model.logs.messages import messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
+from quorate.model.objects import name_of, resources_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import verb
 
@@ -44,11 +44,7 @@ PREPARES = lazy_regex(r"init|wait|check|setup|migrat|install|copy|restore|bootst
 )
 def init_never_ends(case: Case) -> Hypothesis | None:
     """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
-    pods = [
-        p
-        for p in case.in_stage("init")
-        if p.running_since is not None and p.in_stage_for(case.now, case.startup_limit(p))
-    ]
+    pods = [p for p in case.in_stage("init") if p.running_since is not None and case.is_late(p)]
     if not pods:
         return None
     pod, container = pods[0], pods[0].container_spec()
@@ -59,21 +55,21 @@ def init_never_ends(case: Case) -> Hypothesis | None:
         return None
     assessment = Assessment().supports(*reason, f"{pod.label} spec.initContainers[{pod.container}]", pod.running_since)
     assessment.supports(0.6, f"its log says: {serves}", f"log of {pod.label} ({pod.container})")
-    index = pod.pod["spec"]["initContainers"].index(container)
-    declared = (case.template.get("spec") or {}).get("initContainers") or ()
+    index = pod.spec["initContainers"].index(container)
+    declared = case.pod_spec.get("initContainers") or ()
     is_own = case.kind in WORKLOADS and [c["name"] for c in declared[index : index + 1]] == [pod.container]
     patch = [{"op": "add", "path": f"/spec/template/spec/initContainers/{index}/restartPolicy", "value": "Always"}]
     advice = Fix(
         f"Give {pod.container} restartPolicy: Always, which makes it a sidecar (Kubernetes 1.29 and later), or move it to the containers",
         (Patch(case.ref, patch, "json"),) if is_own else (),
     )
-    sentence = f"{names(pods)} {verb(pods, 'waits')} for the end of init container {pod.container}, which serves and never ends"
+    sentence = f"{clause(pods, 'waits')} for the end of init container {pod.container}, which serves and never ends"
     return assessment.finding(sentence, objects=[case.label, *(p.label for p in pods)], advice=advice)
 
 
 def _serves(case: Case, pod: PodState) -> str:
     """Return the line in which the container says that it serves; "" if there is none."""
-    lines = (w.text for w in log_of(case.evidence, pod.pod, pod.container))
+    lines = (w.text for w in case.log_of(pod))
     return next((text for text in lines if SERVING.search(text) and not NOT.search(text)), "")
 
 
@@ -93,8 +89,7 @@ def init_stuck(case: Case) -> Hypothesis | None:
     pods = [
         p
         for p in case.in_stage("init")
-        if (p.reason or p.exit is not None or p.in_stage_for(case.now, case.startup_limit(p)))
-        and case.awaited_job(p) is None
+        if (p.reason or p.exit is not None or case.is_late(p)) and case.awaited_job(p) is None
     ]
     if not pods:
         return None
@@ -102,7 +97,7 @@ def init_stuck(case: Case) -> Hypothesis | None:
     log_lines = last_log_lines(case, pod)
     assessment = Assessment()
     if pod.running_since is not None and pod.exit is None:
-        age = human_duration(case.now - pod.running_since)
+        age = case.age(pod.running_since)
         assessment.supports(
             0.85,
             f"init container {pod.container} has run for {age} and has not finished",
@@ -123,32 +118,30 @@ def init_stuck(case: Case) -> Hypothesis | None:
     else:
         assessment.missing("its log was not read")
     last = f": {log_lines[-1]}" if log_lines else ""
-    sentence = (
-        f"{names(pods)} {'is' if len(pods) == 1 else 'are'} not started: init container {pod.container} {state}{last}"
-    )
+    sentence = f"{clause(pods, 'is')} not started: init container {pod.container} {state}{last}"
     job = awaited_job(case.evidence, pod.pod, pod.container)
     if job is not None:
-        name = job["metadata"]["name"]
+        name = name_of(job)
         sentence += f". It waits for Job/{name}, which has not succeeded"
         assessment.supports(0.3, f"Job/{name} prepares its application, and has not succeeded", f"Job/{name} status")
     hangs = pod.running_since is not None and pod.exit is None
     gave_up = pod.exit is not None and pod.exit.code == TIMED_OUT
-    settings = [s for s in settings_of(case.evidence, case.obj) if s.container == pod.container]
+    settings = [s for s in case.settings if s.container == pod.container]
     address = next((a for a in addresses_in(settings) if a.port), None) if job is None and (hangs or gave_up) else None
     if address is not None:
         sentence += f". It probably waits for {address.host}:{address.port} ({address.setting.place})"
     advice = advice_with_rollback(
         case,
-        f"Let Job/{job['metadata']['name']} succeed: its log says why it does not"
+        f"Let Job/{name_of(job)} succeed: its log says why it does not"
         if job is not None
         else f"See whether {address.host} runs, and whether pods reach its port {address.port}: a NetworkPolicy or a firewall may be between them"
         if address is not None
         else f"Check what {pod.container} waits for, and which errors it logs"
         if hangs or gave_up
         else f"Read the log of {pod.container}, and fix the error that it reports",
-        logs(pod.name, case.namespace, pod.container),
+        case.show_logs(pod.name, pod.container),
     )
-    suspect = ObjectRef("Job", case.namespace, job["metadata"]["name"]) if job is not None else None
+    suspect = ObjectRef("Job", case.namespace, name_of(job)) if job is not None else None
     return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice, suspect=suspect)
 
 
@@ -157,7 +150,7 @@ LOW_CPU = parse("500m")
 
 def _last_step(case: Case, pod: PodState) -> str:
     """Return the last line of the run that was killed if it had neither begun to serve nor failed; "" if it had, or without a log."""
-    lines = [w for w in log_of(case.evidence, pod.pod, pod.container) if not w.is_frame]
+    lines = [w for w in case.log_of(pod) if not w.is_frame]
     if work := unfinished_work(lines):
         return work
     up = any(SERVING.search(w.text) and not NOT.search(w.text) for w in lines)
@@ -211,12 +204,12 @@ def slow_start(case: Case) -> Hypothesis | None:
         or (not last_step and (case.usual_start is None or case.usual_start < probe.time_to_failure // 2))
     ):
         return None  # It had started, or its other pods start in time.
-    assessment = assess(case, crash, 0.5)
+    assessment = crash.assess(0.5)
     if last_step:
         assessment.supports(
             0.6, f"its log ends amid the start, without an error: {last_step[:200]}", f"log of {pod.label}"
         )
-    limit = ((pod.container_spec().get("resources") or {}).get("limits") or {}).get("cpu")
+    limit = resources_of(pod.container_spec(), "limits").get("cpu")
     throttled = next((s for s in signs_about(case) if s.kind == "cpu-throttled"), None)
     if throttled is not None:
         assessment.supports(0.5, throttled.text, "metrics", throttled.since)
@@ -239,7 +232,7 @@ def slow_start(case: Case) -> Hypothesis | None:
     if case.usual_start is not None and case.usual_start > probe.time_to_failure // 2:
         assessment.supports(0.4, f"its other pods took {human_duration(case.usual_start)} to become ready")
     sentence = (
-        f"{names(crash.pods)} {verb(crash.pods, 'is')} killed before the start is done: the {kind} probe waits "
+        f"{clause(crash.pods, 'is')} killed before the start is done: the {kind} probe waits "
         f"{human_duration(probe.time_to_failure)}, and the start takes longer{f' with a cpu limit of {limit}' if is_low else ''}"
     )
     summary = "Add a startupProbe whose periodSeconds x failureThreshold is longer than the slowest start"
@@ -259,11 +252,11 @@ def _amid_its_work(case: Case) -> Hypothesis | None:
     """Find a probe that has killed a database for the first time, or in a text without its specification, amid a recovery or upgrade."""
     for pod in case.in_stage("unready", "crashing", "unseen"):
         killing = next((m for t in case.events_of(pod.pod, "Killing") if (m := _KILLED.search(t.message))), None)
-        work = unfinished_work(log_of(case.evidence, pod.pod, pod.container)) if killing is not None else ""
+        work = unfinished_work(case.log_of(pod)) if killing is not None else ""
         if killing is None or not work:
             continue
         event = case.events_of(pod.pod, "Killing")[-1]
-        assessment = Assessment().supports(0.8, event.message, f"event on {pod.label}", event.first)
+        assessment = Assessment().cites_event(0.8, event, pod)
         assessment.supports(0.6, f"its log ends amid the start: {work[:200]}", f"log of {pod.label}")
         probe = probe_of(case, pod, "startup" if killing[1] == "startup" else "liveness")
         advice = Fix(
@@ -295,12 +288,12 @@ def start_silent(case: Case) -> Hypothesis | None:
     if not pods:
         return None
     pod = pods[0]
-    age = f" for {human_duration(case.now - pod.since)}" if pod.since is not None else ""
+    age = case.lasting(pod.since)
     assessment = Assessment().supports(
-        0.65, f"{names(pods)} {verb(pods, 'has')} a node and has not started{age}", f"{pod.label} status", pod.since
+        0.65, f"{clause(pods, 'has')} a node and has not started{age}", f"{pod.label} status", pod.since
     )
     events = case.evidence.events_of(pod.pod)
-    if all(t.reason == "FailedScheduling" for t in events) and not case.evidence.was_read("events", case.namespace):
+    if all(t.reason == "FailedScheduling" for t in events) and not case.was_read("events"):
         return None  # the node may well have reported a reason
     if events and events[-1].reason in STEPS and case.now - events[-1].last < 2 * MINUTE:
         sentence = f"{pod.name} is being started: {events[-1].message}"
@@ -315,16 +308,14 @@ def start_silent(case: Case) -> Hypothesis | None:
         )
     if not events:
         assessment.missing("no events about it are left: events expire after an hour")
-    other_pods = [
-        p for p in case.evidence.objects.indexed("pods", "node", pod.node) if p["metadata"]["name"] != pod.name
-    ]
-    if other_pods and not any((p.get("status") or {}).get("containerStatuses") for p in other_pods):
+    other_pods = [p for p in case.evidence.objects.indexed("pods", "node", pod.node) if name_of(p) != pod.name]
+    if other_pods and not any(status_of(p).get("containerStatuses") for p in other_pods):
         assessment.supports(0.3, f"no other pod on {pod.node} runs either", f"Node/{pod.node}")
-    sentence = f"{names(pods)} {verb(pods, 'was')} assigned to {pod.node or 'a node'} but {verb(pods, 'has')} not started{age}; the node reports no reason"
+    sentence = f"{clause(pods, 'was')} assigned to {pod.node or 'a node'} but {verb(pods, 'has')} not started{age}; the node reports no reason"
     advice = Fix(
         f"Check the kubelet and the container runtime of {pod.node or 'its node'}",
         (
-            describe("pod", pod.name, n=case.namespace),
+            case.describe("pod", pod.name),
             describe("node", pod.node),
             get(raw=f"/api/v1/nodes/{pod.node}/proxy/healthz"),
         ),

@@ -1,40 +1,46 @@
 """Causes for which an application waits too long, or for ever."""
 
-import re
 from collections.abc import Iterator
-
 from quorate.checks.mistakes import RECREATE
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.causes import APPLICATION_FAILS
+from quorate.diagnose.causes import PROBES_FAIL
+from quorate.diagnose.causes import ROLLOUT_STALLS
+from quorate.diagnose.causes import cause
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.messages import own_frame
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    advice_of,
-    assess,
-    log_command,
-    logged,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.logs.servers import label_of, server_of
-from quorate.diagnose.network.settings import Setting, settings_of, words_of
+from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.servers import server_of
+from quorate.diagnose.network.settings import Setting
+from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.nodes.scheduling import volumes_of
 from quorate.diagnose.pods.crashes import restarted_by_probe
 from quorate.diagnose.pods.states import waits_to_lead
 from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.workload import ROLLED_OUT, pods_of, workload_of
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import pods_of
+from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get, logs
-from quorate.model.fix import Fix, Patch, Step, restart, scale
+from quorate.model.command import get
+from quorate.model.fix import Fix
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import restart
+from quorate.model.fix import scale
 from quorate.model.logs.lines import lasting_lines
-from quorate.model.logs.messages import log_of
+from quorate.model.objects import containers_in
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
 from quorate.model.pod_state import state_of
 from quorate.software.servers import entries_of
+import re
 
 SHORT = 20
 """Milliseconds. Few servers answer each request so soon."""
@@ -56,8 +62,8 @@ def timeout_too_short(case: Case) -> Hypothesis | None:
     """A setting lets an application wait only a moment for its servers, and its log is full of timeouts."""
     for setting in _short_settings(case):
         for pod in case.in_stage("ready", "unready", "crashing")[:2]:
-            for container in pod.pod["spec"].get("containers") or ():
-                lines = lasting_lines(log_of(case.evidence, pod.pod, container["name"]), TIMED_OUT)
+            for container in pod.containers:
+                lines = lasting_lines(case.log_of(pod, container["name"]), TIMED_OUT)
                 if lines:
                     return _finding(case, setting, f"log of {pod.label}", lines[-1].text)
     return None
@@ -65,7 +71,7 @@ def timeout_too_short(case: Case) -> Hypothesis | None:
 
 def _short_settings(case: Case) -> Iterator[Setting]:
     """Yield the timeouts whose unit is known. 0 mostly means that there is none."""
-    for setting in settings_of(case.evidence, case.obj) if case.pods else ():
+    for setting in case.settings if case.pods else ():
         found = _DURATION.fullmatch(setting.value)
         words = {*words_of(setting.key)} if found is not None else set()
         if found is None or not words & {"timeout", "deadline"} or words & _OF_OTHER:
@@ -76,7 +82,7 @@ def _short_settings(case: Case) -> Iterator[Setting]:
 
 
 def _finding(case: Case, setting: Setting, where: str, line: str) -> Hypothesis | None:
-    text = f"{setting.place} of {setting.holder} is {setting.value}"
+    text = f"{setting.where} is {setting.value}"
     assessment = Assessment().supports(0.65, text, setting.holder).supports(0.6, f"its log says: {line[:300]}", where)
     old = next((c.old for c in latest_changes(case) if c.what == f"variable {setting.key}"), "")
     advice = correct_setting(case, setting, setting.value, old if _DURATION.fullmatch(old) else "")
@@ -108,7 +114,7 @@ def threads_deadlocked(case: Case) -> Hypothesis | None:
     problem = logged(case, "deadlock")
     if problem is None:
         return None
-    assessment, lines = assess(case, problem), log_of(case.evidence, problem.first.pod, problem.container)
+    assessment, lines = problem.assess(), problem.log
     threads = list(dict.fromkeys(m[1] for line in lines if (m := HELD.search(line.text))))
     if threads:
         assessment.supports(0.5, f"each holds a lock that the next one wants: {', '.join(threads[:5])}", problem.where)
@@ -119,10 +125,10 @@ def threads_deadlocked(case: Case) -> Hypothesis | None:
     at = f", in {place}" if place else ""
     advice = Fix(
         f"Restart it: a deadlock does not end by itself. Its developers should take the locks in the same order everywhere{at}",
-        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (problem.log_command,),
         "keep the thread dump in its log before the restart",
     )
-    sentence = f"{state_of_pods(problem)}: {who} wait for each other for ever{at}"
+    sentence = f"{problem.state}: {who} wait for each other for ever{at}"
     return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
 
 
@@ -141,11 +147,11 @@ def lock_held(case: Case) -> Hypothesis | None:
     Replicas of a database that share one claim wait for that of their data directory, which manifests alone already show.
     """
     problem = logged(case, "locked")
-    if (claim := _shared_data(case)) and (problem is None or "data" in problem.message.text.lower()):
+    if (claim := _shared_data(case)) and (problem is None or "data" in problem.text.lower()):
         return _one_directory(case, problem, claim)
     if problem is None:
         return _behind_old_leader(case)
-    name, assessment = problem.named("holder"), assess(case, problem)
+    name, assessment = problem.named("holder"), problem.assess()
     number, holder, shown_by = _by_number(case, problem)
     if number:
         name = f"process {number}"
@@ -167,11 +173,11 @@ def lock_held(case: Case) -> Hypothesis | None:
         if problem.is_running
         else f"{by} the lock that it needs"
     )
-    sentence = f"{state_of_pods(problem)}: {what}: {problem.message.text}"
+    sentence = f"{problem.state}: {what}: {problem.text}"
     objects = [*problem.labels, case.label, *([f"Pod/{name}"] if holder is not None else [])]
     if holder is not None:
         summary = f"See what {name} does. If it works, let it finish; if it hangs, end it, and the lock with it"
-        command: Step = logs(name, case.namespace, all_containers=True)
+        command: Step = case.show_logs(name, all_containers=True)
         if (
             case.kind == "Deployment"
             and name in {p.name for p in case.pods}
@@ -184,8 +190,8 @@ def lock_held(case: Case) -> Hypothesis | None:
             command = _recreate_strategy(case)
     else:
         summary = f"Find out who has the lock{f' ({name})' if name else ''} and whether it still works. If it is gone, release its lock where it is kept"
-        command = get("pods,jobs", n=case.namespace, o="wide")
-        if not name and _OF_A_FILE.search(problem.message.text) and (volume := _on_file_server(case, problem)):
+        command = case.show("pods,jobs", o="wide")
+        if not name and _OF_A_FILE.search(problem.text) and (volume := _on_file_server(case, problem)):
             sentence = (
                 f"{sentence.rstrip('.')}. Its volume is on NFS, where the lock of an earlier pod can outlast that pod"
             )
@@ -195,10 +201,10 @@ def lock_held(case: Case) -> Hypothesis | None:
             )
             command = get("nodes,persistentvolumes", o="wide")
     risk = "a lock that is taken from a process at work can damage the data"
-    if holder is None and problem.message.phrase.meaning:
-        sentence = f"{state_of_pods(problem)}: {problem.message.meaning}: {problem.message.text}"
-        advice = advice_of(problem, summary, log_command(case, problem), risk=risk)
-        return assessment.finding(sentence, title=title_of(problem), objects=objects, advice=advice)
+    if holder is None and problem.phrase.meaning:
+        sentence = f"{problem.state}: {problem.message.meaning}: {problem.text}"
+        advice = problem.advice(summary, problem.log_command, risk=risk)
+        return assessment.finding(sentence, title=problem.title(), objects=objects, advice=advice)
     return assessment.finding(sentence, objects=objects, advice=Fix(summary, (command,), risk))
 
 
@@ -207,7 +213,7 @@ def _on_file_server(case: Case, problem: LoggedProblem) -> str:
     volumes = volumes_of(case, problem.first.pod)
     drivers = ["nfs" if v["spec"].get("nfs") else str((v["spec"].get("csi") or {}).get("driver")) for v in volumes]
     is_remote = volumes and all(re.search(r"nfs|\befs\b|filestore", driver) for driver in drivers)
-    return str(volumes[0]["metadata"]["name"]) if is_remote else ""
+    return name_of(volumes[0]) if is_remote else ""
 
 
 def _recreate_strategy(case: Case) -> Patch:
@@ -244,13 +250,13 @@ def _shared_data(case: Case) -> str:
         return ""
     if case.unhealthy_pods and not case.in_stage("crashing", "unready", "failed", "unseen"):
         return ""  # They wait for something else, such as the volume itself.
-    spec = case.template.get("spec") or {}
+    spec = case.pod_spec
     claims = {
         v["name"]: v["persistentVolumeClaim"] for v in spec.get("volumes") or () if v.get("persistentVolumeClaim")
     }
     mounts = [
         m
-        for c in spec.get("containers") or ()
+        for c in containers_in(spec)
         if any(entry.storage.second_server for entry in entries_of(c))
         for m in c.get("volumeMounts") or ()
         if m["name"] in claims and not m.get("readOnly") and not m.get("subPathExpr")
@@ -264,11 +270,11 @@ def _claim_of_replicas(case: Case, problem: LoggedProblem, holder: Obj | None) -
     claims = claim_names(problem.first.pod)
     # Members that also have claims of their own may share one for backups.
     is_shared = other is not None and case.desired > 1 and len(claims) == 1 and claims == claim_names(other.pod)
-    return claims[0] if is_shared and _OF_A_FILE.search(problem.message.text) else ""
+    return claims[0] if is_shared and _OF_A_FILE.search(problem.text) else ""
 
 
 def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Hypothesis | None:
-    assessment = assess(case, problem) if problem is not None else Assessment()
+    assessment = problem.assess() if problem is not None else Assessment()
     text = f"its {case.desired} replicas keep their data on the claim {claim}"
     assessment.supports(0.85, text, f"{case.label} spec.template.spec.volumes")
     sentence = (
@@ -296,12 +302,12 @@ def _by_number(case: Case, problem: LoggedProblem) -> tuple[str, Obj | None, str
     server, number = server_of(case, problem.message), problem.named("holder")
     logs = [
         (pod, line)
-        for pod in case.evidence.list("pods", case.namespace)
-        for container in pod["spec"].get("containers") or ()
+        for pod in case.listed("pods")
+        for container in containers_in(pod["spec"])
         for line in case.evidence.log(pod, container["name"])
     ]
-    of_server = {p["metadata"]["name"] for p in pods_of(case.evidence, server)} if server is not None else set()
-    server_lines = [line for pod, line in logs if pod["metadata"]["name"] in of_server]
+    of_server = {name_of(p) for p in pods_of(case.evidence, server)} if server is not None else set()
+    server_lines = [line for pod, line in logs if name_of(pod) in of_server]
     if not number.isdecimal():
         found = next((m for line in reversed(server_lines) if (m := HOLDS.search(line))), None)
         number = (found[1] or found[2]) if found is not None else ""
@@ -310,32 +316,24 @@ def _by_number(case: Case, problem: LoggedProblem) -> tuple[str, Obj | None, str
     named = re.compile(
         rf"(?:\[|\b(?:pid|process|backend|thread|session|transaction|connection)\b\D{{0,12}}){number}\b", re.I
     )
-    by_ip = {str((p.get("status") or {}).get("podIP")): p for p in case.evidence.list("pods")}
+    by_ip = {str(status_of(p).get("podIP")): p for p in case.evidence.list("pods")}
     for line in server_lines:
         if named.search(line):
             client = next((by_ip[ip] for ip in re.findall(r"\d+(?:\.\d+){3}", line) if ip in by_ip), None)
-            if client is not None and client["metadata"]["name"] not in of_server:
+            if client is not None and name_of(client) not in of_server:
                 return number, client, line
     own = {p.name for p in problem.pods} | of_server
-    return number, *next(((p, w) for p, w in logs if p["metadata"]["name"] not in own and named.search(w)), (None, ""))
+    return number, *next(((p, w) for p, w in logs if name_of(p) not in own and named.search(w)), (None, ""))
 
 
 def _pod_named(case: Case, name: str) -> Obj | None:
     """Return the pod of this name, or one of the Job or other workload of this name."""
-    pods = case.evidence.list("pods", case.namespace)
-    return next(
-        (p for p in pods if p["metadata"]["name"] == name or p["metadata"]["name"].startswith(f"{name}-")), None
-    )
+    pods = case.listed("pods")
+    return next((p for p in pods if name_of(p) == name or name_of(p).startswith(f"{name}-")), None)
 
 
 def _pod_on_same_claim(case: Case, problem: LoggedProblem) -> Obj | None:
     """Return another pod that uses the same claim: two processes on one data directory."""
     claims = set(claim_names(problem.first.pod))
-    others = (
-        p
-        for p in case.evidence.list("pods", case.namespace)
-        if p["metadata"]["name"] not in {q.name for q in problem.pods}
-    )
-    return next(
-        (p for p in others if claims & set(claim_names(p)) and (p.get("status") or {}).get("phase") == "Running"), None
-    )
+    others = (p for p in case.listed("pods") if name_of(p) not in {q.name for q in problem.pods})
+    return next((p for p in others if claims & set(claim_names(p)) and status_of(p).get("phase") == "Running"), None)

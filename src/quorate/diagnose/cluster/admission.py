@@ -13,6 +13,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, command, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
+from quorate.model.objects import annotations_of, containers_in, name_of, resources_of, status_of
 from quorate.model.wording import plural
 
 # Creation failures, distinguished by the message of the API server.
@@ -42,6 +43,13 @@ class StatusError:
             "job": "its next run",
         }[self.failure.what]
 
+    def assess(self, case: Case) -> Assessment:
+        failure = self.failure
+        out = Assessment(*missing_pods(case)).supports(0.93, self.message, failure.where, failure.first)
+        if failure.count > 1:
+            out.supports(0.3, f"refused {plural(failure.count, 'time')}", failure.where, failure.last)
+        return out
+
 
 def find_creation_failure(case: Case, pattern: re.Pattern[str], *, pods_only: bool = True) -> StatusError | None:
     """Return the latest creation failure whose message matches."""
@@ -52,14 +60,6 @@ def find_creation_failure(case: Case, pattern: re.Pattern[str], *, pods_only: bo
         if match is not None:
             return StatusError(failure, match)
     return None
-
-
-def assess(matched: StatusError) -> Assessment:
-    failure = matched.failure
-    out = Assessment().supports(0.93, matched.message, failure.where, failure.first)
-    if failure.count > 1:
-        out.supports(0.3, f"refused {plural(failure.count, 'time')}", failure.where, failure.last)
-    return out
 
 
 def missing_pods(case: Case) -> list[str]:
@@ -86,7 +86,7 @@ def limit_violations(limit_range: Obj, pod: Obj) -> list[str]:
     violations: list[str] = []
     for item in limit_range["spec"].get("limits") or ():
         if item.get("type") == "Container":
-            for container in pod["spec"].get("containers") or ():
+            for container in containers_in(pod["spec"]):
                 resources = container.get("resources") or {}
                 requests = {**(item.get("defaultRequest") or {}), **(resources.get("requests") or {})}
                 limits = {**(item.get("default") or {}), **(resources.get("limits") or {})}
@@ -98,14 +98,14 @@ def limit_violations(limit_range: Obj, pod: Obj) -> list[str]:
 
 def has_default_limit(pod: Obj, container: str, resource: str) -> bool:
     """Whether a LimitRange gave a container this limit, by the note of the admission plugin: "cpu, memory limit for container app"."""
-    note = str((pod["metadata"].get("annotations") or {}).get("kubernetes.io/limit-ranger") or "")
+    note = str(annotations_of(pod).get("kubernetes.io/limit-ranger") or "")
     parts = (part.strip().partition(" limit for ") for part in note.removeprefix("LimitRanger plugin set:").split(";"))
     return any(resource in given.split(", ") and whose.split()[-1:] == [container] for given, _, whose in parts)
 
 
 def claim_limit_violations(limit_range: Obj, claim: Obj) -> list[str]:
     """Return every limit that a claim or claim template violates."""
-    requests = (claim["spec"].get("resources") or {}).get("requests") or {}
+    requests = resources_of(claim["spec"], "requests")
     violations: list[str] = []
     for item in limit_range["spec"].get("limits") or ():
         if item.get("type") == "PersistentVolumeClaim":
@@ -140,11 +140,11 @@ class FullQuota:
 
     @property
     def label(self) -> str:
-        return f"ResourceQuota/{self.quota['metadata']['name']}"
+        return f"ResourceQuota/{name_of(self.quota)}"
 
     @property
     def text(self) -> str:
-        return f"quota {self.quota['metadata']['name']} has no room for it: {self.limit} is {self.hard}, and {self.used} are used"
+        return f"quota {name_of(self.quota)} has no room for it: {self.limit} is {self.hard}, and {self.used} are used"
 
     def before(self, advice: Fix) -> Fix:
         """Return the advice to create the object, with the step that makes room for it."""
@@ -162,7 +162,7 @@ class FullQuota:
 def full_count(evidence: Evidence, namespace: str, resource: str, *others: str) -> FullQuota | None:
     """Return a quota that allows no more objects of a resource, or has used up one of these other entries."""
     for quota in evidence.list("resourcequotas", namespace):
-        status = quota.get("status") or {}
+        status = status_of(quota)
         hard, used = status.get("hard") or quota["spec"].get("hard") or {}, status.get("used") or {}
         for name in (resource, f"count/{resource}", *others):
             if name in hard and name in used and parse(str(used[name])) >= parse(str(hard[name])):

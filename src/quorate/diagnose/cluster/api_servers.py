@@ -6,22 +6,22 @@ from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.objects import controller_of
 from quorate.kube.pod import condition
-from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.objects import annotations_of, name_of, transition_at
 
 # The pods of the control plane that a kubelet runs by itself.
 
 
 def is_static(pod: Obj) -> bool:
     """Whether a kubelet made the pod from a file: changes by the API have no effect."""
-    annotations = pod["metadata"].get("annotations") or {}
+    annotations = annotations_of(pod)
     return (controller_of(pod) or {}).get("kind") == "Node" or "kubernetes.io/config.mirror" in annotations
 
 
 def control_plane_pods(evidence: Evidence, component: str) -> list[Obj]:
     """Return the pods of "etcd", "kube-apiserver" ... in kube-system; empty if the cluster hides them."""
     found = evidence.list("pods", "kube-system")
-    return [p for p in found if p["metadata"]["name"].startswith(f"{component}-") and is_static(p)]
+    return [p for p in found if name_of(p).startswith(f"{component}-") and is_static(p)]
 
 
 # APIServices: API groups that are served by servers in the cluster, such as metrics-server.
@@ -46,13 +46,13 @@ def api_service(obj: Obj) -> ApiService:
     found = condition(obj, "Available") or {}
     ref = obj["spec"].get("service") or {}
     return ApiService(
-        str(obj["metadata"]["name"]),
+        name_of(obj),
         str(obj["spec"].get("group") or ""),
         (str(ref.get("namespace") or ""), str(ref.get("name") or "")) if ref else None,
         found.get("status") != "False",
         str(found.get("reason") or ""),
         str(found.get("message") or ""),
-        instant(found.get("lastTransitionTime")),
+        transition_at(found),
     )
 
 

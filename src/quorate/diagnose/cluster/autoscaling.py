@@ -1,16 +1,24 @@
 """Horizontal and vertical autoscalers, and when a workload was scaled."""
 
-import json
-
 from quorate.diagnose.case import Case
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS, controller_of, find_condition
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
+from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import controller_of
+from quorate.kube.objects import find_condition
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.objects import annotations_of
+from quorate.model.objects import created_at
+from quorate.model.objects import labels_of
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
+import json
 
 # HorizontalPodAutoscalers: their targets and conditions.
 
@@ -28,7 +36,7 @@ def target_of(autoscaler: Obj) -> tuple[str, str]:
 
 def target_object(case: Case) -> Obj | None:
     kind, name = target_of(case.obj)
-    return case.evidence.get(WORKLOADS[kind], case.namespace, name) if kind in WORKLOADS else None
+    return case.find(WORKLOADS[kind], name) if kind in WORKLOADS else None
 
 
 def target_subject(case: Case) -> ObjectRef:
@@ -41,8 +49,8 @@ def failing(case: Case, kind: str, *reasons: str) -> tuple[str, str, Instant | N
     found = find_condition(_conditions(case.obj), kind) if case.kind == "HorizontalPodAutoscaler" else None
     if found is None or found.get("status") != "False" or (reasons and found.get("reason") not in reasons):
         return None
-    changed = instant(found.get("lastTransitionTime"))
-    since = changed or instant(case.obj["metadata"].get("creationTimestamp"))
+    changed = transition_at(found)
+    since = changed or created_at(case.obj)
     # kubectl describe does not print when it changed. Who pastes that has waited.
     passes = "missing request for" not in str(found.get("message")) and changed is not None
     if passes and since is not None and case.now - since < SETTLING:
@@ -52,17 +60,14 @@ def failing(case: Case, kind: str, *reasons: str) -> tuple[str, str, Instant | N
 
 def _conditions(autoscaler: Obj) -> list[Obj]:
     """Return the conditions. autoscaling/v1 has them in an annotation, as JSON."""
-    text = (autoscaler["metadata"].get("annotations") or {}).get("autoscaling.alpha.kubernetes.io/conditions")
-    return (autoscaler.get("status") or {}).get("conditions") or (json.loads(text) if text else [])
+    text = annotations_of(autoscaler).get("autoscaling.alpha.kubernetes.io/conditions")
+    return status_of(autoscaler).get("conditions") or (json.loads(text) if text else [])
 
 
 def made_by_keda(autoscaler: Obj) -> bool:
     """Whether KEDA made it, which scales the target to 0 itself while there is nothing to do."""
     metrics = [(m.get("external") or {}).get("metric") or {} for m in autoscaler["spec"].get("metrics") or ()]
-    labels = [
-        (autoscaler["metadata"].get("labels") or {}),
-        *((m.get("selector") or {}).get("matchLabels") or {} for m in metrics),
-    ]
+    labels = [labels_of(autoscaler), *((m.get("selector") or {}).get("matchLabels") or {} for m in metrics)]
     return (controller_of(autoscaler) or {}).get("kind") == "ScaledObject" or any(
         KEDA_LABEL in found for found in labels
     )
@@ -73,9 +78,9 @@ def made_by_keda(autoscaler: Obj) -> bool:
 
 def vertical_autoscaler(evidence: Evidence, workload: Obj) -> Obj | None:
     """Return the VerticalPodAutoscaler that sets the requests of the workload's pods; None if there is none, or it only recommends."""
-    kind, name = workload["kind"], workload["metadata"]["name"]
+    kind, name = workload["kind"], name_of(workload)
     for resource in kinds_of_custom_resources(evidence).get("verticalpodautoscaler", ()):
-        for autoscaler in evidence.list(resource, workload["metadata"].get("namespace", "")):
+        for autoscaler in evidence.list(resource, own_namespace(workload)):
             target = autoscaler["spec"].get("targetRef") or {}
             mode = (autoscaler["spec"].get("updatePolicy") or {}).get("updateMode") or "Auto"
             if (target.get("kind"), target.get("name")) == (kind, name) and mode != "Off":

@@ -1,31 +1,50 @@
 """Experiments of chaos tools and feature flags that disturb pods on purpose."""
 
-import json
-import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
-
 from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.advice.steps import edit_by_hand
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.network.calls import pods_behind, service_named
+from quorate.diagnose.network.calls import pods_behind
+from quorate.diagnose.network.calls import service_named
 from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import pods_of, workload_of
+from quorate.diagnose.workload import pods_of
+from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.clock import HOUR
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
 from quorate.kube.objects import controller_of
-from quorate.kube.pod import condition
+from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
-from quorate.model.command import command, get, kubectl, logs
-from quorate.model.events import instant
+from quorate.model.command import command
+from quorate.model.command import get
+from quorate.model.command import kubectl
+from quorate.model.command import logs
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Delete, Manual, ObjectRef, Patch, Step, scale, set_annotations
+from quorate.model.fix import Delete
+from quorate.model.fix import Manual
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Step
+from quorate.model.fix import scale
+from quorate.model.fix import set_annotations
 from quorate.model.logs.lines import parse_lines
+from quorate.model.objects import containers_in
+from quorate.model.objects import created_at
+from quorate.model.objects import is_true
+from quorate.model.objects import name_of
+from quorate.model.objects import own_namespace
+from quorate.model.objects import spec_of
+from quorate.model.objects import status_of
 from quorate.model.redaction import redact
 from quorate.software.configuration import image_name
+from typing import Any
+import json
+import re
 
 # An experiment of a chaos tool that disturbs pods.
 
@@ -68,7 +87,7 @@ class Experiment:
         selected = bool(self.labels) and of_labels(dict(self.labels)).matches(meta.get("labels"))
         return (
             f"{meta.get('namespace', '')}/{meta['name']}" in self.pods
-            or (pod.get("spec") or {}).get("nodeName") in self.nodes
+            or spec_of(pod).get("nodeName") in self.nodes
             or (selected and (not self.namespaces or meta.get("namespace", "") in self.namespaces))
         )
 
@@ -111,7 +130,7 @@ ENDS = ("endTime", "completionTime", "finishedAt", "endedAt")
 def experiment_in(evidence: Evidence, obj: Obj) -> Experiment | None:
     """Return the experiment that an object describes if it runs."""
     group = str(obj.get("apiVersion")).partition("/")[0]
-    spec, status = obj.get("spec") or {}, obj.get("status") or {}
+    spec, status = spec_of(obj), status_of(obj)
     if group == "chaos-mesh.org" and obj["kind"] in IN_PODS:
         return _left_in_pod(evidence, obj, spec)
     if group == "chaos-mesh.org":
@@ -126,7 +145,7 @@ def experiment_in(evidence: Evidence, obj: Obj) -> Experiment | None:
 
 
 def _of_chaos_mesh(evidence: Evidence, obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
-    since, action = instant(obj["metadata"].get("creationTimestamp")), str(spec.get("action") or "")
+    since, action = created_at(obj), str(spec.get("action") or "")
     experiment, owner = status.get("experiment") or {}, controller_of(obj)
     records = [r for r in experiment.get("containerRecords") or () if r.get("phase") != "Not Injected"]
     is_over = ONCE.search(action) and not owner and (since is None or evidence.now - since > LATELY)
@@ -136,28 +155,24 @@ def _of_chaos_mesh(evidence: Evidence, obj: Obj, spec: Obj, status: Obj) -> Expe
     values = [str(v) for v in (spec.get(action) or {}).values() if v not in ("0", "0ms", "")] if action else []
     effect = f"{action} {' '.join(values)}".strip() or EFFECTS.get(obj["kind"], "disturbs them")
     selector = spec.get("selector") or {}
-    namespaces = tuple(selector.get("namespaces") or [obj["metadata"].get("namespace", "")])
+    namespaces = tuple(selector.get("namespaces") or [own_namespace(obj)])
     pods = frozenset("/".join(str(r.get("id")).split("/")[:2]) for r in records)
     # Which of the selected pods are meant, the records tell; killed ones have successors with other names.
     labels = tuple((selector.get("labelSelectors") or {}).items()) if ONCE.search(action) or not pods else ()
-    subject = (
-        ObjectRef(owner["kind"], obj["metadata"].get("namespace", ""), owner["name"]) if owner else ObjectRef.of(obj)
-    )
+    subject = ObjectRef(owner["kind"], own_namespace(obj), owner["name"]) if owner else ObjectRef.of(obj)
     return Experiment(subject, effect, since, pods, labels, namespaces)
 
 
 def _left_in_pod(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
     """Return the rules that Chaos Mesh still has in a pod for experiments which do not exist any more: it could not take them out."""
-    namespace, name = obj["metadata"].get("namespace", ""), obj["metadata"]["name"]
+    namespace, name = own_namespace(obj), name_of(obj)
     sources = {str(v) for k, v in _fields(spec) if k == "source" and "/" in str(v)}
     resource = f"{IN_PODS[obj['kind']]}.chaos-mesh.org"
     gone = sorted(s for s in sources if evidence.get(resource, *s.split("/", 1)) is None)
-    if not gone or not (obj.get("status") or {}).get("failedMessage") or evidence.get("pods", namespace, name) is None:
+    if not gone or not status_of(obj).get("failedMessage") or evidence.get("pods", namespace, name) is None:
         return None
     effect = f"rules of {gone[0]}, which does not exist any more"
-    return Experiment(
-        ObjectRef.of(obj), effect, instant(obj["metadata"].get("creationTimestamp")), frozenset([f"{namespace}/{name}"])
-    )
+    return Experiment(ObjectRef.of(obj), effect, created_at(obj), frozenset([f"{namespace}/{name}"]))
 
 
 def _of_litmus(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
@@ -167,15 +182,15 @@ def _of_litmus(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
     variables = {
         v.get("name"): str(v.get("value") or "")
         for e in experiments
-        for v in (((e.get("spec") or {}).get("components") or {}).get("env") or ())
+        for v in ((spec_of(e).get("components") or {}).get("env") or ())
     }
-    namespace = str(info.get("appns") or variables.get("APP_NAMESPACE") or obj["metadata"].get("namespace", ""))
+    namespace = str(info.get("appns") or variables.get("APP_NAMESPACE") or own_namespace(obj))
     names = [n.strip() for n in variables.get("TARGET_PODS", "").split(",") if n.strip()]
     nodes = f"{variables.get('TARGET_NODES', '')},{variables.get('TARGET_NODE', '')}".split(",")
     return Experiment(
         ObjectRef.of(obj),
         ", ".join(str(e.get("name")) for e in experiments),
-        instant(obj["metadata"].get("creationTimestamp")),
+        created_at(obj),
         frozenset(f"{namespace}/{n}" for n in names),
         () if names else _pairs(info.get("applabel") or variables.get("APP_LABEL")),
         (namespace,),
@@ -184,7 +199,7 @@ def _of_litmus(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
 
 
 def _of_chaosblade(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
-    if status.get("phase") != "Running" or obj["metadata"].get("deletionTimestamp"):
+    if status.get("phase") != "Running" or is_terminating(obj):
         return None
     results = [
         r
@@ -198,7 +213,7 @@ def _of_chaosblade(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
     return Experiment(
         ObjectRef.of(obj),
         ", ".join(effects),
-        instant(obj["metadata"].get("creationTimestamp")),
+        created_at(obj),
         frozenset(f"{p[0]}/{p[2]}" for p in places if len(p) > 2),
         nodes=frozenset(p[0] for p in places if len(p) == 1 and p[0]),
     )
@@ -206,7 +221,7 @@ def _of_chaosblade(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
 
 def _of_istio(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
     """Return the fault that the routes of a VirtualService inject into requests. Those with certain headers are of testers."""
-    namespace, pods, effects = obj["metadata"].get("namespace", ""), set(), []
+    namespace, pods, effects = own_namespace(obj), set(), []
     removals: list[Obj] = []
     for i, route in enumerate(spec.get("http") or ()):
         matches = route.get("match") or [{}]
@@ -222,7 +237,7 @@ def _of_istio(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
             place = service_named(evidence, str(host), namespace)
             service = evidence.get("services", *place) if place is not None else None
             for pod in pods_behind(evidence, service) if service is not None else ():
-                pods.add(f"{pod['metadata'].get('namespace', '')}/{pod['metadata']['name']}")
+                pods.add(f"{own_namespace(pod)}/{name_of(pod)}")
     if not effects:
         return None
     command = Patch(ObjectRef.of(obj), removals, "json")
@@ -241,9 +256,9 @@ def _of_other(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
         ObjectRef.of(obj),
         effect
         or next((k for k in spec if isinstance(spec[k], dict) and not re.search("selector|target", k, re.I)), ""),
-        instant(obj["metadata"].get("creationTimestamp")),
+        created_at(obj),
         labels=tuple(dict.fromkeys(labels)),
-        namespaces=tuple(namespaces or [obj["metadata"].get("namespace", "")]),
+        namespaces=tuple(namespaces or [own_namespace(obj)]),
     )
 
 
@@ -270,7 +285,7 @@ def _pairs(value: Any) -> tuple[tuple[str, str], ...]:
 
 
 def _holds(obj: Obj, name: str) -> bool:
-    return (condition(obj, name) or {}).get("status") == "True"
+    return is_true(obj, name)
 
 
 # Feature flags that make a service fail on purpose, and that somebody has turned on: experiments without a chaos tool.
@@ -332,10 +347,10 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
         harms = (any(map(FAULT.search, words)) and not CARE & {*words}) or INJECTS.search(summary.lower())
         if not harms or variant.lower() in OFF or not value:
             continue
-        victim = _victim(evidence, config_map["metadata"].get("namespace", ""), words)
+        victim = _victim(evidence, own_namespace(config_map), words)
         pods = pods_of(evidence, victim) if victim is not None else []
         effect = f"feature flag {name} is set to {variant}{f': {summary}' if summary else ''}"
-        ids = frozenset(f"{p['metadata'].get('namespace', '')}/{p['metadata']['name']}" for p in pods)
+        ids = frozenset(f"{own_namespace(p)}/{name_of(p)}" for p in pods)
         if ids:
             off = next(
                 (v for v, setting in (flag.get("variants") or {}).items() if v.lower() in OFF or not setting), "off"
@@ -347,7 +362,7 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
 
 def _turn_off(config_map: Obj, text: str, name: str, off: str) -> Step:
     """Return the command that gives a flag another variant: it changes the first defaultVariant below the name."""
-    namespace, holder = config_map["metadata"].get("namespace", ""), config_map["metadata"]["name"]
+    namespace, holder = own_namespace(config_map), name_of(config_map)
     if not re.search(rf'"{re.escape(name)}".*"defaultVariant"', text):  # on lines of their own
         ref = ObjectRef.of(config_map)
         if not re.fullmatch(r"[\w.-]+", name + off):  # sed would read more than a name
@@ -366,7 +381,7 @@ def _victim(evidence: Evidence, namespace: str, flag: tuple[str, ...]) -> Obj | 
     """Return the workload that a flag names: productCatalogFailure is about product-catalog, imageSlowLoad about image-provider."""
     best: tuple[int, Obj] | None = None
     for workload in workloads(evidence, namespace):
-        words = words_of(workload["metadata"]["name"])
+        words = words_of(name_of(workload))
         words = words[:-1] if len(words) > 1 and words[-1] in ENDINGS else words
         name = "".join(words)
         for ending in ENDINGS:
@@ -412,8 +427,8 @@ def experiments_of(evidence: Evidence) -> tuple[Experiment, ...]:
 def _of_tools(evidence: Evidence) -> Iterator[Experiment]:
     """Yield what the logs of tools without objects say that they do to pods."""
     for tool in evidence.list("pods"):
-        for container in (tool.get("spec") or {}).get("containers") or ():
-            if (tool.get("status") or {}).get("phase") != "Running" or not TOOLS.search(image_name(container)):
+        for container in containers_in(spec_of(tool)):
+            if status_of(tool).get("phase") != "Running" or not TOOLS.search(image_name(container)):
                 continue
             victims = _victims(evidence, evidence.timed_log(tool, container["name"]))
             if victims:
@@ -446,9 +461,9 @@ def _pods_in(evidence: Evidence, text: str) -> list[str]:
         return []
     makers = {n.rpartition("-")[0] for n in names if re.search(r"-[a-z0-9]{8,10}-[a-z0-9]{5}$", n)}
     return [
-        f"{p['metadata'].get('namespace', '')}/{p['metadata']['name']}"
+        f"{own_namespace(p)}/{name_of(p)}"
         for p in evidence.list("pods")
-        if p["metadata"]["name"] in names or p["metadata"]["name"].rpartition("-")[0] in makers
+        if name_of(p) in names or name_of(p).rpartition("-")[0] in makers
     ]
 
 

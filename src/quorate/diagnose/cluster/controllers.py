@@ -7,6 +7,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.managed_fields import managed_fields_of, spec_writes
+from quorate.model.objects import name_of, status_of, uid_of
 
 LEASES = "leases.coordination.k8s.io"
 MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"
@@ -72,7 +73,7 @@ WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps",
 
 def peers(case: Case) -> Peers:
     unobserved, processed = [], []
-    since, own_uid = case.spec_changed_at or case.now, case.obj["metadata"]["uid"]
+    since, own_uid = case.spec_changed_at or case.now, uid_of(case.obj)
     for uid, name, observed, at in _observed_specs(case, WATCHED[case.kind]) if case.kind in WATCHED else ():
         if uid == own_uid:
             continue
@@ -89,7 +90,7 @@ def _observed_specs(case: Case, resource: str) -> list[tuple[str, str, bool, Ins
     if states is None:
         states = case.evidence.cache[resource] = []
         for obj in case.evidence.list(resource):
-            meta, status = obj["metadata"], obj.get("status") or {}
+            meta, status = obj["metadata"], status_of(obj)
             observed = int(meta.get("generation") or 0) == int(status.get("observedGeneration") or 0)
             states.append(
                 (
@@ -120,10 +121,10 @@ def manager_writes_after(case: Case, after: Instant) -> list[str]:
     """Return the objects of the namespace that the controller manager has written after this time."""
     out = []
     for resource in ("pods", "replicasets.apps", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"):
-        for obj in case.evidence.list(resource, case.namespace):
+        for obj in case.listed(resource):
             for entry in managed_fields_of(obj):
                 if entry.manager == MANAGER and entry.at is not None and entry.at > after:
-                    out.append(f"{obj.get('kind')}/{obj['metadata']['name']}")
+                    out.append(f"{obj.get('kind')}/{name_of(obj)}")
                     break
     return out
 
@@ -159,7 +160,7 @@ def _newest_events(case: Case) -> dict[str, Event]:
     events: dict[str, Event] | None = case.evidence.cache.get(key)
     if events is None:
         events = case.evidence.cache[key] = {}
-        for event in case.evidence.list("events", case.namespace):
+        for event in case.listed("events"):
             parsed = parse_event(event)
             if (
                 parsed is not None

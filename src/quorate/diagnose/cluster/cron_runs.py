@@ -6,8 +6,9 @@ from functools import cached_property
 from quorate.diagnose.case import Case
 from quorate.kube import Obj, cron
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.pod import condition
+from quorate.kube.pod import condition, is_terminating
 from quorate.model.events import instant
+from quorate.model.objects import created_at, status_of
 
 JOBS = "jobs.batch"
 MAX_MISSED = 200
@@ -35,7 +36,7 @@ class CronRuns:
 
     @cached_property
     def running(self) -> list[Obj]:
-        return [j for j in self.jobs if outcome(j) is None and not j["metadata"].get("deletionTimestamp")]
+        return [j for j in self.jobs if outcome(j) is None and not is_terminating(j)]
 
     @cached_property
     def last(self) -> Instant | None:
@@ -47,7 +48,7 @@ class CronRuns:
         """How many runs have been due since the last one, up to MAX_MISSED. One that was due within the last minute may still start."""
         if "schedule" not in self.case.spec:  # only its events were read
             return MAX_MISSED if self.case.events_of(self.case.obj, "TooManyMissedTimes", "FailedNeedsStart") else 0
-        after, count = self.last or instant(self.case.obj["metadata"].get("creationTimestamp")), 0
+        after, count = self.last or created_at(self.case.obj), 0
         while after is not None and self.schedule is not None and count < MAX_MISSED:
             after = self.schedule.next(after)
             if after is None or after > self.case.now - MINUTE:
@@ -67,7 +68,7 @@ class CronRuns:
         """How long the longest successful run took that is left; None if none is left."""
         times = []
         for job in self.jobs:
-            started, ended = (instant((job.get("status") or {}).get(f)) for f in ("startTime", "completionTime"))
+            started, ended = (instant(status_of(job).get(f)) for f in ("startTime", "completionTime"))
             if started is not None and ended is not None:
                 times.append(ended - started)
         return max(times, default=None)

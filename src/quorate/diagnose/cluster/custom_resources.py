@@ -18,6 +18,7 @@ from quorate.kube.selectors import matches, of_labels, text
 from quorate.model.command import get
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Patch, set_labels
+from quorate.model.objects import annotations_of, labels_of, name_of, own_namespace, spec_of, uid_of
 from quorate.model.operator_status import complaints, is_custom
 from quorate.model.unseen import is_from_text
 
@@ -36,7 +37,7 @@ _HOST = lazy_regex(r"//(?:[^\s/@]*@)?([a-z0-9][\w.-]*)|\b([a-z0-9-]+(?:\.[a-z0-9
 
 def references(evidence: Evidence, obj: Obj) -> list[Obj]:
     """Return what an object refers to, without itself: first what its messages name, then its spec, then what is made from it."""
-    namespace, uid = obj["metadata"].get("namespace", ""), obj["metadata"]["uid"]
+    namespace, uid = own_namespace(obj), uid_of(obj)
     messages = [c.message for c in complaints(obj)]
     messages += [e.message for e in evidence.events_of(obj) if e.warning][-2:]
     found = [o for message in messages for o in _named(evidence, message, namespace)]
@@ -45,7 +46,7 @@ def references(evidence: Evidence, obj: Obj) -> list[Obj]:
     for wording in (*messages, *strings_in(obj.get("spec"))):
         for match in _HOST.finditer(wording):
             found += _behind(evidence, match[1] or match[2], namespace)
-    return list({o["metadata"]["uid"]: o for o in found if o["metadata"]["uid"] != uid}.values())
+    return list({uid_of(o): o for o in found if uid_of(o) != uid}.values())
 
 
 def _named(evidence: Evidence, message: str, namespace: str) -> Iterator[Obj]:
@@ -132,7 +133,7 @@ def _references(obj: Obj) -> Iterator[tuple[str, str, str, str]]:
         if isinstance(found, dict) and found.get("name"):
             kind = str(found.get("kind") or default)
             yield f"spec.{field}", kind, str(found["name"]), f"kind: Cluster{default} in {field}"
-    name = (obj["metadata"].get("annotations") or {}).get(ANNOTATION)
+    name = annotations_of(obj).get(ANNOTATION)
     if name and obj["kind"] == "Ingress":
         right = "the annotation cert-manager.io/cluster-issuer"
         yield f"annotation {ANNOTATION}", "Issuer", str(name), right
@@ -145,7 +146,7 @@ def _other_scope(case: Case) -> Hypothesis | None:
             continue
         # Pasted text does not say that these have no namespace.
         others = kinds_of_custom_resources(case.evidence).get(f"cluster{kind}".lower(), ())
-        if not any(o["metadata"]["name"] == name for resource in others for o in case.evidence.list(resource)):
+        if not any(name_of(o) == name for resource in others for o in case.evidence.list(resource)):
             if (finding := _other_name(case, field, kind, name)) is not None:
                 return finding
             continue
@@ -164,12 +165,12 @@ def _other_scope(case: Case) -> Hypothesis | None:
 def _other_name(case: Case, field: str, kind: str, name: str) -> Hypothesis | None:
     """Find a reference of a failing object to one that does not exist, while others of that kind were read."""
     resources = list(kinds_of_custom_resources(case.evidence).get(kind.lower(), ()))
-    present = [str(o["metadata"]["name"]) for r in resources for o in case.evidence.list(r, case.namespace)]
+    present = [name_of(o) for r in resources for o in case.listed(r)]
     if not present or case.evidence.text or not complaints(case.obj):
         return None
     assessment = Assessment().supports(0.85, f"{field} means {kind} {name}", f"{case.label} {field}")
     sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
-    advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (get(resources[0], n=case.namespace),))
+    advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (case.show(resources[0]),))
     return assessment.finding(
         sentence, title="A custom resource refers to one that does not exist", objects=[case.label], advice=advice
     )
@@ -179,7 +180,7 @@ def _own_pod(case: Case) -> Hypothesis | None:
     """Find a trigger of KEDA that asks localhost, which is the pod of KEDA's operator."""
     if not is_custom(case.obj) or "keda.sh" not in str(case.obj["apiVersion"]):
         return None
-    for trigger in (case.obj.get("spec") or {}).get("triggers") or ():
+    for trigger in spec_of(case.obj).get("triggers") or ():
         settings = trigger.get("metadata") if isinstance(trigger, dict) else None
         for key, value in (settings or {}).items():
             if isinstance(value, str) and LOCAL.search(value):
@@ -215,11 +216,11 @@ def _not_taken(case: Case) -> Hypothesis | None:
     field, labels = FIELDS[case.kind], _labels(case.obj)
     resources = kinds_of_custom_resources(case.evidence).get("prometheus", ())
     servers = [o for r in resources for o in case.evidence.list(r) if str(o["apiVersion"]).startswith(GROUP)]
-    selectors = [s for o in servers if isinstance(s := (o.get("spec") or {}).get(field), dict)]
+    selectors = [s for o in servers if isinstance(s := spec_of(o).get(field), dict)]
     # A part of a Prometheus may have been pasted without the field.
     if not servers or len(selectors) < len(servers) or any(matches(s, labels) for s in selectors):
         return None
-    server, wanted = f"Prometheus/{servers[0]['metadata']['name']}", text(selectors[0])
+    server, wanted = f"Prometheus/{name_of(servers[0])}", text(selectors[0])
     assessment = Assessment().supports(0.9, f"{field}: {wanted}", f"{server} spec.{field}")
     assessment.supports(0.4, f"its labels: {_shown(labels)}", f"{case.label} metadata.labels")
     sentence = f"No Prometheus takes {case.label}: {server} takes only those with {wanted}, and it has {_shown(labels)}"
@@ -263,7 +264,7 @@ def _services(case: Case) -> Iterator[Obj]:
 
 def _is_meant(service: Obj, case: Case, wanted: dict[str, Any]) -> bool:
     """Whether a monitor seems to mean a Service that it does not select: by its name, or by the labels of its pods."""
-    name = service["metadata"]["name"]
+    name = name_of(service)
     pods = service["spec"].get("selector")
     return (
         name == case.name
@@ -273,7 +274,7 @@ def _is_meant(service: Obj, case: Case, wanted: dict[str, Any]) -> bool:
 
 
 def _other_labels(case: Case, service: Obj, wanted: str) -> Hypothesis | None:
-    label, has = f"Service/{service['metadata']['name']}", _shown(_labels(service))
+    label, has = f"Service/{name_of(service)}", _shown(_labels(service))
     assessment = Assessment().supports(0.88, f"it selects Services with {wanted}", f"{case.label} spec.selector")
     assessment.supports(0.4, f"its labels: {has}", f"{label} metadata.labels")
     sentence = f"{case.label} finds no Service: it selects those with {wanted}, and {label} has {has}"
@@ -285,7 +286,7 @@ def _other_labels(case: Case, service: Obj, wanted: str) -> Hypothesis | None:
 
 
 def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
-    label = f"Service/{service['metadata']['name']}"
+    label = f"Service/{name_of(service)}"
     names = _ports(service)
     has = f"only {', '.join(names)}" if names else "no names for its ports"
     assessment = Assessment().supports(0.88, f"port: {port}", f"{case.label} spec.endpoints")
@@ -294,7 +295,7 @@ def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
     right = f"Write port: {names[0]} in {case.label}" if len(names) == 1 else f"Name the port of {label} {port}"
     advice = Fix(
         f"{right}: a monitor knows ports by the name that the Service gives them, not by number",
-        (get("service", service["metadata"]["name"], n=case.namespace, o="jsonpath={.spec.ports}"),),
+        (case.show("service", name_of(service), o="jsonpath={.spec.ports}"),),
     )
     return assessment.finding(sentence, title=MONITOR_TITLE, objects=[case.label, label], advice=advice)
 
@@ -304,7 +305,7 @@ def _ports(service: Obj) -> list[str]:
 
 
 def _labels(obj: Obj) -> dict[str, str]:
-    return obj["metadata"].get("labels") or {}
+    return labels_of(obj)
 
 
 def _shown(labels: dict[str, str]) -> str:

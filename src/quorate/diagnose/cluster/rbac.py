@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from quorate.diagnose.logs.servers import label_of
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual
+from quorate.model.objects import label_of, name_of, own_namespace
 
 GROUP = "rbac.authorization.k8s.io"
 BUILT_IN = ("view", "edit", "admin", "cluster-admin")
@@ -120,7 +120,7 @@ def access_fault(evidence: Evidence, refused: RefusedAccess) -> AccessFault | No
 def _incomplete_role(bindings: list[tuple[Obj, Obj]], refused: RefusedAccess) -> AccessFault | None:
     """Return the role of the account that allows the same with other resources of the group: this one was left out."""
     for binding, role in bindings:
-        name = role["metadata"]["name"]
+        name = name_of(role)
         if not _is_bound(binding.get("subjects") or [], refused) or name in BUILT_IN or name.startswith("system:"):
             continue
         for i, rule in enumerate(role.get("rules") or ()):
@@ -151,7 +151,7 @@ def _role(evidence: Evidence, binding: Obj) -> Obj | None:
     ref = binding.get("roleRef") or {}
     if ref.get("kind") == "ClusterRole":
         return evidence.get(f"clusterroles.{GROUP}", "", str(ref.get("name")))
-    return evidence.get(f"roles.{GROUP}", binding["metadata"].get("namespace", ""), str(ref.get("name")))
+    return evidence.get(f"roles.{GROUP}", own_namespace(binding), str(ref.get("name")))
 
 
 def _is_bound(subjects: list[Obj], refused: RefusedAccess) -> bool:
@@ -173,7 +173,7 @@ def _allows(role: Obj, refused: RefusedAccess) -> bool:
 
 def _is_named_after(binding: Obj, subject: Obj, account: str) -> bool:
     """Whether the binding seems to be meant for the account: a dump may lack the other account that it names."""
-    return account in f"{binding['metadata']['name']} {subject['name']}" or bool(nearest(subject["name"], [account], 1))
+    return account in f"{name_of(binding)} {subject['name']}" or bool(nearest(subject["name"], [account], 1))
 
 
 def _exists(evidence: Evidence, subject: Obj) -> bool:

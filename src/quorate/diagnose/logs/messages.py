@@ -12,6 +12,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
+from quorate.model.objects import containers_in, name_of
 
 # What to do about a message of a log, an event or a probe, by its kind, where no cause of its own is about that.
 
@@ -268,10 +269,10 @@ def last_error(evidence: Evidence, component: ObjectRef, about: Iterable[str] = 
     obj, names = evidence.get(KINDS[component.kind], component.namespace, component.name), tuple(filter(None, about))
     found: list[tuple[bool, ComponentError]] = []
     for pod in pods_of(evidence, obj) if obj is not None else ():
-        for container in pod["spec"].get("containers") or ():
+        for container in containers_in(pod["spec"]):
             lines = [w for w in parse_lines(evidence.timed_log(pod, container["name"])) if not w.is_frame][-RECENT:]
             errors = [w.text for w in lines if w.level in ("error", "fatal")]
-            where = f"log of Pod/{pod['metadata']['name']}, container {container['name']}"
+            where = f"log of Pod/{name_of(pod)}, container {container['name']}"
             found += [(any(n in text for n in names), ComponentError(component, text, where)) for text in errors]
     return max(reversed(found), key=lambda f: f[0])[1] if found else None
 
@@ -296,7 +297,7 @@ class OperatorError:
 
     @property
     def where(self) -> str:
-        return f"log of Pod/{self.pod['metadata']['name']} ({self.container})"
+        return f"log of Pod/{name_of(self.pod)} ({self.container})"
 
     @property
     def command(self) -> Command:
@@ -309,9 +310,9 @@ def operator_error(evidence: Evidence, obj: Obj) -> OperatorError | None:
     meta = obj["metadata"]
     names = [re.compile(rf"(?<![\w.-]){re.escape(n)}(?![\w-])") for n in (meta["name"], meta.get("namespace")) if n]
     if "operators" not in evidence.cache:
-        evidence.cache["operators"] = [p for p in evidence.list("pods") if OPERATOR.search(p["metadata"]["name"])]
+        evidence.cache["operators"] = [p for p in evidence.list("pods") if OPERATOR.search(name_of(p))]
     for pod in evidence.cache["operators"]:
-        for container in pod["spec"].get("containers") or ():
+        for container in containers_in(pod["spec"]):
             # The name is mostly in a field beside the message, which parsing leaves out.
             about = [line for line in evidence.log(pod, container["name"]) if all(n.search(line) for n in names)]
             for line in reversed(about[-RECENT_OF_OPERATOR:]):

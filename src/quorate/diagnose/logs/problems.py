@@ -1,10 +1,11 @@
 """What the logs of a case's pods say is wrong."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import takewhile
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.network.calls import configured_calls, is_outside
@@ -20,10 +21,12 @@ from quorate.model.command import Command, describe, logs
 from quorate.model.components import network_down_on
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Step
-from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, log_of, messages_of
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
+from quorate.model.objects import containers_in, uid_of
 from quorate.model.pod_state import PodState, failing_containers
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import is_named_after, runs_one_of
@@ -58,7 +61,7 @@ def is_own_trouble(case: Case, pod: PodState, message: LogMessage) -> bool:
         return False
     if not message.lines_after:
         return True
-    later = takewhile(lambda w: w.text != message.text, reversed(log_of(case.evidence, pod.pod, pod.container)))
+    later = takewhile(lambda w: w.text != message.text, reversed(case.log_of(pod)))
     return message.count == 1 and not deciding_line([*later][::-1])
 
 
@@ -82,7 +85,7 @@ def is_beside_the_point(case: Case, pod: PodState, message: LogMessage) -> bool:
 def waits_at_its_start(case: Case, pod: PodState, message: LogMessage) -> bool:
     """Whether a pod that has just begun does not reach a server yet: what is installed together starts together."""
     is_starting = pod.stage in ("init", "unready") and pod.exit is None and not pod.restarts and not pod.was_ready
-    return message.kind == "refused" and is_starting and not pod.in_stage_for(case.now, case.startup_limit(pod))
+    return message.kind == "refused" and is_starting and not case.is_late(pod)
 
 
 def is_one_of_many(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
@@ -92,7 +95,7 @@ def is_one_of_many(case: Case, pod: PodState, container: str, message: LogMessag
     peer = message.named("host") or next((m[1] for m in PEER.finditer(message.text)), "")
     if not peer or not is_outside(case.evidence, peer, case.namespace):
         return False
-    done = sum(DONE.search(w.text) is not None for w in log_of(case.evidence, pod.pod, container))
+    done = sum(DONE.search(w.text) is not None for w in case.log_of(pod, container))
     return done >= MOSTLY * message.count
 
 
@@ -161,6 +164,7 @@ PROBERS = lazy_regex(r"blackbox|uptime|gatus|cloudprober|smokeping|goldpinger")
 class LoggedProblem:
     """A message that pods have in common. `decides`: it is the last thing that they say is wrong."""
 
+    case: Case
     pods: list[PodState]
     container: str
     message: LogMessage
@@ -186,21 +190,122 @@ class LoggedProblem:
     @property
     def spec(self) -> Obj:
         """The spec of the container that says it."""
-        spec = self.first.pod["spec"]
-        containers = (*(spec.get("containers") or ()), *(spec.get("initContainers") or ()))
+        spec = self.first.spec
+        containers = (*containers_in(spec), *(spec.get("initContainers") or ()))
         return next((c for c in containers if c.get("name") == self.container), {})
+
+    @property
+    def log(self) -> Sequence[LogLine]:
+        """The whole log in which the first pod says it."""
+        return self.case.log_of(self.first, self.container)
 
     def volume_at(self, path: str) -> tuple[str, Obj] | None:
         """Return the mount path and the volume at a path in the container; None if that belongs to the image."""
-        return mount_at(self.first.pod["spec"], self.spec, path)
+        return mount_at(self.first.spec, self.spec, path)
 
     def named(self, what: str) -> str:
         return self.message.named(what)
 
+    @property
+    def text(self) -> str:
+        return self.message.text
+
+    @property
+    def kind(self) -> str:
+        return self.message.kind
+
+    @property
+    def phrase(self) -> Phrase:
+        return self.message.phrase
+
+    @property
+    def state(self) -> str:
+        """Return "web-1 and web-2 crash", "web-1 is not ready" or "web-1 runs, but fails"."""
+        pods, stage = self.pods, self.first.stage
+        if stage == "unseen":
+            return f"the log of {names(pods)} says"
+        if stage == "unready":
+            return f"{clause(pods, 'is')} not ready"
+        if stage == "ready":
+            return f"{clause(pods, 'runs')}, but requests fail"
+        if stage == "init":
+            return f"{clause(pods, 'does')} not get past init container {self.container}"
+        return f"{clause(pods, 'crashes')}"
+
+    @property
+    def log_command(self) -> Command:
+        if self.first.stage == "unseen":
+            return describe("pod", self.first.name, n=self.case.namespace)
+        return logs(self.first.name, self.case.namespace, self.container, previous=self.first.stage == "crashing")
+
+    def assess(self) -> Assessment:
+        """Return the evidence that every logged problem has."""
+        pod, message = self.first, self.message
+        times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
+        weight = READY if pod.stage == "ready" else DECIDES if self.decides else EARLIER
+        if weight == EARLIER and _is_overruled(self.case, self):
+            weight = OVERRULED
+        out = Assessment(*self.pods, self.case).supports(
+            weight, f"its log says: {message.text[:300]}{times}", self.where, message.since
+        )
+        if pod.stage in ("crashing", "failed", "init"):
+            ended = (
+                f"{describe_exit(pod.exit)}, restarted {pod.restarts} times"
+                if pod.exit is not None
+                else "it has not finished"
+            )
+            out.supports(0.5, f"{self.state}: {ended}", pod.status_path, pod.since)
+        elif pod.stage == "ready" and len(self.pods) > 1:
+            out.supports(0.3, f"{names(self.pods)} say the same", self.where)
+        elif pod.stage == "unready":
+            out.supports(0.3, f"{clause(self.pods, 'is')} not ready", f"{pod.label} condition Ready", pod.since)
+        return out
+
+    def assess_complaint(self) -> Assessment:
+        """Return the evidence that the log of a client gives about its server."""
+        message = self.message
+        times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
+        text = f"{self.first.name} says: {message.text[:300]}{times}"
+        return Assessment().supports(READY, text, self.where, message.since)
+
+    def title(self, title: str = "") -> str:
+        """Return the meaning that the phrase has for exactly this message as a title, or else this one."""
+        meaning = self.message.meaning if self.message.phrase.meaning else title
+        return f"{meaning[:1].upper()}{meaning[1:]}"
+
+    def sentence(self, sentence: str) -> str:
+        """Return what the phrase says exactly this message means, with the message, or else this sentence."""
+        message = self.message
+        return f"{self.state}: {message.meaning}: {message.text}" if message.phrase.meaning else sentence
+
+    def advice(self, summary: str, *commands: Step, risk: str = "") -> Fix:
+        """Return the advice that the phrase has for exactly this message, or else this one."""
+        phrase, names_ = self.message.phrase, self.message.names
+        if phrase.advice:
+            summary, risk = phrase.with_names(phrase.advice, names_), phrase.with_names(phrase.risk, names_) or risk
+        if phrase.command:
+            commands = (Command.from_template(phrase.command).filled(names_),)
+        return Fix(summary, commands, risk)
+
+    def explained(self, risk: str = "", server: str = "") -> Hypothesis | None:
+        """Return the finding for a message whose phrase says by itself what to do; None if that is for the cause to find out.
+
+        `server`: the label of the workload that the message is about.
+        """
+        message = self.message
+        if not message.phrase.advice:
+            return None
+        return self.assess().finding(
+            f"{self.state}: {message.meaning}{f' ({server})' if server else ''}: {message.text}",
+            title=self.title(),
+            objects=[*self.labels, self.case.label, *([server] if server else [])],
+            advice=self.advice("", self.log_command, risk=risk),
+        )
+
 
 def logged_problems(case: Case) -> list[LoggedProblem]:
     """Return what the logs say, the most pods first. Of one pod the message that decides comes first."""
-    key = f"logged problems of {case.obj['metadata']['uid']}"
+    key = f"logged problems of {uid_of(case.obj)}"
     if key not in case.evidence.cache:
         case.evidence.cache[key] = _problems(case)
     found: list[LoggedProblem] = case.evidence.cache[key]
@@ -215,7 +320,7 @@ def logged(case: Case, *kinds: str) -> LoggedProblem | None:
 def failing_without_reason(case: Case) -> list[PodState]:
     """Return the pods that do not come up, if no log says in known words why: then their settings have to tell."""
     pods = [p for p in case.in_stage("crashing", "failed", "unready", "init") if not case.was_replaced(p)]
-    late = [p for p in pods if p.exit is not None or p.in_stage_for(case.now, case.startup_limit(p))]
+    late = [p for p in pods if p.exit is not None or case.is_late(p)]
     return [] if not late or case.server_fixed or logged_problems(case) else late
 
 
@@ -244,7 +349,7 @@ def _problems(case: Case) -> list[LoggedProblem]:
     pods = troubled[:MAX_PODS] or unseen or [p for p in ready if not p.container]
     groups: dict[tuple[str, str, str], list[tuple[PodState, LogMessage, bool]]] = {}
     for pod in pods:
-        containers = [c["name"] for c in pod.pod["spec"].get("containers") or ()] or [UNNAMED_CONTAINER]
+        containers = [c["name"] for c in pod.containers] or [UNNAMED_CONTAINER]
         for container in failing_containers(pod) if troubled else containers:
             messages = [
                 m
@@ -259,7 +364,9 @@ def _problems(case: Case) -> list[LoggedProblem]:
                 at = container, message.kind, message.subject
                 groups.setdefault(at, []).append((pod, message, i == 0))
     found = [
-        LoggedProblem([*{id(p): p for p, _, _ in group}.values()], at[0], group[0][1], any(d for _, _, d in group))
+        LoggedProblem(
+            case, [*{id(p): p for p, _, _ in group}.values()], at[0], group[0][1], any(d for _, _, d in group)
+        )
         for at, group in groups.items()
         if troubled or unseen or at[1] in ("full", "left-behind", *FOR_GOOD) or _is_repeated([m for _, m, _ in group])
     ]
@@ -282,7 +389,7 @@ def _as_meant(case: Case, message: LogMessage) -> LogMessage:
 
 def _counts(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
     """Whether a message says why this pod is not ready or, if it is, what it cannot do."""
-    spec: Obj = next((c for c in pod.pod["spec"].get("containers") or () if c["name"] == container), {})
+    spec: Obj = next((c for c in pod.containers if c["name"] == container), {})
     phrase, now = message.phrase, case.now
     if message.kind in OF_CLIENTS and runs_one_of(spec, phrase.servers) and not is_own_trouble(case, pod, message):
         return False
@@ -338,105 +445,12 @@ DECIDES, EARLIER, READY, OVERRULED = 0.85, 0.5, 0.7, 0.35
 say before certain software says what is wrong."""
 
 
-def assess(case: Case, problem: LoggedProblem) -> Assessment:
-    """Return the evidence that every logged problem has."""
-    pod, message = problem.first, problem.message
-    times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
-    weight = READY if pod.stage == "ready" else DECIDES if problem.decides else EARLIER
-    if weight == EARLIER and _is_overruled(case, problem):
-        weight = OVERRULED
-    out = Assessment().supports(weight, f"its log says: {message.text[:300]}{times}", problem.where, message.since)
-    if pod.stage in ("crashing", "failed", "init"):
-        ended = (
-            f"{describe_exit(pod.exit)}, restarted {pod.restarts} times"
-            if pod.exit is not None
-            else "it has not finished"
-        )
-        out.supports(0.5, f"{state_of_pods(problem)}: {ended}", pod.status_path, pod.since)
-    elif pod.stage == "ready" and len(problem.pods) > 1:
-        out.supports(0.3, f"{names(problem.pods)} say the same", problem.where)
-    elif pod.stage == "unready":
-        out.supports(
-            0.3,
-            f"{names(problem.pods)} {verb(problem.pods, 'is')} not ready",
-            f"{pod.label} condition Ready",
-            pod.since,
-        )
-    return out
-
-
-def advice_of(problem: LoggedProblem, summary: str, *commands: Step, risk: str = "") -> Fix:
-    """Return the advice that the phrase has for exactly this message, or else this one."""
-    phrase, names_ = problem.message.phrase, problem.message.names
-    if phrase.advice:
-        summary, risk = phrase.with_names(phrase.advice, names_), phrase.with_names(phrase.risk, names_) or risk
-    if phrase.command:
-        commands = (Command.from_template(phrase.command).filled(names_),)
-    return Fix(summary, commands, risk)
-
-
-def title_of(problem: LoggedProblem, title: str = "") -> str:
-    """Return the meaning that the phrase has for exactly this message as a title, or else this one."""
-    meaning = problem.message.meaning if problem.message.phrase.meaning else title
-    return f"{meaning[:1].upper()}{meaning[1:]}"
-
-
-def sentence_of(problem: LoggedProblem, sentence: str) -> str:
-    """Return what the phrase says exactly this message means, with the message, or else this sentence."""
-    message = problem.message
-    return f"{state_of_pods(problem)}: {message.meaning}: {message.text}" if message.phrase.meaning else sentence
-
-
-def explained(case: Case, problem: LoggedProblem, risk: str = "", server: str = "") -> Hypothesis | None:
-    """Return the finding for a message whose phrase says by itself what to do; None if that is for the cause to find out.
-
-    `server`: the label of the workload that the message is about.
-    """
-    message = problem.message
-    if not message.phrase.advice:
-        return None
-    return assess(case, problem).finding(
-        f"{state_of_pods(problem)}: {message.meaning}{f' ({server})' if server else ''}: {message.text}",
-        title=title_of(problem),
-        objects=[*problem.labels, case.label, *([server] if server else [])],
-        advice=advice_of(problem, "", log_command(case, problem), risk=risk),
-    )
-
-
 def _is_overruled(case: Case, problem: LoggedProblem) -> bool:
     """Whether a file that is missing or closed is named before certain software says what is wrong: scripts try many."""
-    phrase, last = problem.message.phrase, logged_problems(case)[0]
+    phrase, last = problem.phrase, logged_problems(case)[0]
     is_vague = phrase.software == GENERAL and not phrase.meaning
-    is_file = problem.message.kind in ("missing-file", "not-permitted")
+    is_file = problem.kind in ("missing-file", "not-permitted")
     return is_vague and is_file and last.decides and last.message.phrase.software != GENERAL
-
-
-def assess_complaint(problem: LoggedProblem) -> Assessment:
-    """Return the evidence that the log of a client gives about its server."""
-    message = problem.message
-    times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
-    text = f"{problem.first.name} says: {message.text[:300]}{times}"
-    return Assessment().supports(READY, text, problem.where, message.since)
-
-
-def log_command(case: Case, problem: LoggedProblem) -> Command:
-    if problem.first.stage == "unseen":
-        return describe("pod", problem.first.name, n=case.namespace)
-    return logs(problem.first.name, case.namespace, problem.container, previous=problem.first.stage == "crashing")
-
-
-def state_of_pods(problem: LoggedProblem) -> str:
-    """Return "web-1 and web-2 crash", "web-1 is not ready" or "web-1 runs, but fails"."""
-    pods, stage = problem.pods, problem.first.stage
-    if stage == "unseen":
-        return f"the log of {names(pods)} says"
-    if stage == "unready":
-        return f"{names(pods)} {verb(pods, 'is')} not ready"
-    if stage == "ready":
-        return f"{names(pods)} {verb(pods, 'runs')}, but requests fail"
-    if stage == "init":
-        return f"{names(pods)} {verb(pods, 'does')} not get past init container {problem.container}"
-    return f"{names(pods)} {verb(pods, 'crashes')}"
 
 
 # Clients of the Kubernetes API that find no token of a service account, and say only that they have no configuration.
@@ -448,7 +462,7 @@ NO_CONFIGURATION = "no configuration has been provided"
 def without_token(case: Case) -> LoggedProblem | None:
     """Return the problem of pods that get no token and whose client looks for one."""
     problem = logged(case, "missing-setting")
-    if problem is None or NO_CONFIGURATION not in problem.message.text or is_from_text(problem.first.pod):
+    if problem is None or NO_CONFIGURATION not in problem.text or is_from_text(problem.first.pod):
         return None
     return None if problem.volume_at(f"{TOKEN}/serviceaccount/token") else problem
 
@@ -466,12 +480,12 @@ SOURCE_LINE = Phrase("missing-setting", "", GENERAL)
 def read_without_value(case: Case) -> LoggedProblem | None:
     """Return the last variable that a crashing program read by its stack trace, and that its container is not given."""
     for pod in case.in_stage("crashing"):
-        spec: Obj = next((c for c in pod.pod["spec"].get("containers") or () if c["name"] == pod.container), {})
-        for line in reversed(log_of(case.evidence, pod.pod, pod.container)):
+        spec: Obj = next((c for c in pod.containers if c["name"] == pod.container), {})
+        for line in reversed(case.log_of(pod)):
             read = READ.search(line.text)
             if read is not None and not _is_given(case.evidence, case.namespace, spec, read["variable"]):
                 message = LogMessage("missing-setting", line.text, SOURCE_LINE, read.groupdict(), at=line.at)
-                return LoggedProblem([pod], pod.container, message, True)
+                return LoggedProblem(case, [pod], pod.container, message, True)
     return None
 
 

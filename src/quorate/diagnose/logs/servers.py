@@ -7,25 +7,8 @@ from functools import lru_cache
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.messages import meaning_of, unfinished_work
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    assess,
-    log_command,
-    logged,
-    logged_problems,
-    state_of_pods,
-    title_of,
-)
-from quorate.diagnose.network.calls import (
-    Call,
-    all_callers_of,
-    callers_of,
-    calls_of,
-    pod_at,
-    servers_of,
-    service_at,
-    service_of_host,
-)
+from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
+from quorate.diagnose.network.calls import Call, all_callers_of, callers_of, pod_at, service_at
 from quorate.diagnose.network.complaints import is_about
 from quorate.diagnose.network.settings import ADDRESS_WORDS, pod_spec, secret_settings, words_of
 from quorate.diagnose.pods.probes import find_flaw, probe_of
@@ -36,7 +19,8 @@ from quorate.kube.objects import WORKLOADS
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
-from quorate.model.logs.messages import LogMessage, log_of, messages_of
+from quorate.model.logs.messages import LogMessage, messages_of
+from quorate.model.objects import containers_in, name_of, uid_of
 from quorate.model.pod_state import PodState
 from quorate.software.configuration import image_name, names_server, says
 from quorate.software.entry import Waiting, catalogue
@@ -50,15 +34,13 @@ SERVER_RESOURCES = (WORKLOADS["StatefulSet"], WORKLOADS["Deployment"])
 
 def called_server(case: Case, message: LogMessage) -> Call | None:
     """Return the call to the server of a message; None if several may be meant, or none."""
-    calls = [c for c in calls_of(case.evidence, case.obj) if c.service is not None]
+    calls = case.service_calls
     if (service := service_at(case.evidence, message.named("host"))) is not None:
         return next((c for c in calls if c.service is service), None)
     if named := [c for c in calls if (message.named("host") or c.name in message.text) and is_about(message, c)]:
         return named[0]
     # Without an address in the line, the software tells.
-    running = [
-        c for c in calls if any(runs(s, message.phrase.servers) for s in servers_of(case.evidence, c.service or {}))
-    ]
+    running = [c for c in calls if any(runs(s, message.phrase.servers) for s in case.servers_of(c.service or {}))]
     running = running or [c for c in calls if c.port in {usual_ports().get(name, 0) for name in message.phrase.servers}]
     services = {c.name for c in running or calls}
     # Where all share one configuration, orders has orders-mongodb.
@@ -75,25 +57,25 @@ def _is_own(client: str, server: str, software: tuple[str, ...]) -> bool:
 
 def runs(workload: Obj, servers: tuple[str, ...]) -> bool:
     """Whether a workload runs one of these servers, by their images and ports."""
-    return any(runs_one_of(c, servers) for c in pod_spec(workload).get("containers") or ())
+    return any(runs_one_of(c, servers) for c in containers_in(pod_spec(workload)))
 
 
 def server_of(case: Case, message: LogMessage) -> Obj | None:
     """Return the workload that a message is about."""
     host = message.named("host")
-    if host and (servers := _software_named(host)) and service_of_host(case.evidence, host, case.namespace) is None:
+    if host and (servers := _software_named(host)) and case.service_of_host(host) is None:
         # "Cannot connect to redis" names the software, where no Service has this name.
-        services = [c.service for c in calls_of(case.evidence, case.obj) if c.service is not None]
-        called = [w for s in services for w in servers_of(case.evidence, s)]
-        running = {s["metadata"]["uid"]: s for s in called if s is not case.obj and runs(s, servers)}
+        services = [c.service for c in case.calls if c.service is not None]
+        called = [w for s in services for w in case.servers_of(s)]
+        running = {uid_of(s): s for s in called if s is not case.obj and runs(s, servers)}
         if len(running) == 1:
             return next(iter(running.values()))
     if (pod := pod_at(case.evidence, host)) is not None:
         return workload_of(case.evidence, pod)
     # The address may be built in, or stand where nobody reads it, in a Secret: then only the log names the Service.
-    service = service_of_host(case.evidence, host, case.namespace)
+    service = case.service_of_host(host)
     if service is not None:
-        return next(iter(servers_of(case.evidence, service)), None)
+        return next(iter(case.servers_of(service)), None)
     if (call := called_server(case, message)) is not None or host:
         return server_behind(case, call)
     return _only_server(case, message)
@@ -110,34 +92,26 @@ def _only_server(case: Case, message: LogMessage) -> Obj | None:
     servers = message.phrase.servers
     if not servers or runs(case.obj, servers):
         return None
-    found = [w for r in SERVER_RESOURCES for w in case.evidence.list(r, case.namespace) if runs(w, servers)]
+    found = [w for r in SERVER_RESOURCES for w in case.listed(r) if runs(w, servers)]
     named = [w for w in found if _is_in_log(case, w)] if len(found) > 1 else found
     return named[0] if len(named) == 1 else None
 
 
 def _is_in_log(client: Case, server: Obj) -> bool:
     """Whether a client's log has the address of a server: many say whom they will call before they say what went wrong."""
-    names = {s["metadata"]["name"] for s in Case(client.evidence, server).services}
+    names = {name_of(s) for s in client.other(server).services}
     address = re.compile(rf"(?<![\w.-])(?:{'|'.join(map(re.escape, names))})(?:\.[\w.-]+)?:\d") if names else None
     return address is not None and any(
         address.search(line.text)
         for pod in client.pods[:MAX_PODS]
-        for container in pod.pod["spec"].get("containers") or ()
-        for line in log_of(client.evidence, pod.pod, container["name"])
+        for container in pod.containers
+        for line in client.log_of(pod, container["name"])
     )
 
 
 def server_behind(case: Case, call: Call | None) -> Obj | None:
     """Return the workload that serves a call."""
-    return (
-        next(iter(servers_of(case.evidence, call.service)), None)
-        if call is not None and call.service is not None
-        else None
-    )
-
-
-def label_of(obj: Obj) -> str:
-    return f"{obj['kind']}/{obj['metadata']['name']}"
+    return next(iter(case.servers_of(call.service)), None) if call is not None and call.service is not None else None
 
 
 MAX_PODS = 2
@@ -153,11 +127,11 @@ def troubled_clients(case: Case, *kinds: str) -> Iterator[tuple[Case, LoggedProb
         clients += [
             w for w in _unlisted(case.evidence) if w["metadata"].get("namespace") == case.namespace or _is_proxy(w)
         ]
-    if case.services and any(map(has_data, pod_spec(case.obj).get("containers") or ())):
+    if case.services and any(map(has_data, containers_in(pod_spec(case.obj)))):
         # What its clients say is in the words of its software, whether or not they name it.
         clients += _complaining(case.evidence, case.namespace)
-    for workload in {w["metadata"]["uid"]: w for w in clients if w is not case.obj}.values():
-        client = Case(case.evidence, workload)
+    for workload in {uid_of(w): w for w in clients if w is not case.obj}.values():
+        client = case.other(workload)
         problem = logged(client, *kinds)
         if problem is not None and server_of(client, problem.message) is case.obj:
             yield client, problem
@@ -165,9 +139,9 @@ def troubled_clients(case: Case, *kinds: str) -> Iterator[tuple[Case, LoggedProb
 
 def troubled_callers(case: Case, kind: str) -> Iterator[tuple[Case, LoggedProblem]]:
     """Yield the workloads that call this one by their settings and whose logs say such a thing, about whatever."""
-    callers = {w["metadata"]["uid"]: w for s in case.services for w, _ in callers_of(case.evidence, s)}
+    callers = {uid_of(w): w for s in case.services for w, _ in callers_of(case.evidence, s)}
     for workload in callers.values():
-        caller = Case(case.evidence, workload)
+        caller = case.other(workload)
         problem = logged(caller, kind) if workload is not case.obj else None
         if problem is not None:
             yield caller, problem
@@ -185,7 +159,7 @@ def _complaining(evidence: Evidence, namespace: str) -> list[Obj]:
 
 
 def _is_proxy(workload: Obj) -> bool:
-    return PROXIES.search(workload["metadata"]["name"]) is not None
+    return PROXIES.search(name_of(workload)) is not None
 
 
 def _unlisted(evidence: Evidence) -> list[Obj]:
@@ -212,11 +186,11 @@ def possible_servers(case: Case, message: LogMessage) -> list[Obj]:
 
 def passes_on(case: Case, message: LogMessage) -> Obj | None:
     """Return the workload that is called and says the same itself: its errors are passed on."""
-    for call in calls_of(case.evidence, case.obj):
-        for server in servers_of(case.evidence, call.service) if call.service is not None else ():
+    for call in case.calls:
+        for server in case.servers_of(call.service) if call.service is not None else ():
             if server is not case.obj and any(
                 p.message.kind == message.kind and p.message.phrase is message.phrase
-                for p in logged_problems(Case(case.evidence, server))
+                for p in logged_problems(case.other(server))
             ):
                 return server
     return None
@@ -245,19 +219,19 @@ _HANDSHAKE = (
 
 def refusing_server(case: Case, kinds: tuple[str, ...]) -> Hypothesis | None:
     """Return the finding for a server whose log ends with a refusal of these kinds, if nothing else says why it is not ready."""
-    late = [p for p in case.in_stage("unready") if p.in_stage_for(case.now, case.startup_limit(p))]
+    late = [p for p in case.in_stage("unready") if case.is_late(p)]
     problem = next(filter(None, (_refusal(case, p) for p in late)), None) if not logged_problems(case) else None
-    if problem is None or problem.message.kind not in kinds:
+    if problem is None or problem.kind not in kinds:
         return None
-    message, is_login = problem.message, problem.message.kind in LOGINS
+    message, is_login = problem.message, problem.kind in LOGINS
     title = "It refuses a login" if is_login else "Its TLS handshakes fail"
-    sentence = f"{state_of_pods(problem)}: {message.meaning if message.phrase.meaning else title[0].lower() + title[1:]}: {message.text}"
+    sentence = f"{problem.state}: {message.meaning if message.phrase.meaning else title[0].lower() + title[1:]}: {message.text}"
     summary, risk = _LOGIN if is_login else _HANDSHAKE
-    assessment = assess(case, problem)
+    assessment = problem.assess()
     assessment.contradicts(0.15, "a client that calls the pod by its own address may be the one that is refused")
-    advice = Fix(summary, (log_command(case, problem),), risk)
+    advice = Fix(summary, (problem.log_command,), risk)
     objects = [*problem.labels, case.label]
-    return assessment.finding(sentence, title=title_of(problem, title), objects=objects, advice=advice)
+    return assessment.finding(sentence, title=problem.title(title), objects=objects, advice=advice)
 
 
 def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:
@@ -278,9 +252,9 @@ def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:
         return None
     if UNANSWERED.search(output) or (output and meaning_of(case.evidence, output) is not None):
         return None
-    if unfinished_work(log_of(case.evidence, pod.pod, pod.container)):
+    if unfinished_work(case.log_of(pod)):
         return None
-    return LoggedProblem([pod], pod.container, message, decides=True)
+    return LoggedProblem(case, [pod], pod.container, message, decides=True)
 
 
 # What servers wait for while they run and are not ready, where nothing else tells why: their readiness probes ask for it.
@@ -320,7 +294,7 @@ def full_broker(consumer: Case) -> Case | None:
     if consumer.desired or not _consumes(consumer.obj):
         return None
     for workload in workloads(consumer.evidence, consumer.namespace):
-        broker = Case(consumer.evidence, workload)
+        broker = consumer.other(workload)
         if (
             runs(workload, _brokers())
             and logged(broker, "full") is not None
@@ -331,4 +305,4 @@ def full_broker(consumer: Case) -> Case | None:
 
 
 def _consumes(workload: Obj) -> bool:
-    return workload["kind"] in ("Deployment", "StatefulSet") and bool(CONSUMES.search(workload["metadata"]["name"]))
+    return workload["kind"] in ("Deployment", "StatefulSet") and bool(CONSUMES.search(name_of(workload)))

@@ -23,6 +23,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import ASIDE, PEER_KINDS, messages_of
+from quorate.model.objects import containers_in, name_of, own_namespace, status_of, uid_of
 from quorate.model.pod_state import state_of
 
 # Whom a workload calls according to its configuration and its log, and which Service that is.
@@ -62,7 +63,7 @@ class Call:
     def where(self) -> str:
         """Where it is written: "env CACHE_PORT", "site.conf of ConfigMap/routes"."""
         setting = self.address.port_setting or self.address.setting
-        return f"{setting.place} of {setting.holder}" if setting.holder.startswith("ConfigMap/") else setting.place
+        return f"{setting.where}" if setting.holder.startswith("ConfigMap/") else setting.place
 
     @property
     def text(self) -> str:
@@ -71,7 +72,7 @@ class Call:
 
 def calls_of(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
     """Return whom a workload or pod calls within the cluster, by its configuration and by what its log complains about."""
-    key = f"calls of {workload['metadata']['uid']}"
+    key = f"calls of {uid_of(workload)}"
     if key not in evidence.cache:
         configured = configured_calls(evidence, workload)
         known = {(c.namespace, c.name) for c in configured}
@@ -95,9 +96,9 @@ def _with_logged_port(evidence: Evidence, workload: Obj, call: Call, by_log: lis
 
 def configured_calls(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
     """Return whom a workload or pod calls within the cluster by its configuration. Addresses outside of it are left out."""
-    key = f"configured calls of {workload['metadata']['uid']}"
+    key = f"configured calls of {uid_of(workload)}"
     if key not in evidence.cache:
-        namespace = workload["metadata"].get("namespace", "")
+        namespace = own_namespace(workload)
         found = (_call(evidence, namespace, a) for a in addresses_in(settings_of(evidence, workload)))
         evidence.cache[key] = tuple({(c.text, c.where): c for c in found if c is not None}.values())
     calls: tuple[Call, ...] = evidence.cache[key]
@@ -106,9 +107,9 @@ def configured_calls(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
 
 def _logged_calls(evidence: Evidence, workload: Obj) -> Iterator[Call]:
     """Yield the calls to servers of which only the log tells: their names are in the image, or come from a registry."""
-    namespace = workload["metadata"].get("namespace", "")
+    namespace = own_namespace(workload)
     for pod in pods_of(evidence, workload)[:MAX_PODS]:
-        name = pod["metadata"]["name"]
+        name = name_of(pod)
         for container in containers_at_work(pod):
             for message in messages_of(evidence, pod, container["name"]):
                 host, port = message.named("host").lower(), message.named("port")
@@ -138,7 +139,7 @@ def _calls_one_of(evidence: Evidence, workload: Obj, others: list[Obj]) -> bool:
         s in called
         for other in others
         if other is not workload
-        for s in services_selecting(evidence, other["metadata"].get("namespace", ""), labels_of_pods(other))
+        for s in services_selecting(evidence, own_namespace(other), labels_of_pods(other))
     )
 
 
@@ -149,13 +150,13 @@ def workloads_that_call(evidence: Evidence, namespace: str, name: str) -> list[O
         found = evidence.cache["workloads that call"] = {}
         for workload in _configured_workloads(evidence):
             for call in configured_calls(evidence, workload):
-                found.setdefault((call.namespace, call.name), {}).setdefault(workload["metadata"]["uid"], workload)
+                found.setdefault((call.namespace, call.name), {}).setdefault(uid_of(workload), workload)
     return list(found.get((namespace, name), {}).values())
 
 
 def callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
     """Return the workloads whose configuration names a Service, each with the first such address."""
-    return list(_callers(evidence).get(service["metadata"]["uid"], {}).values())
+    return list(_callers(evidence).get(uid_of(service), {}).values())
 
 
 def all_callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
@@ -163,16 +164,16 @@ def all_callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
 
     Many applications have the names of their servers built in, or take them from a Secret.
     """
-    namespace = service["metadata"].get("namespace", "")
+    namespace = own_namespace(service)
     known: dict[str, dict[str, dict[str, tuple[Obj, Call]]]] = evidence.cache.setdefault("logged callers", {})
     if namespace not in known:
         known[namespace] = {}
         for workload in _configured_workloads(evidence, namespace):
             for call in calls_of(evidence, workload):
                 if call.service is not None and call.address.setting.logged:
-                    callers = known[namespace].setdefault(call.service["metadata"]["uid"], {})
-                    callers.setdefault(workload["metadata"]["uid"], (workload, call))
-    return [*callers_of(evidence, service), *known[namespace].get(service["metadata"]["uid"], {}).values()]
+                    callers = known[namespace].setdefault(uid_of(call.service), {})
+                    callers.setdefault(uid_of(workload), (workload, call))
+    return [*callers_of(evidence, service), *known[namespace].get(uid_of(service), {}).values()]
 
 
 def _callers(evidence: Evidence) -> Mapping[str, dict[str, tuple[Obj, Call]]]:
@@ -182,8 +183,8 @@ def _callers(evidence: Evidence) -> Mapping[str, dict[str, tuple[Obj, Call]]]:
         for workload in _configured_workloads(evidence):
             for call in configured_calls(evidence, workload):
                 if call.service is not None:
-                    callers = found.setdefault(call.service["metadata"]["uid"], {})
-                    callers.setdefault(workload["metadata"]["uid"], (workload, call))
+                    callers = found.setdefault(uid_of(call.service), {})
+                    callers.setdefault(uid_of(workload), (workload, call))
     return found
 
 
@@ -328,7 +329,7 @@ def is_headless(service: Obj) -> bool:
 def pods_behind(evidence: Evidence, service: Obj) -> list[Obj]:
     """Return the pods that a Service selects."""
     labels = of_labels(service["spec"].get("selector"))
-    return [*with_labels(evidence, "pods", service["metadata"].get("namespace", ""), labels)]
+    return [*with_labels(evidence, "pods", own_namespace(service), labels)]
 
 
 def ready_behind(evidence: Evidence, service: Obj) -> list[Obj]:
@@ -337,9 +338,7 @@ def ready_behind(evidence: Evidence, service: Obj) -> list[Obj]:
 
 def servers_of(evidence: Evidence, service: Obj) -> list[Obj]:
     """Return the workloads, or pods without one, that a Service selects."""
-    return selected_workloads(
-        evidence, service["metadata"].get("namespace", ""), of_labels(service["spec"].get("selector"))
-    )
+    return selected_workloads(evidence, own_namespace(service), of_labels(service["spec"].get("selector")))
 
 
 def declared_ports(spec: Obj) -> list[ContainerPort]:
@@ -349,7 +348,7 @@ def declared_ports(spec: Obj) -> list[ContainerPort]:
         ContainerPort(
             int(p["containerPort"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), str(c.get("name"))
         )
-        for c in (*sidecars, *(spec.get("containers") or ()))
+        for c in (*sidecars, *containers_in(spec))
         for p in c.get("ports") or ()
     ]
 
@@ -363,7 +362,7 @@ def signs_of(evidence: Evidence, service: Obj, port: int) -> Iterator[str]:
     """Say what shows that the pods listen on a port that they do not declare: a probe, a setting, or a line of the log."""
     number = re.compile(rf"(?<![\d.]){port}(?![\d.]*\d)")
     for pod in pods_behind(evidence, service)[:3]:
-        for container in pod["spec"].get("containers") or ():
+        for container in containers_in(pod["spec"]):
             probe = container.get("readinessProbe") or container.get("livenessProbe") or {}
             probed = next((probe[k].get("port") for k in ("httpGet", "tcpSocket", "grpc") if probe.get(k)), None)
             if probed == port and is_ready(pod):
@@ -393,7 +392,7 @@ def pod_at(evidence: Evidence, address: str) -> Obj | None:
     if found is None:
         found = evidence.cache["pods by address"] = {}
         for pod in evidence.list("pods"):
-            ip = (pod.get("status") or {}).get("podIP")
+            ip = status_of(pod).get("podIP")
             if ip and not uses_host_network(pod):
                 found.setdefault(ip, pod)
     return found.get(address)
@@ -404,7 +403,7 @@ def servers_called(evidence: Evidence, pod: Obj) -> Iterator[tuple[str, int]]:
     for call in calls_of(evidence, pod):
         if call.is_local and call.port is not None:
             yield call.host, call.port
-    if pod["metadata"]["name"].startswith(ITS_CLIENTS):
+    if name_of(pod).startswith(ITS_CLIENTS):
         yield "localhost", API_PORT
 
 
@@ -416,11 +415,11 @@ def pod_serving(evidence: Evidence, pod: Obj, host: str, port: int) -> Obj | Non
     others = [p for p in evidence.list("pods") if uses_host_network(p) and p is not pod and _listens(p, port)]
     if LOCAL.match(host.strip("[]")):
         return next((p for p in others if p["spec"].get("nodeName") == pod["spec"].get("nodeName")), None)
-    at_host = [p for p in others if host in ((p.get("status") or {}).get("hostIP"), p["spec"].get("nodeName"))]
+    at_host = [p for p in others if host in (status_of(p).get("hostIP"), p["spec"].get("nodeName"))]
     return next(iter(at_host or sorted(others, key=is_ready, reverse=True)), None)
 
 
 def _listens(pod: Obj, port: int) -> bool:
     flag = re.compile(rf"^--?(?:[\w-]*listen[\w-]*|[\w-]*port|bind[\w-]*)[= ]\S*?(?<!\d){port}(?!\d)")
-    words = [str(w) for c in pod["spec"].get("containers") or () for f in ("command", "args") for w in c.get(f) or ()]
+    words = [str(w) for c in containers_in(pod["spec"]) for f in ("command", "args") for w in c.get(f) or ()]
     return any(p.number == port for p in declared_ports(pod["spec"])) or any(map(flag.match, words))

@@ -1,32 +1,39 @@
 """What the logs of callers say about the servers that they call."""
 
-import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
+from collections.abc import Iterable
 from dataclasses import dataclass
-
-from quorate.diagnose.network.calls import (
-    MAX_PODS,
-    STILL,
-    Call,
-    all_callers_of,
-    callers_of,
-    calls_of,
-    configured_calls,
-    service_at,
-    service_of_host,
-    specs_behind,
-    workloads_that_call,
-)
+from quorate.diagnose.network.calls import Call
+from quorate.diagnose.network.calls import MAX_PODS
+from quorate.diagnose.network.calls import STILL
+from quorate.diagnose.network.calls import all_callers_of
+from quorate.diagnose.network.calls import callers_of
+from quorate.diagnose.network.calls import calls_of
+from quorate.diagnose.network.calls import configured_calls
+from quorate.diagnose.network.calls import service_at
+from quorate.diagnose.network.calls import service_of_host
+from quorate.diagnose.network.calls import specs_behind
+from quorate.diagnose.network.calls import workloads_that_call
 from quorate.diagnose.network.settings import containers_at_work
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
+from quorate.kube.clock import Instant
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import LogMessage, log_of, messages_of
-from quorate.software.log_phrases import GENERAL, Phrase
-from quorate.software.servers import by_name, runs_one_of, usual_ports
+from quorate.model.logs.messages import LogMessage
+from quorate.model.logs.messages import log_of
+from quorate.model.logs.messages import messages_of
+from quorate.model.objects import containers_in
+from quorate.model.objects import name_of
+from quorate.model.objects import uid_of
+from quorate.software.log_phrases import GENERAL
+from quorate.software.log_phrases import Phrase
+from quorate.software.servers import by_name
+from quorate.software.servers import runs_one_of
+from quorate.software.servers import usual_ports
+import re
 
 UNREACHABLE = ("refused", "unresolved")
 """Kinds of messages of a caller that does not reach a server."""
@@ -56,11 +63,15 @@ class Complaint:
         start = max(0, text.rfind(host) - LONGEST // 2) if host and len(text) > LONGEST else 0
         return f'{self.pod} says: "{"..." if start else ""}{text[start : start + LONGEST]}"'
 
+    @property
+    def since(self) -> Instant | None:
+        return self.message.since
+
 
 def complaints_of(evidence: Evidence, workload: Obj) -> list[Complaint]:
     """Return what the logs of a workload's pods say is wrong."""
     return [
-        Complaint(pod["metadata"]["name"], container["name"], message)
+        Complaint(name_of(pod), container["name"], message)
         for pod in pods_of(evidence, workload)[:MAX_COMPLAINING]
         for container in containers_at_work(pod)
         for message in messages_of(evidence, pod, container["name"])
@@ -209,13 +220,13 @@ def repeated_error(evidence: Evidence, workload: Obj, is_meant: Callable[[str], 
         if found and length - found[-1][0] <= STILL and (len(found) > 1 or not is_ready(pod)):
             last = found[-1][1]
             message = LogMessage("refused", last.text, HINT, count=len(found), at=last.at)
-            return Complaint(pod["metadata"]["name"], container, message)
+            return Complaint(name_of(pod), container, message)
     return None
 
 
 def _errors(evidence: Evidence, workload: Obj) -> list[tuple[Obj, str, int, list[tuple[int, LogLine]]]]:
     """Return the logs of a workload with errors that no phrase explains: pod, container, number of lines, and each error with its place."""
-    key = f"unexplained errors of {workload['metadata']['uid']}"
+    key = f"unexplained errors of {uid_of(workload)}"
     if key not in evidence.cache:
         logs = []
         for pod in pods_of(evidence, workload)[:MAX_PODS]:
@@ -236,11 +247,11 @@ def _errors(evidence: Evidence, workload: Obj) -> list[tuple[Obj, str, int, list
 
 def _words(evidence: Evidence, workload: Obj, call: Call) -> set[str]:
     """Return what a log may call the server: the words of its name that are not the caller's own, and its software."""
-    own = workload["metadata"]["name"].lower()
+    own = name_of(workload).lower()
     stems = (re.sub(r"(?<=\w)(?:service|svc|server)$", "", w) for w in re.split(r"[^a-z]+", call.name.lower()))
     words = {w for w in stems if len(w) >= SHORTEST and w not in GENERIC and w not in own}
     specs = specs_behind(evidence, call.service) if call.service is not None else []
-    containers = [c for spec in specs for c in spec.get("containers") or ()]
+    containers = [c for spec in specs for c in containers_in(spec)]
     words |= {
         n
         for n in usual_ports()

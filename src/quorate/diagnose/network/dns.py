@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, assess, failing_without_reason, logged, logged_problems
+from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
 from quorate.diagnose.logs.servers import troubled_callers
-from quorate.diagnose.network.calls import calls_of, service_named, workloads_that_call
+from quorate.diagnose.network.calls import service_named, workloads_that_call
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
@@ -21,6 +21,8 @@ from quorate.model.events import ONE_NODE, UNHEARD
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch, Step
 from quorate.model.logs.messages import ADDRESS
+from quorate.model.objects import containers_in, name_of, own_namespace
+from quorate.model.wording import verb
 
 # What is wrong with the configuration of CoreDNS, so that it does not know the Services of the cluster.
 
@@ -100,9 +102,9 @@ def fault_of_dns(evidence: Evidence, name: str) -> DnsFault | None:
 def silent_upstream(evidence: Evidence) -> DnsFault | None:
     """Return the DNS server to which the cluster's DNS forwards and which does not answer, by the logs of the cluster's DNS."""
     failures: Counter[tuple[str, str]] = Counter()
-    servers = [p for n in NAMESPACES for p in evidence.list("pods", n) if _DNS_POD.match(p["metadata"]["name"])]
+    servers = [p for n in NAMESPACES for p in evidence.list("pods", n) if _DNS_POD.match(name_of(p))]
     for pod in servers:
-        for container in pod["spec"].get("containers") or ():
+        for container in containers_in(pod["spec"]):
             lines = evidence.log(pod, container["name"])[-LAST_LINES:]
             failures.update((m["server"], m["error"]) for line in lines if (m := _NO_ANSWER.search(line)))
     own = {
@@ -122,16 +124,9 @@ def silent_upstream(evidence: Evidence) -> DnsFault | None:
     return DnsFault(
         f"the cluster's DNS forwards names {f'in {zone}' if zone else 'outside of the cluster'} to {server}, which does not answer ({error})",
         f"Bring the DNS server {server} back, or name several that answer {place}",
-        holder or ObjectRef(workload["kind"], workload["metadata"].get("namespace", ""), workload["metadata"]["name"]),
+        holder or ObjectRef(workload["kind"], own_namespace(workload), name_of(workload)),
         kubectl(
-            "run",
-            "ask-dns",
-            n=workload["metadata"].get("namespace", ""),
-            rm=True,
-            stdin=True,
-            tty=True,
-            restart="Never",
-            image="busybox",
+            "run", "ask-dns", n=own_namespace(workload), rm=True, stdin=True, tty=True, restart="Never", image="busybox"
         ).running("nslookup", zone or "kubernetes.io", server),
     )
 
@@ -151,8 +146,8 @@ def _corefiles(evidence: Evidence) -> Iterator[Corefile]:
     for namespace in NAMESPACES:
         for config in evidence.list("configmaps", namespace):
             text = (config.get("data") or {}).get("Corefile")
-            if text and "node-local" not in config["metadata"]["name"]:
-                subject = ObjectRef("ConfigMap", namespace, config["metadata"]["name"])
+            if text and "node-local" not in name_of(config):
+                subject = ObjectRef("ConfigMap", namespace, name_of(config))
                 yield Corefile(subject, re.sub(r"#.*", "", str(text)))
 
 
@@ -188,7 +183,7 @@ class DnsSettingsFault:
 
 def fault_of_settings(evidence: Evidence, spec: Obj, label: str) -> DnsSettingsFault | None:
     """Return why the pods with this spec do not ask the cluster's DNS; None if they do."""
-    system = [p["metadata"]["name"] for p in evidence.list("pods", "kube-system")]
+    system = [name_of(p) for p in evidence.list("pods", "kube-system")]
     may_be_cached = not any("dns" in name for name in system) or any(
         "local" in name and "dns" in name for name in system
     )
@@ -213,7 +208,7 @@ def fault_of_settings(evidence: Evidence, spec: Obj, label: str) -> DnsSettingsF
 
 def mounted_resolver(evidence: Evidence, spec: Obj) -> tuple[str, str] | None:
     """Return a volume that is mounted over /etc/resolv.conf, and the address of the cluster's DNS; None if there is none."""
-    mounts = (m for c in spec.get("containers") or () for m in c.get("volumeMounts") or ())
+    mounts = (m for c in containers_in(spec) for m in c.get("volumeMounts") or ())
     name = next((str(m["name"]) for m in mounts if m.get("mountPath") == "/etc/resolv.conf"), "")
     return (name, next(iter(_cluster_dns(evidence)), "")) if name else None
 
@@ -255,13 +250,13 @@ def names_needed(case: Case) -> list[str]:
     """Return the names of the cluster that pods need which do not come up, where no log says in known words why."""
     if not failing_without_reason(case):
         return []
-    return [c.host for c in calls_of(case.evidence, case.obj) if c.service is not None and c.host[:1].isalpha()]
+    return [c.host for c in case.calls if c.service is not None and c.host[:1].isalpha()]
 
 
 def names_not_reached(case: Case) -> Iterator[tuple[LoggedProblem, str]]:
     """Yield the Services of which the log has the address while it only says that a server is not reached, not why."""
     problem = logged(case, "refused")
-    if problem is None or "refused" in problem.message.text.lower():
+    if problem is None or "refused" in problem.text.lower():
         return  # Who is refused has an address.
     named = service_named(case.evidence, problem.named("host"), case.namespace) if problem.named("host") else None
     if named is not None and case.evidence.get("services", *named) is not None:
@@ -343,8 +338,8 @@ def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     others = [h for h in hosts if h != problem.named("host")]
     if problem not in found or len(hosts) < 2 or problem.first.stage != "unseen":
         return None
-    assessment = assess(case, problem).supports(
-        0.5, f"{', '.join(others)} {'does' if len(others) == 1 else 'do'} not answer either", problem.where
+    assessment = problem.assess().supports(
+        0.5, f"{', '.join(others)} {verb(others, 'does')} not answer either", problem.where
     )
     if all(p.named("port") == "53" and p.message.phrase.software == "CoreDNS" for p in found):
         sentence = f"neither {' nor '.join(hosts[:3])} answers the DNS of the cluster: pods seem to reach nothing outside of the cluster"

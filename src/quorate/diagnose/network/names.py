@@ -10,7 +10,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.network.calls import Call, service_named, specs_behind
 from quorate.diagnose.network.dns import DOMAIN
-from quorate.diagnose.network.settings import addresses_in, settings_of
+from quorate.diagnose.network.settings import addresses_in
 from quorate.diagnose.related import labels_of_pods, services_selecting
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
@@ -20,6 +20,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step
+from quorate.model.objects import containers_in, name_of, own_namespace
 from quorate.model.unseen import UNNAMED
 from quorate.software.configuration import says
 from quorate.software.entry import catalogue
@@ -47,7 +48,7 @@ def unserved_workload(evidence: Evidence, call: Call) -> Obj | None:
 
 def is_unserved(evidence: Evidence, workload: Obj) -> bool:
     """Whether no Service selects the pods of a workload."""
-    return not services_selecting(evidence, workload["metadata"].get("namespace", ""), labels_of_pods(workload))
+    return not services_selecting(evidence, own_namespace(workload), labels_of_pods(workload))
 
 
 def _stem(name: str) -> str:
@@ -58,13 +59,13 @@ def _stem(name: str) -> str:
 def fitting_service(evidence: Evidence, namespace: str, called: str, port: int | None) -> Obj | None:
     """Return the Service that was probably meant: of the same name elsewhere, the most similar one with this port, or the only one
     that has the port or runs the software that the name says."""
-    named = [s for s in evidence.list("services") if s["metadata"]["name"] == called]
+    named = [s for s in evidence.list("services") if name_of(s) == called]
     if named:
         return named[0]
     if (renamed := _renamed(evidence, namespace, called, port)) is not None:
         return renamed
     services = evidence.list("services", namespace)
-    release = _release(called, [s["metadata"]["name"] for s in services])
+    release = _release(called, [name_of(s) for s in services])
     name = _stem(called.removeprefix(release))
     with_port = [
         s for s in services if port is None or any(p.get("port") == port for p in s["spec"].get("ports") or ())
@@ -72,7 +73,7 @@ def fitting_service(evidence: Evidence, namespace: str, called: str, port: int |
     ratings = [
         (SequenceMatcher(None, name, n).ratio() + 0.3 * (n in name or name in n), s)
         for s in with_port
-        for n in (_stem(s["metadata"]["name"].removeprefix(release)),)
+        for n in (_stem(name_of(s).removeprefix(release)),)
     ]
     rating, service = max(ratings, key=lambda r: r[0], default=(0.0, None))
     if rating >= 0.75:
@@ -83,7 +84,7 @@ def fitting_service(evidence: Evidence, namespace: str, called: str, port: int |
 
 
 def _runs(evidence: Evidence, service: Obj, software: Sequence[str]) -> bool:
-    containers = [c for spec in specs_behind(evidence, service) for c in spec.get("containers") or ()]
+    containers = [c for spec in specs_behind(evidence, service) for c in containers_in(spec)]
     return any(runs_one_of(c, software) for c in containers)
 
 
@@ -303,7 +304,7 @@ def wrong_name(case: Case, host: str) -> WrongName | None:
 
 def only_wrong_name(case: Case) -> str:
     """Return the only host in the settings of a workload that is such a name: many runtimes do not say which one they miss."""
-    hosts = {a.host for a in addresses_in(settings_of(case.evidence, case.obj))}
+    hosts = {a.host for a in addresses_in(case.settings)}
     wrong = [host for host in hosts if wrong_name(case, host) is not None]
     return wrong[0] if len(wrong) == 1 else ""
 
@@ -327,9 +328,7 @@ def _namespace(case: Case, host: str) -> WrongName | None:
     is_short = re.fullmatch(r"[\w-]{3,}", rest) is not None and rest not in ENDINGS
     if not (is_short or rest in (DOMAIN, f"svc.{DOMAIN}", f"{case.namespace}.{DOMAIN}")):
         return None
-    if case.evidence.get("services", case.namespace, name) is None or (
-        is_short and service_named(case.evidence, host, case.namespace)
-    ):
+    if case.service_named(name) is None or (is_short and service_named(case.evidence, host, case.namespace)):
         return None
     problem = (
         f"not in {rest}" if is_short and rest != "svc" else f"and its full name is {name}.{case.namespace}.svc.{DOMAIN}"

@@ -41,9 +41,19 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels, selector
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, placeholder
-from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch, set_labels
+from quorate.model.objects import (
+    containers_in,
+    created_at,
+    labels_of,
+    name_of,
+    own_namespace,
+    spec_of,
+    status_of,
+    uid_of,
+)
+from quorate.model.wording import verb
 from quorate.software.configuration import says
 from quorate.software.servers import entries_of
 
@@ -54,7 +64,7 @@ def peer_of(evidence: Evidence, workload: Obj) -> Obj:
     """Return a pod of the workload, or what its template makes."""
     for pod in pods_of(evidence, workload):
         return pod
-    namespace = workload["metadata"].get("namespace", "")
+    namespace = own_namespace(workload)
     return {"metadata": {"namespace": namespace, "labels": labels_of_pods(workload)}, "spec": pod_spec(workload)}
 
 
@@ -96,7 +106,7 @@ def _policies(evidence: Evidence) -> NetworkPolicies:
 def namespace_labels(evidence: Evidence, name: str) -> dict[str, str] | None:
     """Return the labels of a namespace; None if it was not read."""
     space = evidence.get("namespaces", "", name)
-    return None if space is None else space["metadata"].get("labels") or {}
+    return None if space is None else labels_of(space)
 
 
 # Selectors of NetworkPolicies that select nothing: a slip there keeps out those for whom the policy was written.
@@ -121,15 +131,15 @@ class Mislabelled:
 
 def mislabelled(evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str) -> Mislabelled | None:
     """Return the selector that was meant to admit a refused connection between two pods; None if none has such a slip."""
-    namespaces = dict.fromkeys(p["metadata"].get("namespace", "") for p in (target, source))
+    namespaces = dict.fromkeys(own_namespace(p) for p in (target, source))
     policies = [p for namespace in namespaces for p in evidence.list(POLICIES, namespace)]
     for namespace in namespaces:
         for policy, path, wanted in _idle_selectors(evidence, namespace):
             of_namespaces = path[-1] == "namespaceSelector"
             for pod in (source, target):
-                name = pod["metadata"].get("namespace", "")
+                name = own_namespace(pod)
                 space = {NAMESPACE_LABEL: name, **(namespace_labels(evidence, name) or {})}
-                labels = space if of_namespaces else pod["metadata"].get("labels") or {}
+                labels = space if of_namespaces else labels_of(pod)
                 corrected = _corrected(wanted, labels)
                 if corrected and _admits(evidence, policies, policy, path, corrected, (source, target, port, protocol)):
                     gone = ", ".join(f"{k}={v}" for k, v in wanted.items() if labels.get(k) != v)
@@ -172,15 +182,12 @@ def _selects(evidence: Evidence, policy: Obj, selects: Obj, of_namespaces: bool)
     wanted = selector(selects)
     if of_namespaces:
         spaces = evidence.list("namespaces")
-        return not spaces or any(
-            wanted.matches({NAMESPACE_LABEL: s["metadata"]["name"], **(s["metadata"].get("labels") or {})})
-            for s in spaces
-        )
-    namespace = policy["metadata"].get("namespace", "")
+        return not spaces or any(wanted.matches({NAMESPACE_LABEL: name_of(s), **labels_of(s)}) for s in spaces)
+    namespace = own_namespace(policy)
     if any(with_labels(evidence, r, namespace, wanted) for r in ("pods", *WORKLOADS.values())):
         return True
     jobs = (j["spec"].get("jobTemplate") or {} for j in evidence.list("cronjobs.batch", namespace))
-    return any(wanted.matches(labels_of_pods({"kind": "Job", "spec": j.get("spec") or {}})) for j in jobs)
+    return any(wanted.matches(labels_of_pods({"kind": "Job", "spec": spec_of(j)})) for j in jobs)
 
 
 def _corrected(wanted: Labels, labels: Labels) -> Labels:
@@ -239,13 +246,13 @@ class Blocked:
 
     @property
     def text(self) -> str:
-        source = self.source["metadata"]["name"]
+        source = name_of(self.source)
         to = (
             self.outside or "the cluster's DNS"
             if self.target is None
             else "each other"
             if self.target is self.source
-            else self.target["metadata"]["name"]
+            else name_of(self.target)
         )
         verb = "the pods of " if self.target is self.source else ""
         return (
@@ -253,6 +260,30 @@ class Blocked:
             + (f" on port {self.port}" if self.port is not None else "")
             + (" over UDP" if self.protocol == "UDP" else "")
         )
+
+    def assess(self, evidence: Evidence) -> Assessment:
+        """Weigh it: not every network enforces policies, and a workload may do without a server."""
+        policy, workload = f"NetworkPolicy/{name_of(self.policy)}", self.source
+        pods = pods_of(evidence, workload)
+        unready = [name_of(p) for p in pods if not is_ready(p)]
+        assessment = Assessment().supports(
+            0.6, f"no rule admits {self.text.replace(' from reaching ', ' to ')}", policy
+        )
+        if self.slip is not None:
+            assessment.supports(0.5, self.slip.text, f"{policy} {self.slip.path[1:].replace('/', '.')}")
+        if self.complaint is not None:
+            assessment.cites(0.7, self.complaint)
+        elif unready:
+            assessment.supports(0.5, f"{', '.join(unready[:3])} {verb(unready, 'is')} not ready", f"Pod/{unready[0]}")
+        elif logs_were_read(evidence, workload):
+            assessment.contradicts(0.6, f"the log of {name_of(workload)} does not complain about it")
+        made, since = (
+            created_at(self.policy),
+            (self.complaint.message.at if self.complaint is not None else None) or evidence.now,
+        )
+        if made is not None and 0 <= since - made < HOUR:
+            assessment.supports(0.4, f"{policy} was made {human_duration(since - made)} before that", policy, made)
+        return assessment
 
 
 def blocked_connections(evidence: Evidence) -> tuple[Blocked, ...]:
@@ -277,7 +308,7 @@ def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
     if desired_pods(workload) < 2:
         return
     peer, pods, is_set = peer_of(evidence, workload), pods_of(evidence, workload), workload["kind"] == "StatefulSet"
-    names = [p["metadata"]["name"] for p in pods] + [a for p in pods if (a := (p.get("status") or {}).get("podIP"))]
+    names = [name_of(p) for p in pods] + [a for p in pods if (a := status_of(p).get("podIP"))]
     own_name = re.compile(rf"(?<![\w-])(?:{_names_of_members(workload) if is_set else '(?!)'})(?![\w-])")
     complaints = [
         c
@@ -311,7 +342,7 @@ def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
 
 def _usual_peer_ports(evidence: Evidence, workload: Obj) -> Iterator[int]:
     """Yield the ports on which the members of known software speak with each other: charts often declare only that for clients."""
-    containers = pod_spec(workload).get("containers") or ()
+    containers = containers_in(pod_spec(workload))
     for server in (entry.server for container in containers for entry in entries_of(container)):
         pattern = server.peer_ports_if
         if not pattern or any(
@@ -322,7 +353,7 @@ def _usual_peer_ports(evidence: Evidence, workload: Obj) -> Iterator[int]:
 
 def _names_of_members(workload: Obj) -> str:
     """Return a pattern for the names of the pods of a StatefulSet, and of their Service."""
-    name = workload["metadata"]["name"]
+    name = name_of(workload)
     return rf"{re.escape(name)}-\d+|{re.escape(str(workload['spec'].get('serviceName') or name))}"
 
 
@@ -370,12 +401,12 @@ def _connections(evidence: Evidence, workload: Obj) -> Iterator[tuple[Obj, int |
     known = set()
     for call in calls_of(evidence, workload):
         if call.service is not None:
-            known.add(call.service["metadata"]["uid"])
+            known.add(uid_of(call.service))
             yield call.service, call.port, _complaint(evidence, workload, call)
     for complaint in complaints_of(evidence, workload):
-        message, namespace = complaint.message, workload["metadata"].get("namespace", "")
+        message, namespace = complaint.message, own_namespace(workload)
         service = service_of_host(evidence, message.named("host"), namespace) if message.kind == "refused" else None
-        if service is not None and service["metadata"]["uid"] not in known:
+        if service is not None and uid_of(service) not in known:
             yield service, int(message.named("port") or 0) or None, complaint
 
 
@@ -399,7 +430,7 @@ def _dns(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
 
 def _outside(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
     """A host outside of the cluster that the log complains about."""
-    namespace = workload["metadata"].get("namespace", "")
+    namespace = own_namespace(workload)
     for complaint in complaints_of(evidence, workload):
         host, port = complaint.message.named("host"), int(complaint.message.named("port") or 0) or 443
         if complaint.message.kind == "refused" and host and is_outside(evidence, host, namespace):
@@ -407,31 +438,6 @@ def _outside(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
             if policy is not None:
                 yield Blocked(policy, workload, None, port, complaint, outside=host)
                 return
-
-
-def assess(evidence: Evidence, blocked: Blocked) -> Assessment:
-    """Weigh it: not every network enforces policies, and a workload may do without a server."""
-    policy, workload = f"NetworkPolicy/{blocked.policy['metadata']['name']}", blocked.source
-    pods = pods_of(evidence, workload)
-    unready = [p["metadata"]["name"] for p in pods if not is_ready(p)]
-    assessment = Assessment().supports(0.6, f"no rule admits {blocked.text.replace(' from reaching ', ' to ')}", policy)
-    if blocked.slip is not None:
-        assessment.supports(0.5, blocked.slip.text, f"{policy} {blocked.slip.path[1:].replace('/', '.')}")
-    if blocked.complaint is not None:
-        assessment.supports(0.7, blocked.complaint.text, blocked.complaint.where, blocked.complaint.message.since)
-    elif unready:
-        assessment.supports(
-            0.5, f"{', '.join(unready[:3])} {'is' if len(unready) == 1 else 'are'} not ready", f"Pod/{unready[0]}"
-        )
-    elif logs_were_read(evidence, workload):
-        assessment.contradicts(0.6, f"the log of {workload['metadata']['name']} does not complain about it")
-    made, since = (
-        instant(blocked.policy["metadata"].get("creationTimestamp")),
-        (blocked.complaint.message.at if blocked.complaint is not None else None) or evidence.now,
-    )
-    if made is not None and 0 <= since - made < HOUR:
-        assessment.supports(0.4, f"{policy} was made {human_duration(since - made)} before that", policy, made)
-    return assessment
 
 
 # Rules of a NetworkPolicy that do not mean what their author seems to think, as the policies show by themselves.
@@ -480,8 +486,8 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
 
     It shows by another policy, which admits all pods of the namespace already, or by whose labels these are, and as no pod there has them.
     """
-    pods = case.evidence.list("pods", case.namespace)
-    general = next((p for p in case.evidence.list(POLICIES, case.namespace) if _admits_namespace(p)), None)
+    pods = case.listed("pods")
+    general = next((p for p in case.listed(POLICIES) if _admits_namespace(p)), None)
     is_excerpt = bool(case.evidence.text) and not case.evidence.was_read("pods")
     for field, place, peer in _selected_peers(case.spec):
         labels = (peer.get("podSelector") or {}).get("matchLabels") or {}
@@ -491,11 +497,11 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
             continue
         if home is None and (general is None or field == "egress"):
             continue
-        if any(of_labels(labels).matches(p["metadata"].get("labels") or {}) for p in pods):
+        if any(of_labels(labels).matches(labels_of(p)) for p in pods):
             continue
         text = ", ".join(f"{k}={v}" for k, v in sorted(labels.items()))
         if home is None and general is not None:
-            other = f"NetworkPolicy/{general['metadata']['name']}"
+            other = f"NetworkPolicy/{name_of(general)}"
             assessment = Assessment().supports(
                 0.7, f"{other} admits all pods of {case.namespace} already", f"{other} spec.ingress"
             )
@@ -526,7 +532,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
     """Find a policy that closes port 53 for its pods, if the text tells of names without an address."""
     message = OF_NAMES.search(case.evidence.text)
     chosen = case.spec.get("podSelector") or {}
-    alike = [p for p in case.evidence.list(POLICIES, case.namespace) if _concerns(p, chosen)]
+    alike = [p for p in case.listed(POLICIES) if _concerns(p, chosen)]
     if message is None or not _closes_egress(case.obj) or any(map(_admits_dns, alike)):
         return None
     what = "lets its pods send to no port 53" if case.spec.get("egress") else "lets its pods send nothing"
@@ -559,7 +565,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
     if message is None or not ("Ingress" in types if types else True) or case.spec.get("podSelector"):
         return None
     peers = [p for rule in rules for p in (rule or {}).get("from") or [{"ipBlock": {}}]]
-    others = [p for p in case.evidence.list(POLICIES, case.namespace) if p is not case.obj]
+    others = [p for p in case.listed(POLICIES) if p is not case.obj]
     if others or any("podSelector" not in p or "namespaceSelector" in p for p in peers):
         return None
     what = f"admits only pods of its own namespace {case.namespace}" if peers else "admits nobody"

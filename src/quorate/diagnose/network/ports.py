@@ -10,7 +10,8 @@ from quorate.diagnose.network.complaints import complaining_callers
 from quorate.kube import Obj
 from quorate.model.command import NUMBER, command, get, kubectl
 from quorate.model.events import BYPASSED
-from quorate.model.fix import Fix, Manual, Patch
+from quorate.model.fix import Fix, Manual, Patch, replace_field
+from quorate.model.objects import annotations_of, name_of
 
 # Where the ports of a Service lead, and what shows that they lead nowhere.
 
@@ -70,10 +71,7 @@ def add_complaints(
     ]
     for workload, complaint in callers[:2]:
         assessment.supports(
-            weight,
-            f"{workload['metadata']['name']} does not reach it: {complaint.text}",
-            complaint.where,
-            complaint.message.since,
+            weight, f"{name_of(workload)} does not reach it: {complaint.text}", complaint.where, complaint.message.since
         )
     return bool(callers)
 
@@ -87,7 +85,7 @@ def set_port(case: Case, port: ServicePort, field: str, value: int | str, summar
 
 def ask_port(case: Case, port: ServicePort, field: str) -> Patch:
     """Return the command that sets a port which only a person knows."""
-    return Patch(case.ref, [{"op": "replace", "path": f"/spec/ports/{port.index}/{field}", "value": NUMBER}], "json")
+    return replace_field(case.ref, f"/spec/ports/{port.index}/{field}", NUMBER)
 
 
 def port_names(ports: Sequence[ContainerPort]) -> str:
@@ -104,7 +102,7 @@ ANNOTATIONS = "nginx.ingress.kubernetes.io/"
 
 def is_served_by_nginx(case: Case) -> bool:
     """Whether its class says so, or else its annotations."""
-    notes = case.obj["metadata"].get("annotations") or {}
+    notes = annotations_of(case.obj)
     name = str(case.spec.get("ingressClassName") or notes.get("kubernetes.io/ingress.class") or "")
     found = case.evidence.get("ingressclasses.networking.k8s.io", "", name)
     if found is not None:
@@ -151,7 +149,7 @@ def dead_address(case: Case) -> Hypothesis | None:
         (
             get("pods", n="kube-system", o="wide"),
             kubectl("logs", n="kube-system", l="k8s-app=kube-proxy", tail=50),
-            get("service,endpoints", n=case.namespace),
+            case.show("service,endpoints"),
         ),
         "a restart of the DNS does not help",
     )

@@ -10,6 +10,16 @@ from itertools import pairwise
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.objects import (
+    all_containers_in,
+    command_words,
+    containers_in,
+    label_of,
+    own_namespace,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.software.configuration import one_of
 from quorate.software.entry import Catalogue, per_catalogue
 from quorate.software.servers import client_programs, usual_ports
@@ -40,10 +50,15 @@ class Setting:
     logged: bool = False
     line: int = 0
 
+    @property
+    def where(self) -> str:
+        """For sentences: "env CACHE_HOST of Deployment/web"."""
+        return f"{self.place} of {self.holder}"
+
 
 def settings_of(evidence: Evidence, workload: Obj) -> tuple[Setting, ...]:
     """Return the settings of all containers of a workload or pod."""
-    key = f"settings of {workload['metadata']['uid']}"
+    key = f"settings of {uid_of(workload)}"
     if key not in evidence.cache:
         evidence.cache[key] = tuple(dict.fromkeys(_settings(evidence, workload)))
     found: tuple[Setting, ...] = evidence.cache[key]
@@ -67,28 +82,28 @@ def setting_in(settings: Iterable[Setting], text: str) -> Setting | None:
 
 def pod_spec(workload: Obj) -> Obj:
     """Return the spec of its pods: that of the template, or of the pod itself."""
-    spec: Obj = workload.get("spec") or {}
+    spec: Obj = spec_of(workload)
     if workload["kind"] == "CronJob":
-        spec = (spec.get("jobTemplate") or {}).get("spec") or {}
-    return spec if workload["kind"] == "Pod" else (spec.get("template") or {}).get("spec") or {}
+        spec = spec_of(spec.get("jobTemplate") or {})
+    return spec if workload["kind"] == "Pod" else spec_of(spec.get("template") or {})
 
 
 def containers_at_work(pod: Obj) -> list[Obj]:
     """Return the containers of a pod whose logs tell of the present: all but the init containers that have succeeded."""
-    statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
+    statuses = status_of(pod).get("initContainerStatuses") or ()
     unfinished = {s["name"] for s in statuses if ((s.get("state") or {}).get("terminated") or {}).get("exitCode") != 0}
     init = [c for c in pod["spec"].get("initContainers") or () if c["name"] in unfinished]
-    return [*(pod["spec"].get("containers") or ()), *init]
+    return [*containers_in(pod["spec"]), *init]
 
 
 def _settings(evidence: Evidence, workload: Obj) -> Iterator[Setting]:
-    spec, holder = pod_spec(workload), f"{workload['kind']}/{workload['metadata']['name']}"
-    namespace = workload["metadata"].get("namespace", "")
-    for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+    spec, holder = pod_spec(workload), label_of(workload)
+    namespace = own_namespace(workload)
+    for container in all_containers_in(spec):
         variables = list(_variables(evidence, namespace, container, holder))
         values = {v.key: v.value for v in variables}
         yield from variables
-        words = [_expand(str(w), values) for w in (*(container.get("command") or ()), *(container.get("args") or ()))]
+        words = [_expand(str(w), values) for w in command_words(container)]
         for word, following in pairwise([*words, ""]):
             flag, equals, value = word.partition("=")
             if flag.startswith("-"):
@@ -131,7 +146,7 @@ def _variables(evidence: Evidence, namespace: str, container: Obj, holder: str) 
 def secret_settings(workload: Obj) -> Iterator[Setting]:
     """Yield what the containers take from Secrets: without values, as these are not read; without a key for a whole Secret."""
     spec = pod_spec(workload)
-    containers = (*(spec.get("initContainers") or ()), *(spec.get("containers") or ()))
+    containers = all_containers_in(spec)
     for container in containers:
         for variable in container.get("env") or ():
             if ref := (variable.get("valueFrom") or {}).get("secretKeyRef"):

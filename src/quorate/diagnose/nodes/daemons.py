@@ -13,6 +13,7 @@ from quorate.model.command import describe
 from quorate.model.components import matches, pod_on, words_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, patch_pod_spec, set_labels
+from quorate.model.objects import labels_of, name_of, uid_of
 
 _MAKERS = frozenset(
     {"csi", "aws", "azure", "google", "gke", "alibabacloud", "cloud", "ibm", "vmware", "oracle", "node"}
@@ -38,11 +39,11 @@ def missing_driver(evidence: Evidence, node: str, driver: str) -> MissingDaemon 
     """Return the DaemonSet of a CSI driver that has no pod on this node; None if it has one, or was not read."""
     own = words_of(driver) - _MAKERS
     found = evidence.list(WORKLOADS["DaemonSet"])
-    named = [d for d in found if any(w in d["metadata"]["name"] for w in own)]
+    named = [d for d in found if any(w in name_of(d) for w in own)]
     # Its registration names the driver; where that is left to a default, its own name does.
     name = re.compile(rf"(?<![\w.-]){re.escape(driver)}(?![\w.-])")
     registering = [d for d in found if name.search(json.dumps(d["spec"]["template"]["spec"]))]
-    return _missing(evidence, node, registering or [d for d in named if "csi" in d["metadata"]["name"]] or named)
+    return _missing(evidence, node, registering or [d for d in named if "csi" in name_of(d)] or named)
 
 
 def missing_plugin(evidence: Evidence, node: str, words: Collection[str]) -> MissingDaemon | None:
@@ -56,7 +57,7 @@ def _missing(evidence: Evidence, name: str, daemon_sets: list[Obj]) -> MissingDa
     node = evidence.get("nodes", "", name)
     pods = evidence.objects.indexed("pods", "node", name)
     owners = {r["uid"] for p in pods for r in p["metadata"].get("ownerReferences") or ()}
-    if node is None or not evidence.was_read("pods") or any(d["metadata"]["uid"] in owners for d in daemon_sets):
+    if node is None or not evidence.was_read("pods") or any(uid_of(d) in owners for d in daemon_sets):
         return None
     # Others are for other systems or processors.
     meant = [d for d in daemon_sets if _is_placeable(d, node)] or daemon_sets
@@ -73,10 +74,10 @@ def _is_placeable(daemon_set: Obj, node: Obj) -> bool:
 def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
     from quorate.simulator.controllers.daemonset.snapshot import tolerations  # Only a missing pod needs it.
 
-    spec, meta, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"], node["metadata"]["name"]
+    spec, meta, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"], name_of(node)
     label, taints = f"DaemonSet/{meta['name']}", untolerated(node["spec"].get("taints") or (), tolerations(spec))
     if not _is_placeable(daemon_set, node):
-        labels = node["metadata"].get("labels") or {}
+        labels = labels_of(node)
         lacking = {k: v for k, v in (spec.get("nodeSelector") or {}).items() if labels.get(k) != v}
         wanted = ", ".join(f"{k}={v}" for k, v in lacking.items())
         keys = {k for k in lacking if "kubernetes.io/" not in k}

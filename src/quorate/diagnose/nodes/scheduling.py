@@ -1,27 +1,31 @@
 """Why the scheduler found no node for a pod, from its messages and the nodes."""
 
-import re
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from dataclasses import replace
 from functools import lru_cache
-
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
-from quorate.kube.pod import claim_names, condition
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import (
-    matches_affinity,
-    matches_selector,
-    node_selector_matches,
-    required_affinity,
-    selector,
-)
+from quorate.kube.selectors import matches_affinity
+from quorate.kube.selectors import matches_selector
+from quorate.kube.selectors import node_selector_matches
+from quorate.kube.selectors import required_affinity
+from quorate.kube.selectors import selector
 from quorate.kube.taints import untolerated
-from quorate.model.events import instant
+from quorate.model.objects import labels_of
+from quorate.model.objects import name_of
+from quorate.model.objects import status_of
+from quorate.model.objects import transition_at
+from quorate.model.objects import uid_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
+import re
 
 # Messages of the scheduler, also of older versions, with their reasons in the words of the newest.
 
@@ -126,10 +130,10 @@ def term_for_own_pods(case: Case, terms: Iterable[Obj]) -> Obj | None:
 
 def domains(case: Case, key: str, usable: bool = True) -> set[str]:
     """Return the values of a topology label on the nodes; if `usable`, only on nodes that the template's selector and affinity allow."""
-    pod = {"spec": case.template.get("spec") or {}}
+    pod = {"spec": case.pod_spec}
     out = set()
-    for node in case.evidence.list("nodes"):
-        value = (node["metadata"].get("labels") or {}).get(key)
+    for node in case.all_nodes:
+        value = labels_of(node).get(key)
         if value is not None and (not usable or (matches_selector(pod, node) and matches_affinity(pod, node))):
             out.add(value)
     return out
@@ -138,15 +142,15 @@ def domains(case: Case, key: str, usable: bool = True) -> set[str]:
 def volume_nodes(case: Case, volume: Obj) -> list[Obj]:
     """Return the nodes on which a volume can be used."""
     required = ((volume["spec"].get("nodeAffinity") or {}).get("required")) or None
-    return [n for n in case.evidence.list("nodes") if required is None or node_selector_matches(required, n)]
+    return [n for n in case.all_nodes if required is None or node_selector_matches(required, n)]
 
 
 def volumes_of(case: Case, pod: Obj) -> list[Obj]:
     """Return the volumes that the pod's claims are bound to."""
     out = []
     for name in claim_names(pod):
-        claim = case.evidence.get("persistentvolumeclaims", case.namespace, name) or {"spec": {}}
-        volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        claim = case.claim_named(name) or {"spec": {}}
+        volume = case.volume_named(claim["spec"].get("volumeName") or "")
         if volume is not None:
             out.append(volume)
     return out
@@ -154,7 +158,7 @@ def volumes_of(case: Case, pod: Obj) -> list[Obj]:
 
 def lost_node(case: Case, volume: Obj) -> str:
     """Return the name of the node to which the volume is local, if that does not exist any more; else ""."""
-    if volume_nodes(case, volume) or not case.evidence.list("nodes"):
+    if volume_nodes(case, volume) or not case.all_nodes:
         return ""
     terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
     expressions = [e for t in terms for field in ("matchExpressions", "matchFields") for e in t.get(field) or ()]
@@ -208,6 +212,41 @@ class UnschedulablePods:
     share: float
     nodes: tuple[Obj, ...] = ()
     reason: str = ""
+    words: tuple[str, ...] = ()
+    """Those by which the reason was found."""
+
+    def assess(self, case: Case) -> Assessment:
+        """Assess the scheduler's message: its weight grows with the share of nodes."""
+        weight = 0.95 if self.share >= 1 else 0.45 + 0.4 * self.share
+        pod = self.pods[0]
+        reason = next(
+            (f"{n} {r}" for n, r in self.failure.reasons if any(w in r for w in self.words)),
+            self.failure.pod_reason or f"{node_names(self.nodes)}: {self.reason}",
+        )
+        at = transition_at(condition(pod.pod, "PodScheduled"))
+        out = Assessment(*self.pods).supports(
+            weight,
+            f"the scheduler found no node for {names(self.pods)}: {reason}",
+            f"{pod.label} condition PodScheduled",
+            at,
+        )
+        events = case.events_of(pod.pod, "FailedScheduling")
+        if events:
+            out.supports(
+                0.2,
+                f"FailedScheduling was reported {plural(events[-1].count, 'time')}",
+                f"event on {pod.label}",
+                events[-1].first,
+            )
+        return out
+
+    @property
+    def first(self) -> PodState:
+        return self.pods[0]
+
+    def because(self, reason: str) -> str:
+        """Return the sentence of a finding."""
+        return f"{names(self.pods)} cannot be scheduled: {reason}"
 
 
 def find_unschedulable(case: Case, *words: str) -> UnschedulablePods | None:
@@ -222,7 +261,7 @@ def find_unschedulable(case: Case, *words: str) -> UnschedulablePods | None:
         pods.append(pod)
         if best is None or found.share > best.share:
             best = found
-    return replace(best, pods=pods) if best is not None else None
+    return replace(best, pods=pods, words=words) if best is not None else None
 
 
 def _blocked(case: Case, pod: PodState, failure: SchedulingFailure, words: tuple[str, ...]) -> UnschedulablePods | None:
@@ -233,9 +272,7 @@ def _blocked(case: Case, pod: PodState, failure: SchedulingFailure, words: tuple
         return UnschedulablePods([pod], failure, 1.0)
     count = failure.count(*words)
     # A table of nodes tells neither their taints nor their room.
-    nodes = [
-        n for n in case.evidence.list("nodes") if not is_from_text(n) or (n.get("status") or {}).get("allocatable")
-    ]
+    nodes = [n for n in case.all_nodes if not is_from_text(n) or status_of(n).get("allocatable")]
     fits = meant_nodes(case.evidence, pod.pod) if failure.reasons and len(nodes) >= failure.total else []
     if not fits:
         is_late = any(late in word for word in words for late in AFTER_VOLUMES)
@@ -256,33 +293,7 @@ def _blocked(case: Case, pod: PodState, failure: SchedulingFailure, words: tuple
 
 def allowed_nodes(case: Case, pod: Obj) -> list[Obj]:
     """Return the nodes that its nodeSelector and its required node affinity allow."""
-    return [n for n in case.evidence.list("nodes") if matches_selector(pod, n) and matches_affinity(pod, n)]
-
-
-def assess(case: Case, blocked_pods: UnschedulablePods, *words: str) -> Assessment:
-    """Assess the scheduler's message: its weight grows with the share of nodes."""
-    weight = 0.95 if blocked_pods.share >= 1 else 0.45 + 0.4 * blocked_pods.share
-    pod = blocked_pods.pods[0]
-    reason = next(
-        (f"{n} {r}" for n, r in blocked_pods.failure.reasons if any(w in r for w in words)),
-        blocked_pods.failure.pod_reason or f"{node_names(blocked_pods.nodes)}: {blocked_pods.reason}",
-    )
-    at = instant((condition(pod.pod, "PodScheduled") or {}).get("lastTransitionTime"))
-    out = Assessment().supports(
-        weight,
-        f"the scheduler found no node for {names(blocked_pods.pods)}: {reason}",
-        f"{pod.label} condition PodScheduled",
-        at,
-    )
-    events = case.events_of(pod.pod, "FailedScheduling")
-    if events:
-        out.supports(
-            0.2,
-            f"FailedScheduling was reported {plural(events[-1].count, 'time')}",
-            f"event on {pod.label}",
-            events[-1].first,
-        )
-    return out
+    return [n for n in case.all_nodes if matches_selector(pod, n) and matches_affinity(pod, n)]
 
 
 def untolerated_taints(pod: Obj, node: Obj) -> list[Obj]:
@@ -296,5 +307,5 @@ def taint_text(taint: Obj) -> str:
 
 
 def node_names(nodes: Iterable[Obj], max_: int = 4) -> str:
-    names_ = [n["metadata"]["name"] for n in nodes]
+    names_ = [name_of(n) for n in nodes]
     return ", ".join(names_[:max_]) + (f" and {len(names_) - max_} more" if len(names_) > max_ else "")

@@ -10,7 +10,7 @@ from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.cluster.autoscaling import vertical_autoscaler
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.nodes.scheduling import assess, find_unschedulable, node_names, volumes_of
+from quorate.diagnose.nodes.scheduling import find_unschedulable, node_names, volumes_of
 from quorate.diagnose.nodes.states import (
     FreeCapacity,
     could_hold,
@@ -29,11 +29,11 @@ from quorate.kube.pod import is_finished
 from quorate.kube.quantity import parse
 from quorate.model.command import VALUE, describe, get, kubectl, logs
 from quorate.model.components import component_down
-from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
+from quorate.model.objects import annotations_of, created_at, name_of, resources_of, status_of, uid_of
 from quorate.model.pod_state import PodState
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 # Workloads that have taken the room of others: a CronJob whose runs pile up, or one that has many more pods than it had.
 
@@ -66,7 +66,7 @@ class Growth:
 
 def grown_workload(case: Case, resource: str, nodes: Sequence[Obj], request: Fraction) -> Growth | None:
     """Return another workload whose growth takes much of these nodes, and at least `request`; None if there is none."""
-    key = f"growth/{resource}/{','.join(n['metadata']['name'] for n in nodes)}"
+    key = f"growth/{resource}/{','.join(name_of(n) for n in nodes)}"
     if key not in case.evidence.cache:
         case.evidence.cache[key] = _largest_growth(case.evidence, case.now, resource, nodes)
     found: Growth | None = case.evidence.cache[key]
@@ -77,13 +77,11 @@ def grown_workload(case: Case, resource: str, nodes: Sequence[Obj], request: Fra
 def _largest_growth(evidence: Evidence, now: Instant, resource: str, nodes: Sequence[Obj]) -> Growth | None:
     groups: dict[ObjectRef, dict[str, list[Obj]]] = defaultdict(lambda: defaultdict(list))
     for node in nodes:
-        for pod in evidence.objects.indexed("pods", "node", node["metadata"]["name"]):
+        for pod in evidence.objects.indexed("pods", "node", name_of(node)):
             if not is_finished(pod):
                 subject, controller = _source(evidence, pod)
                 groups[subject][controller].append(pod)
-    whole = sum(
-        (parse(str(((n.get("status") or {}).get("allocatable") or {}).get(resource) or 0)) for n in nodes), Fraction(0)
-    )
+    whole = sum((parse(str((status_of(n).get("allocatable") or {}).get(resource) or 0)) for n in nodes), Fraction(0))
     found = []
     for subject, by_controller in groups.items():
         further, how = _further_pods(subject, [*by_controller.values()], now)
@@ -112,7 +110,7 @@ def _further_pods(subject: ObjectRef, by_controller: list[list[Obj]], now: Insta
         return [p for pods in runs for p in pods], f"has {len(runs)} runs at the same time"
     # A rollout makes new pods, too, but by another ReplicaSet. Other kinds replace theirs under the same controller.
     for pods in by_controller if subject.kind in ("Deployment", "ReplicaSet") else ():
-        new = [p for p in pods if now - (instant(p["metadata"].get("creationTimestamp")) or 0) < LATELY]
+        new = [p for p in pods if now - (created_at(p) or 0) < LATELY]
         if len(new) >= MANY and 0 < len(pods) - len(new) <= len(new):
             return new, f"has got {len(new)} new pods beside its {len(pods) - len(new)} older ones"
     return [], ""
@@ -148,8 +146,8 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     blocked_pods = find_unschedulable(case, reason)
     if blocked_pods is None:
         return None
-    assessment = assess(case, blocked_pods, reason)
-    pod = blocked_pods.pods[0]
+    assessment = blocked_pods.assess(case)
+    pod = blocked_pods.first
     request = requested(pod.pod, resource)
     node = most_free_node(case.evidence, resource, blocked_pods.nodes)
     # Elsewhere its data would be missing, however much room there is.
@@ -176,7 +174,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         else:
             detail = f", and {node.node}, {which}, has less than that left of its {whole}"
             assessment.missing(f"not all pods on {node.node} were seen, so what they use is not known")
-    nodes_were_read = bool(case.evidence.list("nodes"))
+    nodes_were_read = bool(case.all_nodes)
     nodes = place or ("every node" if blocked_pods.share >= 1 else "every node that could take it")
     problem = (
         f"{nodes} already runs as many pods as it may, however much CPU and memory is free"
@@ -186,13 +184,13 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         else f"what it requests of {resource} is more than any node has left. What other pods request counts, not what they use"
     )
     if not nodes_were_read and (cordoned := blocked_pods.failure.count("were unschedulable")):
-        problem += f"; {plural(cordoned, 'further node')} {'is' if cordoned == 1 else 'are'} cordoned"
+        problem += f"; {plural(cordoned, 'further node')} {verb(cordoned, 'is')} cordoned"
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {problem}"
     objects = [p.label for p in blocked_pods.pods]
     if node is not None and request <= node.allocatable and (other := _largest_other(case, pod, resource, node)):
         sentence += f"; {other}"
     if is_tied:
-        objects += [f"Node/{n['metadata']['name']}" for n in blocked_pods.nodes]
+        objects += [f"Node/{name_of(n)}" for n in blocked_pods.nodes]
     never_fits = bool(blocked_pods.nodes) and not any(could_hold(n, pod.pod) for n in blocked_pods.nodes)
     advice = _advice(case, pod, resource, node, place, never_fits)
     growth = None if never_fits else grown_workload(case, resource, blocked_pods.nodes, request)
@@ -200,7 +198,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         assessment.supports(0.3, growth.text, growth.subject.label)
         sentence, advice = f"{sentence}. {growth.text}", growth.advice
         objects.append(growth.subject.label)
-    meant = {n["metadata"]["name"] for n in blocked_pods.nodes}
+    meant = {name_of(n) for n in blocked_pods.nodes}
     old = [
         p
         for p in kept_old_pods(case, pod)
@@ -210,8 +208,8 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         sentence += f". {old[0].name} has that room, and the rolling update keeps it until the new pod is ready"
         advice = end_old_pod_first(case, "add a node with room for one pod more")
     scaler = vertical_autoscaler(case.evidence, case.obj) if resource in ("cpu", "memory") else None
-    if scaler is not None and request > requested({"spec": case.template.get("spec") or {}}, resource):
-        name = scaler["metadata"]["name"]
+    if scaler is not None and request > requested({"spec": case.pod_spec}, resource):
+        name = name_of(scaler)
         label = f"VerticalPodAutoscaler/{name}"
         text = f"{label} has raised the request of its pods to {format_quantity(resource, request)} {resource}"
         assessment.supports(0.6, text, f"{label} status.recommendation")
@@ -219,24 +217,24 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         advice = Fix(
             f"Limit what {label} may request: maxAllowed in its resourcePolicy, no more than a node has. Or add larger nodes",
             (
-                describe("verticalpodautoscaler", name, n=case.namespace),
+                case.describe("verticalpodautoscaler", name),
                 Manual(kubectl("edit", "verticalpodautoscaler", name, n=case.namespace)),
             ),
             "a request in the pod template has no effect: the autoscaler replaces it",
         )
     if (defaults := _default_request(case, pod, resource)) is not None:
-        label = f"LimitRange/{defaults['metadata']['name']}"
+        label = f"LimitRange/{name_of(defaults)}"
         text = f"{label} has given it this request, as its template has none"
         assessment.supports(0.5, text, f"{pod.label} metadata.annotations")
         sentence, objects = f"{sentence}. {text}", [label, *objects]
         advice = Fix(
             f"Give {case.label} a request and a limit of its own, or let the owner of {label} lower the default",
-            (describe(label.lower(), n=case.namespace), set_resources(case.obj, "", requests={resource: VALUE})),
+            (case.describe(label.lower()), set_resources(case.obj, "", requests={resource: VALUE})),
         )
     down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
     if growth is not None and growth.subject.kind == "CronJob":
         down = growth.subject
-    known = case.evidence.list("nodes")
+    known = case.all_nodes
     if is_device(resource) and known and not any(offers(n, resource) for n in known):
         plugin = plugin_of(case.evidence, resource)
         sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node offers {resource}"
@@ -247,13 +245,13 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
 
 def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity) -> str:
     """Say which pod of another workload requests most of a node; "" if none takes more than half."""
-    own = {p.pod["metadata"]["uid"] for p in case.pods}
+    own = {uid_of(p.pod) for p in case.pods}
     for other in case.evidence.objects.indexed("pods", "node", node.node):
         amount = requested(other, resource)
-        if other["metadata"]["uid"] in own or is_finished(other) or amount <= node.allocatable / 2:
+        if uid_of(other) in own or is_finished(other) or amount <= node.allocatable / 2:
             continue
         workload = ObjectRef.of(workload_of(case.evidence, other))
-        is_higher = int(other["spec"].get("priority") or 0) > int(pod.pod["spec"].get("priority") or 0)
+        is_higher = int(other["spec"].get("priority") or 0) > int(pod.spec.get("priority") or 0)
         return (
             f"{workload.label} in {workload.namespace} requests {format_quantity(resource, amount)} there"
             f"{', with a higher priority' if is_higher else ''}"
@@ -263,14 +261,10 @@ def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity)
 
 def _default_request(case: Case, pod: PodState, resource: str) -> Obj | None:
     """Return the LimitRange whose default is most of what a pod requests, if its template requests none of it."""
-    if case.kind == "Pod" or requested({"spec": case.template.get("spec") or {}}, resource):
+    if case.kind == "Pod" or requested({"spec": case.pod_spec}, resource):
         return None
-    note = str((pod.pod["metadata"].get("annotations") or {}).get("kubernetes.io/limit-ranger") or "")
-    ranges = (
-        case.evidence.list("limitranges", case.namespace)
-        if re.search(rf"{re.escape(resource)}[\w, -]* request for", note)
-        else []
-    )
+    note = str(annotations_of(pod.pod).get("kubernetes.io/limit-ranger") or "")
+    ranges = case.listed("limitranges") if re.search(rf"{re.escape(resource)}[\w, -]* request for", note) else []
     return next(
         (r for r in ranges if any(resource in (i.get("defaultRequest") or {}) for i in r["spec"].get("limits") or ())),
         None,
@@ -330,8 +324,8 @@ SLIPS = {"cpu": (r"\d{3,}", "{}m"), "memory": (r"(\d{3,})Gi?", "{}Mi")}
 def _slip(case: Case, pod: PodState, resource: str) -> tuple[str, str, str] | None:
     """Return the container whose request has the wrong unit, that request, and the one that was probably meant."""
     form, meant = SLIPS.get(resource, ("", ""))
-    for container in pod.pod["spec"].get("containers") or () if form and case.kind in REVISION_RESOURCES else ():
-        text = str(((container.get("resources") or {}).get("requests") or {}).get(resource) or "")
+    for container in pod.containers if form and case.kind in REVISION_RESOURCES else ():
+        text = str(resources_of(container, "requests").get(resource) or "")
         if (match := re.fullmatch(form, text)) is not None:
             return str(container["name"]), text, meant.format(match[match.lastindex or 0])
     return None
@@ -339,15 +333,14 @@ def _slip(case: Case, pod: PodState, resource: str) -> tuple[str, str, str] | No
 
 def _smaller_request(case: Case, pod: PodState, resource: str, node: FreeCapacity | None) -> Patch | None:
     """Return the patch that makes the largest container fit on the node; None if it would lose more than half of its request."""
-    if resource not in ("cpu", "memory") or node is None or node.free is None or pod.pod["spec"].get("initContainers"):
+    if resource not in ("cpu", "memory") or node is None or node.free is None or pod.spec.get("initContainers"):
         return None
     largest = max(
-        pod.pod["spec"].get("containers") or ({"name": ""},),
-        key=lambda c: requested({"spec": {"containers": [c]}}, resource),
+        pod.spec.get("containers") or ({"name": ""},), key=lambda c: requested({"spec": {"containers": [c]}}, resource)
     )
     present = requested({"spec": {"containers": [largest]}}, resource)
     left = present - (requested(pod.pod, resource) - min(node.free, MOST_OF_A_NODE * node.allocatable))
-    if requested(pod.pod, resource) <= node.free or not present / 2 <= left < present or "resources" in pod.pod["spec"]:
+    if requested(pod.pod, resource) <= node.free or not present / 2 <= left < present or "resources" in pod.spec:
         return None
     unit, size = ("m", Fraction(1, 1000)) if resource == "cpu" else ("Mi", Fraction(1024**2))
     return set_resources(case.obj, largest["name"], requests={resource: f"{left // size}{unit}"})

@@ -15,6 +15,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration, time_text
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.objects import containers_in, is_true, label_of, name_of, spec_of, status_of, transition_at, uid_of
 
 # States of the nodes, computed once for all workloads.
 
@@ -38,16 +39,12 @@ def node_states(evidence: Evidence) -> NodeStates:
     states: NodeStates | None = evidence.cache.get("node-states")
     if states is None:
         nodes = evidence.list("nodes")
-        ready = [
-            (n["metadata"]["name"], ready_condition)
-            for n in nodes
-            if (ready_condition := condition(n, "Ready")) is not None
-        ]
+        ready = [(name_of(n), ready_condition) for n in nodes if (ready_condition := condition(n, "Ready")) is not None]
         states = evidence.cache["node-states"] = NodeStates(
             unreachable=frozenset(name for name, ready_condition in ready if ready_condition.get("status") != "True"),
             reporting=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "False"),
             ready=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "True"),
-            cordoned=frozenset(n["metadata"]["name"] for n in nodes if n["spec"].get("unschedulable")),
+            cordoned=frozenset(name_of(n) for n in nodes if n["spec"].get("unschedulable")),
         )
     return states
 
@@ -61,7 +58,7 @@ def lost_node_in(evidence: Evidence, text: str) -> str:
 
 def certificate_end(node: Obj) -> str:
     """Return that a node fell silent whole years after its kubelet had started, when a certificate made then expires; "" if not."""
-    conditions = (node.get("status") or {}).get("conditions") or ()
+    conditions = status_of(node).get("conditions") or ()
     last = max((at for c in conditions if (at := instant(c.get("lastHeartbeatTime"))) is not None), default=None)
     began = [c.get("lastTransitionTime") for c in conditions if c.get("status") != "Unknown"]
     for start in map(instant, (*began, node["metadata"].get("creationTimestamp"))):
@@ -75,7 +72,7 @@ def certificate_end(node: Obj) -> str:
 def reported_since(node: Obj) -> str:
     """Return the condition that something on the machine still reports, such as the node problem detector, while its kubelet does not; "" if none."""
     silent = instant((condition(node, "Ready") or {}).get("lastHeartbeatTime"))
-    for found in (node.get("status") or {}).get("conditions") or ():
+    for found in status_of(node).get("conditions") or ():
         at = instant(found.get("lastHeartbeatTime"))
         # NetworkUnavailable is set from elsewhere.
         is_of_machine = found.get("status") != "Unknown" and found["type"] != "NetworkUnavailable"
@@ -93,15 +90,12 @@ def successor(evidence: Evidence, name: str) -> str:
 
 def is_same_machine(evidence: Evidence, name: str, other: str) -> bool:
     """Whether the firmware of both nodes gives the same id (systemUUID), which stays when a machine is set up again."""
-    ids = [
-        ((evidence.get("nodes", "", n) or {}).get("status") or {}).get("nodeInfo", {}).get("systemUUID")
-        for n in (name, other)
-    ]
+    ids = [status_of(evidence.get("nodes", "", n) or {}).get("nodeInfo", {}).get("systemUUID") for n in (name, other)]
     return bool(ids[0]) and ids[0] == ids[1]
 
 
 def _addresses(node: dict[str, Any]) -> set[str]:
-    found = (node.get("status") or {}).get("addresses") or ()
+    found = status_of(node).get("addresses") or ()
     return {str(a.get("address")) for a in found if a.get("type") == "InternalIP"}
 
 
@@ -122,12 +116,12 @@ def summarize_node(evidence: Evidence, name: str, workloads: int) -> NodeSummary
     node = evidence.get("nodes", "", name) or {"spec": {}}
     ready = condition(node, "Ready") or {}
     is_ready = ready.get("status") == "True"
-    at = instant(ready.get("lastTransitionTime"))
+    at = transition_at(ready)
     states = [
         "is ready" if is_ready else "does not answer" + (f" (for {human_duration(evidence.now - at)})" if at else "")
     ]
     states += ["is cordoned"] if node["spec"].get("unschedulable") else []
-    states += [f"has {p}" for p in PRESSURES if (condition(node, p) or {}).get("status") == "True"]
+    states += [f"has {p}" for p in PRESSURES if is_true(node, p)]
     pods = (
         f"pods of {workloads} workload{'s' if workloads != 1 else ''} are there"
         if workloads
@@ -157,9 +151,7 @@ def most_free_node(evidence: Evidence, resource: str, nodes: Sequence[Obj] = ())
     if f"room/{resource}" not in evidence.cache:
         unreachable = node_states(evidence).unreachable
         usable = [
-            n
-            for n in evidence.list("nodes")
-            if not n["spec"].get("unschedulable") and n["metadata"]["name"] not in unreachable
+            n for n in evidence.list("nodes") if not n["spec"].get("unschedulable") and name_of(n) not in unreachable
         ]
         evidence.cache[f"room/{resource}"] = most_free_node(evidence, resource, usable) if usable else None
     found: FreeCapacity | None = evidence.cache[f"room/{resource}"]
@@ -167,7 +159,7 @@ def most_free_node(evidence: Evidence, resource: str, nodes: Sequence[Obj] = ())
 
 
 def _free_capacity(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity:
-    key = f"room/{resource}/{node['metadata']['name']}"
+    key = f"room/{resource}/{name_of(node)}"
     if key not in evidence.cache:
         evidence.cache[key] = _room(evidence, node, resource)
     found: FreeCapacity = evidence.cache[key]
@@ -175,16 +167,16 @@ def _free_capacity(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity
 
 
 def _room(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity:
-    allocatable = _amount(((node.get("status") or {}).get("allocatable") or {}).get(resource))
+    allocatable = _amount((status_of(node).get("allocatable") or {}).get(resource))
     free: Fraction | None = None
     if evidence.was_read("pods"):
         free = allocatable - sum((requested(p, resource) for p in _pods_on(evidence, node)), Fraction(0))
-    return FreeCapacity(node["metadata"]["name"], free, allocatable)
+    return FreeCapacity(name_of(node), free, allocatable)
 
 
 def could_hold(node: Obj, pod: Obj) -> bool:
     """Whether the pod would fit on the node if that were empty."""
-    allocatable = (node.get("status") or {}).get("allocatable") or {}
+    allocatable = status_of(node).get("allocatable") or {}
     return all(
         _amount(amount) <= _amount(allocatable.get(name)) for name, amount in totals(pod["spec"], "requests").items()
     )
@@ -195,7 +187,7 @@ def _rank(room: FreeCapacity) -> Fraction:
 
 
 def _pods_on(evidence: Evidence, node: Obj) -> list[Obj]:
-    return [p for p in evidence.objects.indexed("pods", "node", node["metadata"]["name"]) if not is_finished(p)]
+    return [p for p in evidence.objects.indexed("pods", "node", name_of(node)) if not is_finished(p)]
 
 
 def requested(pod: Obj, resource: str) -> Fraction:
@@ -244,14 +236,14 @@ class Consumer:
 
     @property
     def label(self) -> str:
-        return f"{self.workload['kind']}/{self.workload['metadata']['name']}"
+        return label_of(self.workload)
 
 
 def largest_consumer(evidence: Evidence, node: str) -> Consumer | None:
     """Return the workload that used far more than all others on the node, and more than it requests; None if none stands out."""
     found: dict[str, Consumer] = {}
     for pod in evidence.objects.indexed("pods", "node", node):
-        status = pod.get("status") or {}
+        status = status_of(pod)
         messages = [str(status.get("message") or "")] if status.get("reason") == "Evicted" else []
         for message in (*messages, *(e.message for e in evidence.events_of(pod, "Evicted"))):
             resource = _RESOURCE.search(message)
@@ -260,7 +252,7 @@ def largest_consumer(evidence: Evidence, node: str) -> Consumer | None:
             for match in _USE.finditer(message):
                 used, request = parse(match["used"]), parse(match["request"])
                 workload = workload_of(evidence, pod)
-                uid = workload["metadata"]["uid"]
+                uid = uid_of(workload)
                 if used > request and (uid not in found or used - request > found[uid].used):
                     found[uid] = Consumer(workload, match["container"], resource[1], used - request, message)
     order = sorted(found.values(), key=lambda c: c.used, reverse=True)
@@ -293,7 +285,7 @@ def clock_error(evidence: Evidence, node: str) -> ClockError | None:
     obj = evidence.get("nodes", "", node)
     if obj is None:
         return None
-    for found in (obj.get("status") or {}).get("conditions") or ():
+    for found in status_of(obj).get("conditions") or ():
         if _CLOCK.search(str(found.get("type"))) and found.get("status") == "True":
             return ClockError(
                 f"is wrong ({found.get('message') or found['type']})", f"Node/{node} condition {found['type']}"
@@ -315,25 +307,25 @@ def clock_error(evidence: Evidence, node: str) -> ClockError | None:
 def _differences(evidence: Evidence, node: str) -> Iterator[tuple[Duration, Duration, str]]:
     """Yield how far the node is ahead, how much of that is usual, and what shows it."""
     leases = {
-        o["metadata"]["name"]: instant(o["spec"].get("renewTime"))
+        name_of(o): instant(o["spec"].get("renewTime"))
         for o in evidence.list("leases.coordination.k8s.io", "kube-node-lease")
     }
     yield from _ahead(leases, node, RENEWED, f"Lease/{node} spec.renewTime")
-    ready = {n["metadata"]["name"]: condition(n, "Ready") or {} for n in evidence.list("nodes")}
+    ready = {name_of(n): condition(n, "Ready") or {} for n in evidence.list("nodes")}
     beats = {name: instant(c.get("lastHeartbeatTime")) for name, c in ready.items() if c.get("status") == "True"}
     yield from _ahead(beats, node, HEARTBEAT, f"Node/{node} lastHeartbeatTime")
     pods = sorted(
         evidence.objects.indexed("pods", "node", node), key=lambda p: str(p["metadata"].get("creationTimestamp"))
     )
     for pod in pods[-1:]:
-        started, bound = instant((pod.get("status") or {}).get("startTime")), _bound(pod)
+        started, bound = instant(status_of(pod).get("startTime")), _bound(pod)
         # A kubelet that was down sees a pod late, but none sees it before it was bound.
         if started is not None and bound is not None and started < bound:
-            yield started - bound, BOUND, f"Pod/{pod['metadata']['name']} status.startTime"
+            yield started - bound, BOUND, f"Pod/{name_of(pod)} status.startTime"
 
 
 def _bound(pod: Obj) -> Instant | None:
-    return instant((condition(pod, "PodScheduled") or {}).get("lastTransitionTime"))
+    return transition_at(condition(pod, "PodScheduled"))
 
 
 def _ahead(
@@ -357,7 +349,7 @@ def is_device(resource: str) -> bool:
 
 
 def offers(node: Obj, resource: str) -> bool:
-    return str(((node.get("status") or {}).get("allocatable") or {}).get(resource) or "0") != "0"
+    return str((status_of(node).get("allocatable") or {}).get(resource) or "0") != "0"
 
 
 def plugin_of(evidence: Evidence, resource: str) -> Obj | None:
@@ -366,8 +358,8 @@ def plugin_of(evidence: Evidence, resource: str) -> Obj | None:
 
 
 def is_plugin_of(daemon_set: Obj, resource: str) -> bool:
-    containers = ((daemon_set["spec"].get("template") or {}).get("spec") or {}).get("containers") or ()
-    text = " ".join([str(daemon_set["metadata"]["name"]), *(str(c.get("image")) for c in containers)])
+    containers = containers_in(spec_of(daemon_set["spec"].get("template") or {}))
+    text = " ".join([name_of(daemon_set), *(str(c.get("image")) for c in containers)])
     vendor = resource.partition(".")[0]
     return vendor in text and PLUGIN.search(text) is not None and "exporter" not in text
 
@@ -375,7 +367,7 @@ def is_plugin_of(daemon_set: Obj, resource: str) -> bool:
 def nodes_without(evidence: Evidence, daemon_set: Obj, resource: str) -> list[Obj]:
     """Return the nodes on which the plugin runs, but that offer nothing. Empty if another one does offer it."""
     names = {p["spec"].get("nodeName") for p in pods_of(evidence, daemon_set) if not is_finished(p)}
-    nodes = [n for n in evidence.list("nodes") if n["metadata"]["name"] in names]
+    nodes = [n for n in evidence.list("nodes") if name_of(n) in names]
     return [] if any(offers(n, resource) for n in nodes) else nodes
 
 
@@ -383,7 +375,7 @@ def awaited_devices(evidence: Evidence) -> dict[str, str]:
     """Return the devices for which pods wait that have no node, each with the name of such a pod."""
     if "awaited devices" not in evidence.cache:
         waiting = [p for p in evidence.list("pods") if not p["spec"].get("nodeName") and not is_finished(p)]
-        found = {r: p["metadata"]["name"] for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}
+        found = {r: name_of(p) for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}
         evidence.cache["awaited devices"] = found
     awaited: dict[str, str] = evidence.cache["awaited devices"]
     return awaited

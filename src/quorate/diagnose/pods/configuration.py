@@ -1,26 +1,38 @@
 """Missing ConfigMaps, Secrets and keys, and the custom resources from which operators make them."""
 
-import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, Literal
-
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE, describe, get, kubectl, placeholder
+from quorate.model.command import VALUE
+from quorate.model.command import kubectl
+from quorate.model.command import placeholder
 from quorate.model.components import operator_down
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix, Manual, ObjectRef, Patch
+from quorate.model.fix import Fix
+from quorate.model.fix import Manual
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.objects import all_containers_in
+from quorate.model.objects import label_of
+from quorate.model.objects import name_of
+from quorate.model.objects import spec_of
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
+from typing import Any
+from typing import Literal
+import re
 
 # Custom resources from which an operator makes a Secret or ConfigMap: certificates, external and sealed secrets.
 
@@ -62,7 +74,7 @@ def maker_of_another(
     if hosts:
         found = [(o, m) for o, m in makers if all(_covers(o, host) for host in hosts)]
     else:
-        found = [(o, m) for o, m in makers if o["metadata"]["name"] == name]
+        found = [(o, m) for o, m in makers if name_of(o) == name]
     return found[0] if len(found) == 1 else None
 
 
@@ -79,7 +91,7 @@ def _made(obj: Obj) -> list[str]:
             value = value.get(field) if isinstance(value, dict) else None
         if isinstance(value, str):
             named.append(value)
-    return named or ([obj["metadata"]["name"]] if obj["kind"] in _OWN_NAME else [])
+    return named or ([name_of(obj)] if obj["kind"] in _OWN_NAME else [])
 
 
 # Missing ConfigMaps and Secrets of pods, and missing keys in them.
@@ -104,8 +116,8 @@ class ConfigReference:
 
 
 def config_references(pod: Obj) -> Iterator[ConfigReference]:
-    spec = pod.get("spec") or {}
-    for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+    spec = spec_of(pod)
+    for container in all_containers_in(spec):
         at = f"spec.containers[{container.get('name')}]"
         for source in container.get("envFrom") or ():
             for field, holder in (("configMapRef", "ConfigMap"), ("secretRef", "Secret")):
@@ -158,7 +170,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
     assessment, name, where = Assessment(), "", ""
     for pod, message in pods_waiting_for_config(case):
         reported = [m[2] for m in _MISSING.finditer(message) if m[1].lower() == holder.lower()]
-        objects_read = case.evidence.was_read(resource, case.namespace)
+        objects_read = case.was_read(resource)
         # A text may lack the part of the specification that refers to it.
         untold = [ConfigReference(holder, n, "", False, "spec") for n in reported if is_from_text(pod.pod)]
         for reference in (*config_references(pod.pod), *untold):
@@ -169,7 +181,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
                 or (name and reference.name != name)
             ):
                 continue
-            is_missing = objects_read and case.evidence.get(resource, case.namespace, reference.name) is None
+            is_missing = objects_read and case.find(resource, reference.name) is None
             if reference.name == "kube-root-ca.crt" and reference.name not in reported:
                 continue
             if reference.name not in reported and not (
@@ -204,7 +216,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
     remedy = advice_with_rollback(
         case,
         f"Create {holder} {name} (or correct its name in {where}): the kubelet retries by itself",
-        get(resource, n=case.namespace),
+        case.show(resource),
         _creation(pods[0].pod, case.ref_to(holder, name)),
     )
     objects = [*(p.label for p in pods), f"{holder}/{name}"]
@@ -214,7 +226,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
         objects.append(owner.label)
         remedy = Fix(
             f"{owner.label} owns {case.label}, and its operator probably has to make {holder} {name}: see its status and the log of the operator",
-            (describe(owner.resource, n=case.namespace),),
+            (case.describe(owner.resource),),
             f"create it yourself only if {owner.label} names it as one that it expects",
         )
     if (full := full_count(case.evidence, case.namespace, resource)) is not None:
@@ -223,24 +235,24 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
         remedy, objects = full.before(remedy), [full.label, *objects]
     maker, by = maker_of(case.evidence, case.namespace, name) if holder == "Secret" else None, None
     if maker is not None:
-        by = ObjectRef(maker["kind"], case.namespace, maker["metadata"]["name"])
+        by = ObjectRef(maker["kind"], case.namespace, name_of(maker))
         group = str(maker["apiVersion"]).rpartition("/")[0]
         reason = next((f" ({c.message or c.name})" for c in complaints(maker)), "")
         sentence += f": {by.label} has not made it{reason}"
         remedy = Fix(
             f"See why the operator has not made it from {by.label}, and correct that: it then creates {holder} {name}, and the kubelet retries "
             "by itself",
-            (describe(f"{maker['kind'].lower()}.{group}/{by.name}", n=case.namespace),),
+            (case.describe(f"{maker['kind'].lower()}.{group}/{by.name}"),),
             f"a {holder} that is made by hand would stand in its way",
         )
     elif holder == "Secret" and (other := maker_of_another(case.evidence, case.namespace, name)) is not None:
-        source = f"{other[0]['kind']}/{other[0]['metadata']['name']}"
+        source = label_of(other[0])
         sentence += f": {source} writes Secret {other[1]}"
         assessment.supports(0.3, f"{source} writes Secret {other[1]}", f"{source} spec")
         remedy, objects = (
             Fix(
                 f"Name Secret {other[1]} in {where}: {name} is the name of the {other[0]['kind']}, not of what it writes",
-                (get("secret", other[1], n=case.namespace),),
+                (case.show("secret", other[1]),),
                 "a Secret that is made by hand would never be renewed",
             ),
             [*objects, source],
@@ -267,7 +279,7 @@ def find_missing_key(case: Case) -> Hypothesis | None:
         assessment = Assessment()
         if match:
             assessment.supports(0.85, _line(message, key), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since)
-        config = case.evidence.get(RESOURCES[holder], case.namespace, name)
+        config = case.find(RESOURCES[holder], name)
         if config is not None:
             keys = sorted([*(config.get("data") or {}), *(config.get("binaryData") or {})])
             if key in keys:
@@ -302,7 +314,7 @@ def _missing_key_by_state(case: Case, pod: PodState) -> tuple[str, str, str] | N
     if pod.stage == "creating" and not pod.in_stage_for(case.now, 20 * SECOND):
         return None
     for reference in config_references(pod.pod):
-        config = case.evidence.get(RESOURCES[reference.holder], case.namespace, reference.name)
+        config = case.find(RESOURCES[reference.holder], reference.name)
         if config is None or not reference.key or reference.optional:
             continue
         if reference.key not in (config.get("data") or {}) and reference.key not in (config.get("binaryData") or {}):

@@ -15,6 +15,7 @@ from quorate.kube.names import repository
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.lines import KNOWN_LINES, searcher
+from quorate.model.objects import command_words, containers_in, label_of, name_of, spec_of
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact
 from quorate.software.servers import has_data
@@ -93,12 +94,12 @@ def program_mismatches(
         same = [c for image, c in containers if image == own]
         if other is case.obj or not same:
             continue
-        if (_serves(same[0], port) and not answers) or _name(other["metadata"]["name"]) == name:
+        if (_serves(same[0], port) and not answers) or _name(name_of(other)) == name:
             continue  # another version or copy of the same server
-        label, image = f"{other['kind']}/{other['metadata']['name']}", repository_of(container).rpartition("/")[2]
+        label, image = label_of(other), repository_of(container).rpartition("/")[2]
         if words(same[0]) == words(container) and words(container):
             yield ProgramMismatch(f"runs the same command as {label}: `{redact(words(container))[:120]}`", 0.6, where)
-        elif words(same[0]) == words(container) and _fits(image, other["metadata"]["name"]) and not _fits(image, name):
+        elif words(same[0]) == words(container) and _fits(image, name_of(other)) and not _fits(image, name):
             yield ProgramMismatch(f"has the image of {label}, {container['image']}", 0.65, where, ("image",))
     is_shared = any(
         image == own and _serves(c, port)
@@ -128,8 +129,8 @@ def change_of(case: Case, container: Obj) -> tuple[int, ProgramMismatch] | None:
     """Return (its number, what is different) for the revision before, if that ran another program in this container."""
     earlier = [r for r in case.revisions if r.hash != case.update_hash]
     for revision in earlier[-1:] if case.update_hash else ():
-        spec = template_of(case.kind, revision).get("spec") or {}
-        old = next((c for c in spec.get("containers") or () if c.get("name") == container["name"]), None)
+        spec = spec_of(template_of(case.kind, revision))
+        old = next((c for c in containers_in(spec) if c.get("name") == container["name"]), None)
         if old is None:
             return None
         fields = tuple(f for f in FIELDS if (old.get(f) or []) != (container.get(f) or []))
@@ -153,7 +154,7 @@ def program_of_another(case: Case, container: Obj, *, changed: bool) -> ProgramM
     if not program or _fits(program, case.name):
         return None
     alike = [
-        (o["metadata"]["name"], o["kind"], _program(c), changed or _same_settings(c, container))
+        (name_of(o), o["kind"], _program(c), changed or _same_settings(c, container))
         for o, containers in _neighbours(case)
         for image, c in containers
         if o is not case.obj and image == own
@@ -179,7 +180,7 @@ def _neighbours(case: Case) -> list[tuple[Obj, list[tuple[str, Obj]]]]:
     known: dict[str, list[tuple[Obj, list[tuple[str, Obj]]]]] = case.evidence.cache.setdefault("images", {})
     if case.namespace not in known:
         known[case.namespace] = [
-            (o, [(repository_of(c), c) for c in pod_spec(o).get("containers") or ()])
+            (o, [(repository_of(c), c) for c in containers_in(pod_spec(o))])
             for o in workloads(case.evidence)
             if o["metadata"].get("namespace") == case.namespace
         ]
@@ -189,11 +190,7 @@ def _neighbours(case: Case) -> list[tuple[Obj, list[tuple[str, Obj]]]]:
 def _is_stranger(case: Case, container: Obj) -> bool:
     """Whether an image is named otherwise than its workload, in a namespace in which all others of the registry are named alike."""
     own = repository_of(container)
-    others = {
-        o["metadata"]["name"]: containers[0][0]
-        for o, containers in _neighbours(case)
-        if containers and o is not case.obj
-    }
+    others = {name_of(o): containers[0][0] for o, containers in _neighbours(case) if containers and o is not case.obj}
     near = {n: r for n, r in others.items() if r.rpartition("/")[0] == own.rpartition("/")[0]}
     alike = all(_fits(r.rpartition("/")[2], n) for n, r in near.items())
     return len(near) >= MIN_ALIKE and alike and not _fits(own.rpartition("/")[2], case.name)
@@ -203,7 +200,7 @@ def image_by_name(case: Case, container: Obj) -> str:
     """Return the image that a workload has if it is named as those of its neighbours: shop/cart:2 for cart; "" if they follow no rule."""
     registry = repository_of(container).rpartition("/")[0]
     near = [
-        (o["metadata"]["name"], c["image"])
+        (name_of(o), c["image"])
         for o, containers in _neighbours(case)
         for image, c in containers[:1]
         if o is not case.obj and image.rpartition("/")[0] == registry
@@ -255,7 +252,7 @@ _ENDLESS = lazy_regex(
 def is_proxy(container: Obj, template: Obj) -> bool:
     """Whether a container passes requests on to others of its pod: it is called so, or was injected into the pod."""
     text = f"{container.get('name')} {str(container.get('image') or '').rpartition('/')[2]}".lower()
-    injected = bool(template) and container.get("name") not in {c.get("name") for c in template.get("containers") or ()}
+    injected = bool(template) and container.get("name") not in {c.get("name") for c in containers_in(template)}
     return (injected or _HELPERS.search(text) is not None) and _WATCHES.search(text) is None
 
 
@@ -269,14 +266,14 @@ def why_it_never_ends(container: Obj, template: Obj) -> tuple[float, str] | None
     `template` is the spec of the pod template: what admission has added to it is a proxy or an agent.
     """
     name, image = str(container.get("name")), str(container.get("image") or "").rpartition("/")[2]
-    if template and name not in {c.get("name") for c in template.get("containers") or ()}:
+    if template and name not in {c.get("name") for c in containers_in(template)}:
         return 0.8, f"{name} was injected into the pod, and is not in its template"
     if found := _HELPERS.search(name.lower()) or _HELPERS.search(image.lower()):
         return (
             0.75,
             f"{name}{f' ({image})' if image else ''} is a helper ({found[0]}), which serves until it is stopped",
         )
-    command = " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
+    command = " ".join(map(str, command_words(container)))
     if found := _ENDLESS.search(command):
         return 0.8, f"the command of {name} does not end by itself: {found[0]}"
     if not command and has_data(container):
@@ -348,9 +345,9 @@ SCRATCH = lazy_regex(r"^/(tmp|run|dev/shm|var/(run|tmp|log))(/|$)|cache")
 
 def volatile_place(pod: PodState) -> str:
     """Return "an emptyDir (data)" or "its container, without a volume"; "" if a volume keeps what it writes."""
-    spec = pod.container_spec() or pod.pod["spec"]["containers"][0]
+    spec = pod.container_spec() or pod.spec["containers"][0]
     mounted = {m["name"] for m in spec.get("volumeMounts") or ()}
-    volumes = [v for v in pod.pod["spec"].get("volumes") or () if v["name"] in mounted]
+    volumes = [v for v in pod.spec.get("volumes") or () if v["name"] in mounted]
     if any(kind in volume for volume in volumes for kind in LASTS):
         return ""
     scratch = {m["name"] for m in spec.get("volumeMounts") or () if SCRATCH.search(m["mountPath"])}

@@ -1,25 +1,32 @@
 """Crashing containers and failing pods: their exit codes and the last lines of their logs."""
 
-import re
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
-
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import clause
+from quorate.diagnose.case import names
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.pods.probes import concerns
-from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.clock import Duration
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
 from quorate.kube.pod import grace_period
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command, describe, logs
-from quorate.model.events import instant
+from quorate.model.command import Command
+from quorate.model.command import describe
 from quorate.model.fix import Fix
-from quorate.model.logs.messages import log_of, messages_of
-from quorate.model.pod_state import Exit, PodState
+from quorate.model.logs.messages import messages_of
+from quorate.model.objects import created_at
+from quorate.model.objects import status_of
+from quorate.model.pod_state import Exit
+from quorate.model.pod_state import PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
-from quorate.model.wording import verb
+from typing import Any
+import re
 
 # Crashing containers: their exit codes and the last lines of their logs.
 
@@ -53,6 +60,35 @@ class Crash:
     @property
     def first(self) -> PodState:
         return self.pods[0]
+
+    def assess(self, weight: float) -> Assessment:
+        pod = self.first
+        out = Assessment(*self.pods)
+        state = (
+            f"waits with {pod.reason}"
+            if pod.reason
+            else "ended"
+            if pod.stage == "failed"
+            else "runs between two crashes"
+        )
+        restarts = f", restarted {pod.restarts} times" if pod.restarts else ""
+        out.supports(
+            weight,
+            f"{names(self.pods)}: container {pod.container} {state}{restarts}; last termination: "
+            f"{describe_exit(self.exit)}",
+            pod.status_path,
+            pod.since,
+        )
+        if self.exit is not None and self.exit.duration is not None:
+            out.supports(
+                0.1,
+                f"its last run lasted {self.exit.duration // SECOND} s",
+                f"{pod.status_path}.lastState",
+                self.exit.finished,
+            )
+        if self.log_lines:
+            out.supports(0.3, f"its last log line: {self.log_lines[-1]}", f"log of {pod.label} ({pod.container})")
+        return out
 
 
 def crashes(case: Case) -> list[Crash]:
@@ -117,7 +153,7 @@ def _failure_time(probe: dict[str, Any]) -> Duration:
 
 def last_log_lines(case: Case, pod: PodState, max_: int = 3) -> tuple[str, ...]:
     """Return the last messages of the log, the one that decides at the end; only errors if there are any."""
-    log = log_of(case.evidence, pod.pod, pod.container)
+    log = case.log_of(pod)
     lines = [w for w in log if not w.is_frame]
     errors = [w.text for w in lines[-40:] if w.level in ("fatal", "error") or ERROR_LINE.search(w.text)]
     known = [m.text for m in messages_of(case.evidence, pod.pod, pod.container)[:1]]
@@ -140,34 +176,8 @@ def describe_exit(exit: Exit | None) -> str:
     return f"exit code {exit.code}" + (f", {descriptions[exit.code]}" if exit.code in descriptions else "")
 
 
-def assess(case: Case, crash: Crash, weight: float) -> Assessment:
-    pod = crash.first
-    out = Assessment()
-    state = (
-        f"waits with {pod.reason}" if pod.reason else "ended" if pod.stage == "failed" else "runs between two crashes"
-    )
-    restarts = f", restarted {pod.restarts} times" if pod.restarts else ""
-    out.supports(
-        weight,
-        f"{names(crash.pods)}: container {pod.container} {state}{restarts}; last termination: "
-        f"{describe_exit(crash.exit)}",
-        pod.status_path,
-        pod.since,
-    )
-    if crash.exit is not None and crash.exit.duration is not None:
-        out.supports(
-            0.1,
-            f"its last run lasted {crash.exit.duration // SECOND} s",
-            f"{pod.status_path}.lastState",
-            crash.exit.finished,
-        )
-    if crash.log_lines:
-        out.supports(0.3, f"its last log line: {crash.log_lines[-1]}", f"log of {pod.label} ({pod.container})")
-    return out
-
-
 def log_command(case: Case, pod: PodState) -> Command:
-    return logs(pod.name, case.namespace, pod.container, previous=True)
+    return case.show_logs(pod.name, pod.container, previous=True)
 
 
 def init_crashes(case: Case) -> list[Crash]:
@@ -198,21 +208,19 @@ _OTHER_REASON = lazy_regex(r"(?i)/dev/shm|out of shared memory|no space left")
 
 def denied_huge_pages(case: Case, crash: Crash) -> Hypothesis | None:
     pod = crash.first
-    ending = "\n".join(line.text for line in log_of(case.evidence, pod.pod, pod.container)[-LAST_LINES:])
+    ending = "\n".join(line.text for line in case.log_of(pod)[-LAST_LINES:])
     is_bus_error = _BUS_ERROR.search(ending) or (crash.exit is not None and crash.exit.code == EXIT_OF_SIGBUS)
     if not is_bus_error or _OTHER_REASON.search(ending):
         return None
-    node = case.evidence.get("nodes", "", pod.node) or {}
-    offered = (node.get("status") or {}).get("allocatable") or {}
+    node = case.node_named(pod.node) or {}
+    offered = status_of(node).get("allocatable") or {}
     sizes = [name for name, amount in offered.items() if name.startswith("hugepages-") and parse(str(amount))]
-    limits = [
-        n for spec in (pod.container_spec(), pod.pod["spec"]) for n in (spec.get("resources") or {}).get("limits") or ()
-    ]
+    limits = [n for spec in (pod.container_spec(), pod.spec) for n in (spec.get("resources") or {}).get("limits") or ()]
     if not sizes or any(name.startswith("hugepages-") for name in limits):
         return None
     text = f"{pod.node} has {offered[sizes[0]]} of {sizes[0]}, and container {pod.container} requests none"
-    assessment = assess(case, crash, 0.88).supports(0.6, text, f"Node/{pod.node} status.allocatable")
-    sentence = f"{names(crash.pods)} {verb(crash.pods, 'crashes')} with a bus error, as a program does that takes huge pages without a limit for them: {text}"
+    assessment = crash.assess(0.88).supports(0.6, text, f"Node/{pod.node} status.allocatable")
+    sentence = f"{clause(crash.pods, 'crashes')} with a bus error, as a program does that takes huge pages without a limit for them: {text}"
     advice = Fix(
         "Let the program do without huge pages (PostgreSQL: huge_pages = off, for the first start in postgresql.conf.sample of the image). "
         f"Or give container {pod.container} a limit of {sizes[0]} that holds its shared memory, and a request of memory beside it",
@@ -285,5 +293,5 @@ def _rolled(case: Case, times: int, since: Instant) -> bool:
     """Whether enough new revisions explain the deletions: each replaces every pod once."""
     if not case.revisions:
         return times <= case.generation
-    created = [instant(r.obj["metadata"].get("creationTimestamp")) for r in case.revisions]
+    created = [created_at(r.obj) for r in case.revisions]
     return sum(1 for at in created if at is not None and at >= since) >= OFTEN

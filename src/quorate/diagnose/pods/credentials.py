@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from urllib.parse import unquote
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.logs.servers import label_of, runs
+from quorate.diagnose.logs.servers import runs
 from quorate.diagnose.network.names import is_slip
 from quorate.diagnose.network.settings import Setting, pod_spec, settings_of, words_of
 from quorate.diagnose.target import workloads
@@ -17,6 +17,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, patch_pod_spec, restart
+from quorate.model.objects import containers_in, label_of, name_of, own_namespace
 from quorate.model.unseen import LINE_BREAK
 from quorate.software.configuration import referenced_configs
 
@@ -37,7 +38,7 @@ def _sources(evidence: Evidence, workload: Obj) -> Iterator[str]:
         if kind == "Secret":
             yield f"Secret/{name}"
             continue
-        config_map = evidence.get("configmaps", workload["metadata"].get("namespace", ""), name) or {}
+        config_map = evidence.get("configmaps", own_namespace(workload), name) or {}
         if any(PASSWORDS.search(f"{k} {v}") for k, v in (config_map.get("data") or {}).items()):
             yield f"ConfigMap/{name}"
 
@@ -53,8 +54,8 @@ def password_with_line_break(case: Case, taken: Iterable[tuple[str, str]]) -> tu
     `taken` are the passwords that the containers take, the key "" for all of a Secret. If there are none, any Secret counts.
     """
     taken = set(taken)
-    for secret in case.evidence.list("secrets", case.namespace):
-        name = secret["metadata"]["name"]
+    for secret in case.listed("secrets"):
+        name = name_of(secret)
         for key, value in (secret.get("data") or {}).items():
             if value == LINE_BREAK and _PASSWORD.search(key) and (not taken or taken & {(name, key), (name, "")}):
                 return name, key
@@ -67,7 +68,7 @@ def write_without_line_break(case: Case, secret: str, key: str) -> Fix:
         "Encode the value again without a line break (printf %s instead of echo), or write it under stringData. A database that was set up with the old "
         "value keeps it as its password: give the user the new one there, too (ALTER USER)",
         (
-            get("secret", secret, n=case.namespace, o=f"jsonpath={jsonpath}")
+            case.show("secret", secret, o=f"jsonpath={jsonpath}")
             | Command(("base64", "-d"))
             | Command(("tail", "-c", "1"))
             | Command(("od", "-c")),
@@ -110,7 +111,7 @@ def foreign_password(
     for other in workloads(case.evidence, case.namespace):
         if other is server or other is case.obj or not runs(other, software):
             continue
-        texts = json.dumps([c.get("env") for c in pod_spec(other).get("containers") or ()])
+        texts = json.dumps([c.get("env") for c in containers_in(pod_spec(other))])
         if json.dumps(used[0]) in texts and key:
             return ForeignPassword(of_client[used], used[0], label_of(other), right, key)
     return None
@@ -202,7 +203,7 @@ def write_password(case: Case, server: Obj, wrong: GivenPassword, right: GivenPa
     return Fix(
         summary,
         (Manual(patch | write, case.ref_to("ConfigMap", name)), *map(restart, clients)),
-        f"{server['kind']}/{server['metadata']['name']} needs no restart"
+        f"{server['kind']}/{name_of(server)} needs no restart"
         + ("; in a URL, @ : and / of a password are written as %40 %3A and %2F" if url else ""),
     )
 
@@ -214,5 +215,5 @@ def misspelt_user(case: Case, server: Obj, user: str) -> tuple[Setting, str] | N
     ]
     right = next((name for name in created if is_slip(user, name)), "") if user and user not in created else ""
     written = re.compile(rf"(?:^|[/=]){re.escape(user)}(?:$|[:@&; ])")
-    setting = next((s for s in settings_of(case.evidence, case.obj) if right and written.search(s.value)), None)
+    setting = next((s for s in case.settings if right and written.search(s.value)), None)
     return None if setting is None else (setting, right)

@@ -2,14 +2,18 @@
 
 from collections import Counter
 from dataclasses import dataclass
-from posixpath import basename, join
-
+from posixpath import basename
+from posixpath import join
 from quorate.diagnose.case import Case
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
+from quorate.model.objects import all_containers_in
+from quorate.model.objects import command_words
+from quorate.model.objects import containers_in
+from quorate.model.objects import label_of
 
 # Files of an image that a volume hides, because it is mounted on the folder in which they are.
 
@@ -37,11 +41,9 @@ def is_hidden(case: Case, pod_spec: Obj, container: Obj, path: str, *, is_of_ima
         return False
     if any(c.what.startswith(f"the mount at {mount[0]}") and not c.old for c in latest_changes(case)):
         return True
-    others = (
-        c for c in (*(pod_spec.get("initContainers") or ()), *(pod_spec.get("containers") or ())) if c is not container
-    )
+    others = (c for c in all_containers_in(pod_spec) if c is not container)
     is_filled = any(m.get("name") == mount[1].get("name") for c in others for m in c.get("volumeMounts") or ())
-    words = [str(w) for w in (*(container.get("command") or ()), *(container.get("args") or ()))]
+    words = [str(w) for w in command_words(container)]
     return not is_filled and bool(is_of_image or PROGRAM.search(path) or path in words)
 
 
@@ -94,10 +96,10 @@ def misplaced_file(case: Case, spec: Obj, container: Obj, file: str) -> Misplace
     if file.startswith("/"):
         return None if file == path else MisplacedFile(source, path, file)
     found = Counter(
-        (there[0], f"{other['kind']}/{other['metadata']['name']}")
+        (there[0], label_of(other))
         for other in workloads(case.evidence, case.namespace)
         if other is not case.obj
-        for same in pod_spec(other).get("containers") or ()
+        for same in containers_in(pod_spec(other))
         if same.get("image") == container.get("image")
         and (there := _mounted(case, pod_spec(other), same).get(basename(file))) is not None
     )
@@ -115,7 +117,7 @@ def _mounted(case: Case, spec: Obj, container: Obj) -> dict[str, tuple[str, str]
     for mount in container.get("volumeMounts") or ():
         volume = volumes.get(mount.get("name")) or {}
         ref = volume.get("configMap") or {}
-        config = case.evidence.get("configmaps", case.namespace, str(ref.get("name") or "")) or {}
+        config = case.config_map_named(str(ref.get("name") or "")) or {}
         keys = {str(i["key"]): str(i["path"]) for i in ref.get("items") or ()}
         files = [keys.get(k, k) for k in config.get("data") or {} if not keys or k in keys]
         if part := mount.get("subPath"):

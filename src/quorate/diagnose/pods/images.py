@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher
 from typing import Any, Literal
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, clause
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.network.names import is_slip
 from quorate.kube.names import full_name, repository
@@ -14,8 +14,8 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, command, kubectl, placeholder
 from quorate.model.fix import Fix, Manual
+from quorate.model.objects import containers_in, name_of, status_of
 from quorate.model.pod_state import PodState
-from quorate.model.wording import verb
 
 PullError = Literal[
     "name",
@@ -91,6 +91,20 @@ class FailingPull:
     def first(self) -> PodState:
         return self.pods[0]
 
+    def assess(self, weight: float) -> Assessment:
+        pod = self.first
+        out = Assessment(*self.pods).supports(
+            weight,
+            f"{clause(self.pods, 'waits')} with {pod.reason}: {_short(pod.message) or self.image}",
+            f"{pod.status_path}.state.waiting",
+            pod.since,
+        )
+        detail = next((m for m in self.newest_first if not m.startswith(("Error: ", "Back-off"))), "")
+        if detail and detail not in pod.message:
+            is_same = pod.message.endswith(detail[-60:])
+            out.supports(0.4, "its events say the same" if is_same else _short(detail), f"event on {pod.label}")
+        return out
+
 
 def failing_pulls(case: Case) -> list[FailingPull]:
     by_image: dict[str, list[PodState]] = {}
@@ -128,7 +142,7 @@ def pull_error(case: Case, pull: FailingPull) -> PullError:
     if kind == "unresolved" and similar_registry(case, pull):
         return "not-found"
     # Mirrors and some registries refuse a name that they do not know as they refuse a wrong login.
-    is_anonymous = kind == "unauthorized" and not pull.first.pod["spec"].get("imagePullSecrets")
+    is_anonymous = kind == "unauthorized" and not pull.first.spec.get("imagePullSecrets")
     if is_anonymous and similar_repository(case, pull):
         return "not-found"
     return _decide(case, pull) if kind == "ambiguous" else kind
@@ -156,7 +170,7 @@ def is_unknown_repository(pull: FailingPull) -> bool:
 
 def _decide(case: Case, pull: FailingPull) -> PullError:
     """Decide between a wrong name and a missing login. Everybody may pull Docker's official images, so they need no login."""
-    is_local = _LOCAL.match(full_name(pull.image)) and not pull.first.pod["spec"].get("imagePullSecrets")
+    is_local = _LOCAL.match(full_name(pull.image)) and not pull.first.spec.get("imagePullSecrets")
     if full_name(pull.image).startswith("docker.io/library/") or is_local or similar_repository(case, pull):
         return "not-found"
     return "ambiguous"
@@ -198,9 +212,9 @@ def moved_image(image: str) -> str:
 
 
 def _running_images(case: Case) -> Iterator[str]:
-    for pod in case.evidence.list("pods", case.namespace):
-        if (pod.get("status") or {}).get("phase") == "Running":
-            yield from (str(c["image"]) for c in pod["spec"].get("containers") or () if c.get("image"))
+    for pod in case.listed("pods"):
+        if status_of(pod).get("phase") == "Running":
+            yield from (str(c["image"]) for c in containers_in(pod["spec"]) if c.get("image"))
 
 
 def login_command(pull: FailingPull, secret: str, namespace: str) -> Command:
@@ -215,21 +229,6 @@ def login_command(pull: FailingPull, secret: str, namespace: str) -> Command:
     return kubectl("create", "secret", "docker-registry", secret, n=namespace, **login)
 
 
-def assess(pull: FailingPull, weight: float) -> Assessment:
-    pod = pull.first
-    out = Assessment().supports(
-        weight,
-        f"{names(pull.pods)} {verb(pull.pods, 'waits')} with {pod.reason}: {_short(pod.message) or pull.image}",
-        f"{pod.status_path}.state.waiting",
-        pod.since,
-    )
-    detail = next((m for m in pull.newest_first if not m.startswith(("Error: ", "Back-off"))), "")
-    if detail and detail not in pod.message:
-        is_same = pod.message.endswith(detail[-60:])
-        out.supports(0.4, "its events say the same" if is_same else _short(detail), f"event on {pod.label}")
-    return out
-
-
 def _short(text: str, max_: int = 240) -> str:
     """Leave out the middle of a long message: the cause is at its end."""
     return text if len(text) <= max_ else f"{text[: max_ // 3]} ... {text[-2 * max_ // 3 :]}"
@@ -238,13 +237,13 @@ def _short(text: str, max_: int = 240) -> str:
 def pods_running_image(case: Case, pull: FailingPull) -> list[str]:
     """Return the pods that run the same image. They show that it exists."""
     out = []
-    for pod in case.evidence.list("pods", case.namespace):
-        for status in (pod.get("status") or {}).get("containerStatuses") or ():
+    for pod in case.listed("pods"):
+        for status in status_of(pod).get("containerStatuses") or ():
             spec: dict[str, Any] = next(
-                (c for c in pod["spec"].get("containers") or () if c.get("name") == status.get("name")), {}
+                (c for c in containers_in(pod["spec"]) if c.get("name") == status.get("name")), {}
             )
             if spec.get("image") == pull.image and status.get("imageID") and (status.get("state") or {}).get("running"):
-                out.append(pod["metadata"]["name"])
+                out.append(name_of(pod))
     return out
 
 

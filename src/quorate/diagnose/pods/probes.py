@@ -10,13 +10,14 @@ from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, time_to_failure
 from quorate.diagnose.logs.messages import Meaning, meaning_of
 from quorate.diagnose.network.calls import SIDE_PORTS as ASIDE
-from quorate.diagnose.network.settings import Setting, settings_of
+from quorate.diagnose.network.settings import Setting
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import Duration
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event
 from quorate.model.fix import Fix, Patch, Step
+from quorate.model.objects import command_words
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.software.configuration import says
@@ -282,7 +283,7 @@ def _wrong_port(case: Case, pod: PodState, probe: Probe, port: object) -> ProbeF
     log = [*case.evidence.log(pod.pod, pod.container), *case.evidence.log(pod.pod, pod.container, True)]
     logged = {int(m[1]) for line in log for m in LISTENS.finditer(line)}
     own = own_ports(log)
-    settings = [str(a) for a in (*(container.get("command") or ()), *(container.get("args") or ()))]
+    settings = [str(a) for a in command_words(container)]
     settings += [f"{e.get('name')}={e.get('value')}" for e in container.get("env") or () if e.get("value")]
     set_ = {int(m[1]) for text in settings if (m := PORT_SETTING.search(text))}
     declared = {int(p["containerPort"]) for p in container.get("ports") or () if p.get("containerPort")}
@@ -305,14 +306,14 @@ def _listens_elsewhere(case: Case, field: str, probed: int, logged: set[int]) ->
     text = f"asks port {probed}, and by its log the container listens on {ports}"
     setting = setting_of_port(case, logged)
     if len(logged) == 1 and setting is not None and not logged & targets:
-        text += f", as {setting.place} of {setting.holder} says"
+        text += f", as {setting.where} says"
         return ProbeFlaw("port", text, advice=correct_setting(case, setting, ports, str(probed)))
     return ProbeFlaw("port", text, {field: {"port": int(ports)}} if len(logged) == 1 and field else None)
 
 
 def setting_of_port(case: Case, ports: Collection[int]) -> Setting | None:
     """Return the setting because of which the process listens on one of these ports; None if the image has it."""
-    settings = (s for s in settings_of(case.evidence, case.obj) if OF_LISTENING.search(s.key))
+    settings = (s for s in case.settings if OF_LISTENING.search(s.key))
     return next((s for s in settings if (m := OWN_ADDRESS.match(s.value)) and int(m[1]) in ports), None)
 
 

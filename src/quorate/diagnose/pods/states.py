@@ -26,6 +26,17 @@ from quorate.model.logs.messages import (
     messages_of,
 )
 from quorate.model.managed_fields import spec_writes
+from quorate.model.objects import (
+    annotations_of,
+    containers_in,
+    created_at,
+    is_true,
+    labels_of,
+    name_of,
+    own_namespace,
+    status_of,
+    transition_at,
+)
 from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 from quorate.software.configuration import image_name
 from quorate.software.servers import images_where, is_named_after
@@ -43,9 +54,9 @@ RELEASE = ("app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of")
 
 def preparing_job(evidence: Evidence, obj: Obj, created: Instant | None) -> Obj | None:
     """Return the unfinished Job that prepares the application of an object for a change that was `created` then; None if there is none."""
-    for job in evidence.list("jobs.batch", obj["metadata"].get("namespace", "")):
-        if _is_unfinished(job) and PREPARES.search(job["metadata"]["name"]) and _is_of_one_application(obj, job):
-            began = instant(job["metadata"].get("creationTimestamp"))
+    for job in evidence.list("jobs.batch", own_namespace(obj)):
+        if _is_unfinished(job) and PREPARES.search(name_of(job)) and _is_of_one_application(obj, job):
+            began = created_at(job)
             # An older one, or one that came much later, belongs to another change.
             if began is None or created is None or abs(began - created) < HOUR:
                 return job
@@ -62,7 +73,7 @@ def awaited_job(evidence: Evidence, pod: Obj, container: str) -> Obj | None:
     log = [line for p in (False, True) for line in evidence.log(pod, container, p)[-20:]]
     text = "\n".join((settings, *log))
     for job in evidence.list("jobs.batch", meta.get("namespace", "")):
-        if _is_unfinished(job) and re.search(rf"(?<![\w-]){re.escape(job['metadata']['name'])}(?![\w-])", text):
+        if _is_unfinished(job) and re.search(rf"(?<![\w-]){re.escape(name_of(job))}(?![\w-])", text):
             return job
     if not WAITS.search(text) or any(m.kind != "migration" for m in messages_of(evidence, pod, container)):
         return None  # What it lacks is something else, such as a server that does not answer.
@@ -72,9 +83,9 @@ def awaited_job(evidence: Evidence, pod: Obj, container: str) -> Obj | None:
 def is_at_work(evidence: Evidence, job: Obj) -> bool:
     """Whether the pods of a Job run, and none of them fails or says that something is wrong."""
     pods = pods_of(evidence, job)
-    if any(messages_of(evidence, p, c["name"]) for p in pods for c in p["spec"].get("containers") or ()):
+    if any(messages_of(evidence, p, c["name"]) for p in pods for c in containers_in(p["spec"])):
         return False
-    statuses = [p.get("status") or {} for p in pods]
+    statuses = [status_of(p) for p in pods]
     containers = [c for s in statuses for c in s.get("containerStatuses") or ()]
     waits = (((c.get("state") or {}).get("waiting") or {}).get("reason") for c in containers)
     fails = any(w not in (None, "ContainerCreating", "PodInitializing") for w in waits) or any(
@@ -84,19 +95,19 @@ def is_at_work(evidence: Evidence, job: Obj) -> bool:
 
 
 def _is_unfinished(job: Obj) -> bool:
-    status = job.get("status") or {}
-    ended = status.get("completionTime") or (condition(job, "Complete") or {}).get("status") == "True"
+    status = status_of(job)
+    ended = status.get("completionTime") or is_true(job, "Complete")
     return not ended and not job["spec"].get("suspend") and controller_of(job) is None
 
 
 def _is_of_one_application(obj: Obj, job: Obj) -> bool:
     """Whether a Job and a workload belong to one release, by their labels, or by the name of the release before that of the Job."""
-    labels, of_job = (o["metadata"].get("labels") or {} for o in (obj, job))
+    labels, of_job = (labels_of(o) for o in (obj, job))
     releases = [labels[key] for key in RELEASE if labels.get(key)]
     if any(of_job.get(key) in releases for key in RELEASE if of_job.get(key)):
         return True
-    names = releases or [str(obj["metadata"]["name"]).partition("-")[0]]
-    return any(str(job["metadata"]["name"]).startswith(f"{name}-") for name in names)
+    names = releases or [name_of(obj).partition("-")[0]]
+    return any(name_of(job).startswith(f"{name}-") for name in names)
 
 
 # When a crash loop began. The Ready condition cannot tell: it changes at every restart.
@@ -135,7 +146,7 @@ def estimated_start(pod: PodState) -> Instant | None:
     present = int(wait[1] or 0) * MINUTE + int(wait[2] or 0) * SECOND
     crashes = next((i for i in range(10) if FIRST_WAIT << i == present), pod.restarts)
     waits = sum(min(FIRST_WAIT << min(i, 10), LONGEST_WAIT) for i in range(min(crashes, pod.restarts)))
-    created = instant((pod.pod.get("status") or {}).get("startTime") or pod.pod["metadata"].get("creationTimestamp"))
+    created = instant(status_of(pod.pod).get("startTime") or pod.pod["metadata"].get("creationTimestamp"))
     start = max(ended - waits - crashes * pod.exit.duration, created or 0)
     return start if pod.since is None else min(start, pod.since)
 
@@ -173,7 +184,7 @@ def server_came_back(evidence: Evidence, pod: PodState, message: LogMessage) -> 
     service = _service(evidence, pod, message)
     if service is None or not (ready := _ready_since(evidence, service)):
         return False
-    if message.kind == "unresolved" and message.at < (instant(service["metadata"].get("creationTimestamp")) or 0):
+    if message.kind == "unresolved" and message.at < (created_at(service) or 0):
         return True
     if silence < min(QUIET, max(LEAST_QUIET, 2 * pause)):
         return False
@@ -213,8 +224,8 @@ def fixed_since(evidence: Evidence, pod: PodState) -> str:
         return ""
     if pod.running_since is None and evidence.now - ended > QUIET:
         return ""  # The kubelet should have started it again by now.
-    label = f"Service/{service['metadata']['name']}"
-    if (instant(service["metadata"].get("creationTimestamp")) or 0) > ended:
+    label = f"Service/{name_of(service)}"
+    if (created_at(service) or 0) > ended:
         return f"{label} was created"
     if message.kind == "unresolved":
         return ""
@@ -223,7 +234,7 @@ def fixed_since(evidence: Evidence, pod: PodState) -> str:
     if min(ready) > ended and max(restarts) < FEW_RESTARTS:
         return f"{label} has got a ready pod"
     changed = next((o for o in (service, *_policies(evidence, pod, service)) if _written(o) > ended), None)
-    return f"{changed['kind']}/{changed['metadata']['name']} was changed" if changed is not None else ""
+    return f"{changed['kind']}/{name_of(changed)} was changed" if changed is not None else ""
 
 
 def _ended_with(evidence: Evidence, pod: PodState) -> LogMessage | None:
@@ -234,7 +245,7 @@ def _ended_with(evidence: Evidence, pod: PodState) -> LogMessage | None:
 
 
 def _policies(evidence: Evidence, pod: PodState, service: Obj) -> list[Obj]:
-    namespaces = dict.fromkeys(o["metadata"].get("namespace", "") for o in (pod.pod, service))
+    namespaces = dict.fromkeys(own_namespace(o) for o in (pod.pod, service))
     return [p for n in namespaces for p in evidence.list("networkpolicies.networking.k8s.io", n)]
 
 
@@ -243,18 +254,18 @@ def _connects(log: list[LogLine], host: str) -> bool:
 
 
 def _service(evidence: Evidence, pod: PodState, message: LogMessage) -> Obj | None:
-    return service_of_host(evidence, message.named("host"), pod.pod["metadata"].get("namespace", ""))
+    return service_of_host(evidence, message.named("host"), own_namespace(pod.pod))
 
 
 def _ready_since(evidence: Evidence, service: Obj) -> list[Instant]:
     """Return since when the pods behind a Service are ready; without those that are only between two crashes."""
     pods = [p for p in pods_behind(evidence, service) if state_of(p, evidence.now).stage == "ready"]
-    return [instant((condition(p, "Ready") or {}).get("lastTransitionTime")) or 0 for p in pods]
+    return [transition_at(condition(p, "Ready")) or 0 for p in pods]
 
 
 def _written(obj: Obj) -> Instant:
     """Return when an object was made, or its spec last changed; 0 if that is not known."""
-    return max(instant(obj["metadata"].get("creationTimestamp")) or 0, 0, *(w.at or 0 for w in spec_writes(obj)))
+    return max(created_at(obj) or 0, 0, *(w.at or 0 for w in spec_writes(obj)))
 
 
 # Pods that do once more what a failed pod has tried: workflow engines create a new one for each try of a task.
@@ -282,7 +293,7 @@ def _task(pod: Obj) -> tuple[object, ...]:
     """Return what all tries of a task have in common."""
     meta, owner = pod["metadata"], controller_of(pod) or {}
     notes = {k: NUMBER.sub("", str(v)) for k, v in _same(meta.get("annotations") or {}).items() if k.endswith("-name")}
-    images = tuple(str(c.get("image")) for c in pod["spec"].get("containers") or ())
+    images = tuple(str(c.get("image")) for c in containers_in(pod["spec"]))
     return NUMBER.sub("", str(meta["name"])), _same(meta.get("labels") or {}), notes, images, owner.get("uid")
 
 
@@ -318,19 +329,19 @@ _BY_DESIGN = lazy_regex(
 def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
     """Whether a pod is not ready by design: another one of its workload leads, and its log, a Lease or a note says that it stands by."""
     workload = workload_of(evidence, pod)
-    leaders = [p["metadata"]["name"] for p in pods_of(evidence, workload) if p is not pod and is_ready(p)]
-    spec: Obj = next((c for c in pod["spec"].get("containers") or () if c["name"] == container), {})
+    leaders = [name_of(p) for p in pods_of(evidence, workload) if p is not pod and is_ready(p)]
+    spec: Obj = next((c for c in containers_in(pod["spec"]) if c["name"] == container), {})
     would_be_ready = is_named_after(image_name(spec), images_where(lambda entry: entry.health.ready_as_replica))
     if not leaders or would_be_ready or messages_of(evidence, pod, container):
         return False
     lines = [line for line in log_of(evidence, pod, container) if not line.is_frame]
     if any(line.level in ("fatal", "error") or _TROUBLE.search(line.text) for line in lines[-RECENT:]):
         return False
-    notes = {**(workload["metadata"].get("annotations") or {}), **(pod["metadata"].get("annotations") or {})}
+    notes = {**annotations_of(workload), **annotations_of(pod)}
     return (
         _role(lines) == "standby"
         or any(_BY_DESIGN.search(str(note)) for note in notes.values())
-        or (_role(lines) == "waits" and _holds_lease(evidence, pod["metadata"].get("namespace", ""), leaders))
+        or (_role(lines) == "waits" and _holds_lease(evidence, own_namespace(pod), leaders))
     )
 
 

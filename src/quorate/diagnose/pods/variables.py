@@ -12,6 +12,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Patch, Step
+from quorate.model.objects import command_words, name_of
 
 _REFERENCE = lazy_regex(r"(?<!\$)\$\(([A-Za-z_][\w.-]*)\)")
 """$$(NAME) is meant to stay."""
@@ -45,7 +46,7 @@ class Unexpanded:
 
 def may_refer(container: Obj) -> bool:
     """Whether a container refers to a variable at all, which is quickly seen."""
-    texts = (*(container.get("command") or ()), *(container.get("args") or ()))
+    texts = command_words(container)
     return any("$(" in str(t) for t in (*texts, *(v.get("value") for v in container.get("env") or ())))
 
 
@@ -97,9 +98,7 @@ def _given(evidence: Evidence, namespace: str, container: Obj) -> set[str] | Non
     )
     references = {n for text in texts for n in _REFERENCE.findall(str(text or ""))}
     services = (*evidence.list("services", namespace), {"metadata": {"name": "kubernetes"}})
-    prefixes = tuple(
-        f"{s['metadata']['name'].upper().replace('-', '_')}_{p}" for s in services for p in ("SERVICE_", "PORT")
-    )
+    prefixes = tuple(f"{name_of(s).upper().replace('-', '_')}_{p}" for s in services for p in ("SERVICE_", "PORT"))
     return names | {n for n in references if n.startswith(prefixes)}
 
 
