@@ -134,7 +134,7 @@ def _cause(cause: Cause, example: Hypothesis, books: tuple[Playbook, ...]) -> st
         ("Missing evidence", "; ".join(missing)),
         ("Remedy", example.advice.title),
         ("Risk", example.advice.risk),
-        ("Reads", ", ".join(cause.needs)),
+        ("Reads", ", ".join(cause.resources)),
         ("Source", "; ".join(sources(cause.id, books)) or "not in the documents"),
     ]
     lines = "".join(f"| {head} | {_cell(text)} |\n" for head, text in rows if text)

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.diagnose import detection
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import Cause, cause, load
+from quorate.diagnose.causes import Cause, load
 from quorate.diagnose.causes.autoscaling import autoscalers_conflict
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.data import report
@@ -125,8 +125,13 @@ def _detect(case: Case) -> Hypothesis | None:
 
 def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch: pytest.MonkeyPatch) -> None:
     def fails(name: str) -> Cause:
-        return cause(f"{name}-fails", f"{name} fails", needs=())(
-            lambda case: _detect(case) if case.name == name else None
+        return Cause(
+            f"{name}-fails",
+            f"{name} fails",
+            (),
+            frozenset(),
+            True,
+            lambda case: _detect(case) if case.name == name else None,
         )
 
     monkeypatch.setattr(detection, "load", lambda: tuple(map(fails, ("front", "web", "caller"))))

@@ -1,52 +1,32 @@
 """What to read of a live cluster: first what every diagnosis needs, then what the results so far lead to."""
 
-from collections.abc import Callable
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+
 from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.api_servers import API_SERVICES
-from quorate.diagnose.cluster.api_servers import api_service
-from quorate.diagnose.cluster.controllers import LEASES
-from quorate.diagnose.cluster.controllers import WATCHED
+from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
+from quorate.diagnose.cluster.controllers import LEASES, WATCHED
 from quorate.diagnose.detection import culprits_of
-from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.network.calls import calls_of
-from quorate.diagnose.network.calls import servers_of
-from quorate.diagnose.network.complaints import UNREACHABLE
-from quorate.diagnose.network.complaints import complaint_about
-from quorate.diagnose.network.complaints import complaints_of
+from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
+from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, complaints_of
 from quorate.diagnose.network.policies import blocked_connections
 from quorate.diagnose.pods.configuration import config_references
 from quorate.diagnose.related import services_selecting
-from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.request import cases_of
+from quorate.diagnose.request import DiagnosisRequest, cases_of
 from quorate.diagnose.symptoms import symptoms_of
-from quorate.diagnose.target import AmbiguousTargetError
-from quorate.diagnose.target import TargetError
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS
-from quorate.diagnose.workload import KINDS
-from quorate.kube import Obj
-from quorate.kube import api_resources
+from quorate.diagnose.target import AmbiguousTargetError, TargetError
+from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
+from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import WORKLOADS
-from quorate.kube.objects import controller_of
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import is_finished
-from quorate.kube.pod import is_ready
-from quorate.kube.pod import is_terminating
+from quorate.kube.objects import WORKLOADS, controller_of
+from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating
 from quorate.model.components import matches
 from quorate.model.events import about_of
-from quorate.model.evidence import Evidence
-from quorate.model.evidence import ListRequest
-from quorate.model.evidence import LogKey
-from quorate.model.objects import labels_of
-from quorate.model.objects import uid_of
+from quorate.model.evidence import Evidence, ListRequest, LogKey
+from quorate.model.objects import labels_of, uid_of
 from quorate.model.pod_state import PodState
 
 # Which lists to request: first those that every diagnosis needs, then those that the first results call for.
@@ -465,7 +445,7 @@ def _components(progress: Progress) -> Iterator[Request]:
     for pod in sorted(pods, key=lambda p: (is_ready(p), p["spec"].get("nodeName") not in nodes))[:1]:
         owner = OWNERS.get(str((controller_of(pod) or {}).get("kind")))
         yield from [ListRequest(owner, "kube-system")] if owner else ()
-        yield from _logs([progress.other(pod)])
+        yield from _logs([Case(progress.evidence, pod)])
         yield from [ListRequest("configmaps", "kube-system")] if matches(pod, DNS) else ()
     if nodes - {None} and progress.evidence.was_read("events"):
         yield ListRequest("events", namespace="default")  # those about nodes

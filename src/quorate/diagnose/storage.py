@@ -1,34 +1,20 @@
 """PVCs that are not bound, and volumes that are not attached or mounted."""
 
+import re
 from dataclasses import dataclass
+
 from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
-from quorate.kube.claims import has_class
-from quorate.kube.claims import storage_class_name
-from quorate.kube.claims import waits_for_consumer
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
+from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import placeholder
+from quorate.model.command import describe, get, grep, placeholder
 from quorate.model.events import Event
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.objects import annotations_of
-from quorate.model.objects import created_at
-from quorate.model.objects import deleted_at
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
+from quorate.model.objects import annotations_of, created_at, deleted_at, name_of, status_of
 from quorate.model.pod_state import PodState
-import re
 
 # Claims that are not bound, with their storage classes and events.
 
@@ -186,7 +172,7 @@ def failed_detachment(case: Case, pod: PodState) -> Hypothesis | None:
         assessment.supports(0.8, f"the detachment fails: {error}", f"{label} status.detachError")
         sentence = f"{pod.name} cannot start: {text}, as {spec.get('attacher')} does not detach volume {volume} from {node}: {error}"
         title = "The volume cannot be detached"
-        return assessment.finding(sentence, title=title, objects=[label, pod.label], advice=_advice(attachment))
+        return assessment.finding(sentence, _advice(attachment), [label, pod], title=title)
     return None
 
 

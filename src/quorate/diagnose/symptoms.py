@@ -1,39 +1,30 @@
 """What is wrong, since when and how far it reaches, without the cause; and what would tell more."""
 
 from dataclasses import dataclass
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.hypothesis import BlastRadius
-from quorate.diagnose.hypothesis import Hypothesis
+
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import condition
-from quorate.kube.pod import grace_period
-from quorate.kube.pod import is_ready
-from quorate.kube.pod import is_terminating
-from quorate.model.command import Command
-from quorate.model.command import get
+from quorate.kube.pod import condition, grace_period, is_ready, is_terminating
+from quorate.model.command import Command, get
 from quorate.model.events import PINGED
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
-from quorate.model.objects import created_at
-from quorate.model.objects import deleted_at
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
-from quorate.model.objects import transition_at
+from quorate.model.objects import created_at, deleted_at, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import AT_LEAST
-from quorate.model.unseen import NO_ENDPOINTS
-from quorate.model.unseen import UNNAMED_CONTAINER
-from quorate.model.unseen import is_from_text
-from quorate.model.unseen import is_unnamed
-from quorate.model.unseen import readable
-from quorate.model.unseen import without_unseen
+from quorate.model.unseen import (
+    AT_LEAST,
+    NO_ENDPOINTS,
+    UNNAMED_CONTAINER,
+    is_from_text,
+    is_unnamed,
+    readable,
+    without_unseen,
+)
 from quorate.model.wording import verb
 
 # Symptoms: what is wrong, without the cause.

@@ -1,34 +1,26 @@
 """Find the objects to diagnose for "sts/kafka", "pod kafka-0", "svc/web", a node or a custom resource."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from dataclasses import replace
-from quorate.diagnose.kind_names import built_in_names
-from quorate.diagnose.kind_names import built_in_resource
-from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.kind_names import unknown_kind
+from dataclasses import dataclass, replace
+
+from quorate.diagnose.kind_names import (
+    built_in_names,
+    built_in_resource,
+    custom_resource,
+    custom_resources,
+    unknown_kind,
+)
 from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.related import concerned_objects
-from quorate.diagnose.related import unique
+from quorate.diagnose.related import concerned_objects, unique
 from quorate.diagnose.unfinished_change import change_of_set
-from quorate.diagnose.workload import ALONE
-from quorate.diagnose.workload import KINDS
-from quorate.diagnose.workload import OTHERS
-from quorate.diagnose.workload import claim_owner
-from quorate.diagnose.workload import has_succeeded_since
-from quorate.diagnose.workload import workload_of
+from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.errors import QuorateError
-from quorate.kube import Obj
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import is_terminating
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import status_of
-from quorate.model.objects import uid_of
+from quorate.model.objects import name_of, own_namespace, status_of, uid_of
 
 
 class TargetError(QuorateError):

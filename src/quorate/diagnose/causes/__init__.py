@@ -12,6 +12,7 @@ from pkgutil import iter_modules
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
+from quorate.kube.api_resources import built_in_resources
 
 Detect = Callable[[Case], Hypothesis | None]
 
@@ -19,6 +20,20 @@ Detect = Callable[[Case], Hypothesis | None]
 APPLICATION_FAILS = ("crash-application", "logged-error", "not-ready")
 PROBES_FAIL = ("liveness-probe-wrong", "readiness-probe-wrong", "slow-start")
 ROLLOUT_STALLS = ("progress-deadline", "unhealthy-surge")
+PODS_FAIL = (*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS)
+CALLS_FAIL = (*PODS_FAIL, "server-unavailable")
+START_STALLS = (*ROLLOUT_STALLS, "bootstrap-deadlock")
+NEVER_READY = (*START_STALLS, "not-ready")
+START_FAILS = (*APPLICATION_FAILS, *START_STALLS)
+CREATION_FAILS = (*ROLLOUT_STALLS, "controller-backlogged", "creation-refused")
+CLAIM_WAITS = ("claim-pending", "provisioner-silent", "bootstrap-deadlock")
+REQUESTS_FAIL = ("requests-fail", "service-degraded")
+NO_ROOM = ("insufficient-cpu", "insufficient-memory", "insufficient-other")
+CONFIGURATION_LACKS = (*NEVER_READY, "config-error", "init-stuck", "mount-failed", "start-silent")
+
+# Resources that many causes read.
+SCHEDULING = ("pods", "nodes", "events")
+CALLERS = ("pods", "services", "configmaps")
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +51,12 @@ class Cause:
     def description(self) -> str:
         return getdoc(self.function) or ""
 
+    @property
+    def resources(self) -> tuple[str, ...]:
+        """What it reads, with the groups: "leases.coordination.k8s.io"."""
+        stored = {resource.plural: resource.stored_resource for resource in built_in_resources()}
+        return tuple(stored.get(name, name) for name in self.needs)
+
     def detect(self, case: Case) -> Hypothesis | None:
         found = self.function(case)
         return found and replace(
@@ -44,16 +65,16 @@ class Cause:
 
 
 def cause(
-    id: str, title: str, *, needs: tuple[str, ...], explains: Iterable[str] = (), tells_why: bool = True
+    title: str, *, needs: tuple[str, ...] = ("pods",), explains: Iterable[str] = (), tells_why: bool = True
 ) -> Callable[[Detect], Cause]:
-    """Declare a cause. The docstring of its function describes it in docs/causes.md.
+    """Declare a cause. Its id is the name of its function with hyphens, and the docstring describes it in docs/causes.md.
 
     title       the cause in a few words, for hypotheses without a title of their own
-    needs       resources that it reads
+    needs       resources that it reads; built-in ones without their group
     explains    causes that are its consequences: they rank after it
     tells_why   False if it only says what happens: then it is stated with less certainty
     """
-    return lambda function: Cause(id, title, needs, frozenset(explains), tells_why, function)
+    return lambda detect: Cause(detect.__name__.replace("_", "-"), title, needs, frozenset(explains), tells_why, detect)
 
 
 @lru_cache(maxsize=1)

@@ -8,7 +8,7 @@ from itertools import count
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
 from quorate.diagnose.logs.servers import runs, server_of, troubled_clients
@@ -57,9 +57,8 @@ GENERAL = frozenset({"service", "svc", "server", "api", *ADDRESS_WORDS})
 
 
 @cause(
-    "address-of-another",
     "It calls another server than its setting is for",
-    needs=("pods", "services", "configmaps"),
+    needs=CALLERS,
     explains=(*APPLICATION_FAILS, "requests-fail", "call-port-wrong"),
 )
 def address_of_another(case: Case) -> Hypothesis | None:
@@ -101,15 +100,10 @@ def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypot
         old, new = call.text, f"{new}:{ports[0]['port']}"
     sentence = f"{case.label} calls the wrong server: {text}: {line[:300]}"
     advice = correct_setting(case, setting, old, new)
-    return assessment.finding(sentence, objects=[setting.holder, case.label], advice=advice)
+    return assessment.finding(sentence, advice, [setting.holder, case])
 
 
-@cause(
-    "address-outdated",
-    "It calls an IP address that its server does not have",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck"),
-)
+@cause("It calls an IP address that its server does not have", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
 def address_outdated(case: Case) -> Hypothesis | None:
     """A workload is given an IP address for a server of the cluster, and nothing has that address any more."""
     refused = [p for p in logged_problems(case) if p.message.kind == "refused"]
@@ -134,7 +128,7 @@ def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
                 "its pods are replaced",
             )
             assessment = problem.assess().supports(0.7, text, f"{problem.first.label} spec.hostAliases")
-            yield assessment.finding(f"{problem.state}: {text}", objects=[case.label, *problem.labels], advice=advice)
+            yield assessment.finding(f"{problem.state}: {text}", advice, [case, *problem.pods])
 
 
 def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
@@ -152,9 +146,8 @@ def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
     text = f"{setting.where} says {host}, which no Service or pod that was read has; Service {name} has port {port}"
     assessment = problem.assess().supports(0.5, text, setting.holder)
     assessment.missing("whether something in another namespace, or outside of the cluster, has this address")
-    objects = [setting.holder, case.label, *problem.labels]
     yield assessment.finding(
-        f"{problem.state}: {text}", objects=objects, advice=correct_setting(case, setting, host, name)
+        f"{problem.state}: {text}", correct_setting(case, setting, host, name), [setting.holder, case, *problem.pods]
     )
 
 
@@ -167,12 +160,7 @@ VARIABLE = lazy_regex(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
 ADVERTISED = lazy_regex(r"advertis|announce", re.I)
 
 
-@cause(
-    "localhost-refused",
-    "It looks for a server in its own pod, where none listens",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck"),
-)
+@cause("It looks for a server in its own pod, where none listens", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
 def localhost_refused(case: Case) -> Hypothesis | None:
     """An application looks for a server in its own pod, where none listens: localhost is the pod itself."""
     for problem in logged_problems(case):
@@ -208,9 +196,8 @@ def _by_settings(case: Case) -> Hypothesis | None:
             assessment.supports(0.4, f"Service {service} has this port", f"Service/{service}")
             assessment.missing("no log says that this connection is refused")
             sentence = f"{names(pods)} cannot work: {place}, its own pod, where nothing listens; Service {service} has this port"
-            objects = [setting.holder, *(p.label for p in pods), case.label]
             return assessment.finding(
-                sentence, objects=objects, advice=correct_setting(case, setting, call.host, service)
+                sentence, correct_setting(case, setting, call.host, service), [setting.holder, *pods, case]
             )
     return None
 
@@ -232,7 +219,7 @@ def _at_socket(case: Case, problem: LoggedProblem, server: Server) -> Hypothesis
         if call is not None
         else Fix(f"Give it the address of the server, {service}:{port}", (list_variables(case),))
     )
-    return assessment.finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
@@ -254,7 +241,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
             "and still refuses, see its log",
             (case.show_logs(problem.first.name, listening),),
         )
-        return assessment.finding(sentence, objects=objects, advice=advice)
+        return assessment.finding(sentence, advice, objects)
     assessment.supports(0.3, f"no container of the pod declares port {port}", f"{problem.first.label} spec.containers")
     call = next((c for c in case.calls if c.is_local and str(c.port) == port), None)
     if call is None and (sender := _sent_by(case, port)) is not None:
@@ -268,7 +255,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
             correct_setting(case.other(server), setting, own, f"{service}:{port}"),
             title=f"Let {label_of(server)} advertise the name under which its clients reach it, {service}:{port}",
         )
-        return assessment.finding(sentence, objects=[label_of(server), setting.holder, *objects], advice=advice)
+        return assessment.finding(sentence, advice, [server, setting.holder, *objects])
     service = _fitting(case, port, problem.phrase.servers)
     place = (
         f"{call.where} says {call.text}"
@@ -306,7 +293,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
             f"Give it the address of the server{f', {service}:{port}' if service else ''}{beside and '.'}{beside}",
             (case.show_logs(problem.first.name, all_containers=True),) if is_unseen else (list_variables(case),),
         )
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects)
 
 
 def _absent_source(case: Case, problem: LoggedProblem) -> str:
@@ -371,12 +358,7 @@ def _has_port(service: Obj, port: str) -> bool:
 _SOCKET = lazy_regex(r"(?:unix[: ]|\s['\"]?)(/[\w./-]+\.(?:sock|socket))\b")
 
 
-@cause(
-    "port-taken",
-    "Two processes want the same port",
-    needs=("pods",),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS),
-)
+@cause("Two processes want the same port", explains=PODS_FAIL)
 def port_taken(case: Case) -> Hypothesis | None:
     """A container wants a port that another one has taken: the containers of a pod share their ports, and so do pods on the node's network."""
     problem = logged(case, "port-taken")
@@ -407,7 +389,7 @@ def port_taken(case: Case) -> Hypothesis | None:
     if source and any(str(p.get("containerPort")) == port for p in problem.spec.get("ports") or ()):
         # It is the port that the container declares, so the other one is the intruder.
         advice = Fix(f"Let {other} listen on another port, in {source}: {port} is the port of {problem.container}")
-    return assessment.finding(sentence, title=title, objects=[*problem.labels, case.label], advice=advice)
+    return assessment.finding(sentence, advice, title=title)
 
 
 def _declared_twice(case: Case) -> Hypothesis | None:
@@ -430,7 +412,7 @@ def _declared_twice(case: Case) -> Hypothesis | None:
             )
             sentence = f"{names(pods)} cannot run {own.container}: {text}, and containers of a pod share their ports"
             advice = Fix("Let one of them listen on another port", (case.show_logs(pods[0].name, own.container),))
-            return assessment.finding(sentence, objects=[*(p.label for p in pods), case.label], advice=advice)
+            return assessment.finding(sentence, advice, [*pods, case])
     return None
 
 
@@ -450,9 +432,7 @@ def _socket_left(case: Case, problem: LoggedProblem, path: str) -> Hypothesis | 
         tuple(commands),
         "a new pod has nothing of what is in the emptyDirs of this one" if commands[1:] else "",
     )
-    return problem.assess().finding(
-        sentence, title="An old socket is in the way", objects=[*problem.labels, case.label], advice=advice
-    )
+    return problem.assess().finding(sentence, advice, title="An old socket is in the way")
 
 
 def _other_container(case: Case, problem: LoggedProblem, port: str) -> tuple[str, str]:
@@ -528,19 +508,15 @@ _LOGIN = lazy_regex(r"pass|pwd|token|secret|cred|user|login|key", re.I)
 
 
 @cause(
-    "variable-unexpanded",
     "It refers to a variable that is not set before it",
-    needs=("pods", "services", "configmaps"),
+    needs=CALLERS,
     explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
+        *CALLS_FAIL,
         "login-refused",
         "name-unresolved",
         "setting-wrong",
         "crash-command",
         "init-stuck",
-        "server-unavailable",
         "server-changed",
         "credentials-outdated",
         "connection-settings-differ",
@@ -579,7 +555,7 @@ def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         )
         sentence = f"{problem.state}: {text}: {problem.text}"
         title = "It refers to a variable as a shell does"
-        return assessment.finding(sentence, title=title, objects=[case.label, *problem.labels], advice=advice)
+        return assessment.finding(sentence, advice, [case, *problem.pods], title=title)
     return None
 
 
@@ -595,8 +571,7 @@ def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Hypothesis | 
     where = f"{problem.first.label} spec.containers[{problem.container}].{found.field}"
     assessment = problem.assess().supports(0.9, found.sentence, where)
     sentence = f"{problem.state}: {found.sentence}: {problem.text}"
-    objects = [case.label, *problem.labels]
-    return assessment.finding(sentence, objects=objects, advice=_variable_unexpanded_advice(case, found))
+    return assessment.finding(sentence, _variable_unexpanded_advice(case, found), [case, *problem.pods])
 
 
 def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client: bool) -> Hypothesis | None:
@@ -611,8 +586,8 @@ def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client:
     sentence = f"{server.label} refuses the login of {client.label}: {found.sentence}: {problem.text[:300]}"
     return assessment.finding(
         sentence,
-        objects=[server.label, *(p.label for p in server.pods), client.label, *problem.labels],
-        advice=_variable_unexpanded_advice(server, found),
+        _variable_unexpanded_advice(server, found),
+        [server, *server.pods, client, *problem.pods],
         caused_by=ObjectRef.of(server.obj) if at_client else None,
     )
 

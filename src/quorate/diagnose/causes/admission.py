@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case, CreationFailure
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import CREATION_FAILS, ROLLOUT_STALLS, cause
 from quorate.diagnose.cluster.admission import (
     advice_for,
     find_creation_failure,
@@ -40,12 +40,7 @@ KNOWN_MESSAGES = (
 )
 
 
-@cause(
-    "creation-refused",
-    "The API server refuses the pods",
-    needs=("events",),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged"),
-)
+@cause("The API server refuses the pods", needs=("events",), explains=(*ROLLOUT_STALLS, "controller-backlogged"))
 def creation_refused(case: Case) -> Hypothesis | None:
     """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
     for refusal in case.creation_failures:
@@ -59,11 +54,11 @@ def creation_refused(case: Case) -> Hypothesis | None:
             sentence = f"OpenShift allows its pods no {' and no '.join(fields[:3])}: no SecurityContextConstraints that their service account may use does"
             title = "The security rules of OpenShift refuse the pods"
             advice = advice_for(fields, case.namespace, account)
-            return assessment.finding(sentence, title=title, objects=missing_pods(case), advice=advice)
+            return assessment.finding(sentence, advice, missing_pods(case), title=title)
         what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
         advice = Fix("Correct the template as the message says", (case.describe(case.resource),))
         sentence = f"{what} cannot be created: {refusal.message.strip()}"
-        return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+        return assessment.finding(sentence, advice, missing_pods(case))
     return None
 
 
@@ -76,7 +71,7 @@ def _untold(case: Case, refusal: CreationFailure) -> Hypothesis | None:
         (case.describe("replicasets"), case.show("resourcequotas,limitranges")),
     )
     sentence = f"the API server refuses the pods of {case.label}, and the reason was not read"
-    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+    return assessment.finding(sentence, advice, missing_pods(case))
 
 
 RETRIES = 30 * MINUTE
@@ -85,12 +80,7 @@ EVICTION = "disruption budget"
 OTHER_FIELDS = "updates to statefulset spec for fields other than"
 
 
-@cause(
-    "change-refused",
-    "The API server refuses a change",
-    needs=("events",),
-    explains=("progress-deadline", "controller-backlogged"),
-)
+@cause("The API server refuses a change", needs=("events",), explains=("progress-deadline", "controller-backlogged"))
 def change_refused(case: Case) -> Hypothesis | None:
     """The API server refuses a change of an object, as the output of kubectl or Helm says, while the object itself runs on.
 
@@ -118,7 +108,7 @@ def change_refused(case: Case) -> Hypothesis | None:
         assessment.supports(0.3, f"the diff changes {change.message}", "the diff")
     what = f" ({change.message})" if change is not None else ""
     sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _of_controller(case: Case) -> Hypothesis | None:
@@ -138,21 +128,14 @@ def _of_controller(case: Case) -> Hypothesis | None:
         "operators refuse it while a member must not stop: do not remove the webhook",
     )
     sentence = f"{case.label} cannot remove an old pod: {event.message}"
-    return assessment.finding(
-        sentence, title="The API server refuses to delete a pod", objects=[case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, title="The API server refuses to delete a pod")
 
 
 ENFORCE = "pod-security.kubernetes.io/enforce"
 _MESSAGE = lazy_regex(r'violates PodSecurity "([^"]+)": (.*)', re.S)
 
 
-@cause(
-    "pod-security-refused",
-    "Pod Security refuses the pods",
-    needs=("events", "namespaces", "pods"),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
-)
+@cause("Pod Security refuses the pods", needs=("events", "namespaces", "pods"), explains=CREATION_FAILS)
 def pod_security_refused(case: Case) -> Hypothesis | None:
     """Pod Security refuses the pods: their namespace enforces a level that they do not meet."""
     failure = find_creation_failure(case, _MESSAGE)
@@ -180,7 +163,7 @@ def pod_security_refused(case: Case) -> Hypothesis | None:
         (case.show_yaml(), get("namespace", case.namespace, show_labels=True)),
         "a weaker level applies to every pod of the namespace: whoever answers for its security decides",
     )
-    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+    return assessment.finding(sentence, advice, missing_pods(case))
 
 
 def violations(spec: Obj, level: str) -> list[str]:
@@ -214,12 +197,7 @@ _POLICY_REFUSED_MESSAGE = lazy_regex(
 )
 
 
-@cause(
-    "policy-refused",
-    "An admission policy refuses the pods",
-    needs=("events",),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
-)
+@cause("An admission policy refuses the pods", needs=("events",), explains=CREATION_FAILS)
 def policy_refused(case: Case) -> Hypothesis | None:
     """A ValidatingAdmissionPolicy refuses what the controller tries to create."""
     failure = find_creation_failure(case, _POLICY_REFUSED_MESSAGE)
@@ -230,19 +208,14 @@ def policy_refused(case: Case) -> Hypothesis | None:
         "Change the template as the policy requires, or change the policy's binding",
         (get("validatingadmissionpolicy", failure.match[1], o="yaml"),),
     )
-    return failure.assess(case).finding(sentence, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, advice)
 
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
 _PRIORITY_CLASS_MISSING_MESSAGE = lazy_regex(r"no PriorityClass with name (\S+) was found")
 
 
-@cause(
-    "priority-class-missing",
-    "The priority class does not exist",
-    needs=("events", "priorityclasses.scheduling.k8s.io"),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
-)
+@cause("The priority class does not exist", needs=("events", "priorityclasses"), explains=CREATION_FAILS)
 def priority_class_missing(case: Case) -> Hypothesis | None:
     """The pods name a PriorityClass that does not exist."""
     failure = find_creation_failure(case, _PRIORITY_CLASS_MISSING_MESSAGE)
@@ -270,7 +243,7 @@ def priority_class_missing(case: Case) -> Hypothesis | None:
             ),
         ),
     )
-    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+    return assessment.finding(sentence, advice, missing_pods(case))
 
 
 _SERVICE_ACCOUNT_MISSING_MESSAGE = lazy_regex(
@@ -278,12 +251,7 @@ _SERVICE_ACCOUNT_MISSING_MESSAGE = lazy_regex(
 )
 
 
-@cause(
-    "service-account-missing",
-    "The service account does not exist",
-    needs=("events", "serviceaccounts"),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
-)
+@cause("The service account does not exist", needs=("events", "serviceaccounts"), explains=CREATION_FAILS)
 def service_account_missing(case: Case) -> Hypothesis | None:
     """The pods run as a ServiceAccount that does not exist."""
     failure = find_creation_failure(case, _SERVICE_ACCOUNT_MISSING_MESSAGE)
@@ -318,7 +286,7 @@ def service_account_missing(case: Case) -> Hypothesis | None:
             ),
         ),
     )
-    return assessment.finding(sentence, objects=[*missing_pods(case), f"ServiceAccount/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [*missing_pods(case), f"ServiceAccount/{name}"])
 
 
 _WEBHOOK_REFUSED_MESSAGE = lazy_regex(
@@ -327,10 +295,9 @@ _WEBHOOK_REFUSED_MESSAGE = lazy_regex(
 
 
 @cause(
-    "webhook-refused",
     "An admission webhook refuses the pods",
-    needs=("events", "validatingwebhookconfigurations.admissionregistration.k8s.io"),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+    needs=("events", "validatingwebhookconfigurations"),
+    explains=CREATION_FAILS,
 )
 def webhook_refused(case: Case) -> Hypothesis | None:
     """An admission webhook refuses what the controller tries to create."""
@@ -343,7 +310,7 @@ def webhook_refused(case: Case) -> Hypothesis | None:
         f"Change the template as {webhook} requires, or ask its owner to allow it",
         (get("validatingwebhookconfigurations,mutatingwebhookconfigurations", o="yaml") | grep(webhook, B=20),),
     )
-    return failure.assess(case).finding(sentence, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, advice)
 
 
 _WEBHOOK_UNREACHABLE_MESSAGE = lazy_regex(r'failed calling webhook "([^"]+)": (.*)', re.S)
@@ -411,10 +378,9 @@ CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurati
 
 
 @cause(
-    "webhook-unreachable",
     "An admission webhook cannot be called",
-    needs=("events", "validatingwebhookconfigurations.admissionregistration.k8s.io", "services", "pods"),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
+    needs=("events", "validatingwebhookconfigurations", "services", "pods"),
+    explains=CREATION_FAILS,
 )
 def webhook_unreachable(case: Case) -> Hypothesis | None:
     """An admission webhook cannot be called, and nothing is created without its answer."""
@@ -489,7 +455,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
             steps=(get(label.lower(), n=namespace, o="yaml"), get("endpointslice", "kubernetes", n="default")),
         )
         objects = [label, *objects]
-    return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=suspect)
+    return assessment.finding(sentence, advice, objects, title=title, suspect=suspect)
 
 
 def _closed_by(case: Case, service: Obj) -> tuple[Obj, int] | None:
@@ -523,8 +489,7 @@ def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessmen
         tuple(commands),
         "meanwhile everything is created without its check: that is for its owner to decide",
     )
-    objects = [case.label, *(label_of(c) for c in found)]
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, [case, *found])
 
 
 _NAME_TOO_LONG_MESSAGE = lazy_regex(r'Invalid value: "([^"]+)": must be no more than (\d+) (?:bytes|characters)')
@@ -534,16 +499,9 @@ HASH = 11
 
 
 @cause(
-    "name-too-long",
     "The workload's name is too long",
     needs=("events",),
-    explains=(
-        *ROLLOUT_STALLS,
-        "creation-refused",
-        "headless-service-missing",
-        "controller-backlogged",
-        "controller-down",
-    ),
+    explains=(*CREATION_FAILS, "headless-service-missing", "controller-down"),
 )
 def name_too_long(case: Case) -> Hypothesis | None:
     """The name of the workload is too long: the API server refuses the labels or names that its controller makes from it."""
@@ -561,7 +519,7 @@ def name_too_long(case: Case) -> Hypothesis | None:
         (case.show_yaml(),),
         "claims are named after their StatefulSet: keep those that have data until it is moved",
     )
-    return failure.assess(case).finding(sentence, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, advice)
 
 
 def _with_dot(case: Case) -> Hypothesis | None:
@@ -575,4 +533,4 @@ def _with_dot(case: Case) -> Hypothesis | None:
         (case.show_yaml(),),
     )
     title = "The workload's name is no host name"
-    return failure.assess(case).finding(sentence, title=title, objects=missing_pods(case), advice=advice)
+    return failure.assess(case).finding(sentence, advice, title=title)

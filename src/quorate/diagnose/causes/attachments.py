@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from quorate.checks.mistakes import RECREATE
 from quorate.diagnose.advice.steps import show_pods_on
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import ROLLOUT_STALLS, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import last_error, meaning_of
 from quorate.diagnose.nodes.daemons import missing_driver
@@ -43,10 +43,9 @@ _GONE = lazy_regex(
 
 
 @cause(
-    "volume-attach-failed",
     "The volume cannot be attached",
-    needs=("pods", "volumeattachments.storage.k8s.io", "events"),
-    explains=(*ROLLOUT_STALLS, "start-silent", "mount-failed", "bootstrap-deadlock"),
+    needs=("pods", "volumeattachments", "events"),
+    explains=(*START_STALLS, "start-silent", "mount-failed"),
 )
 def volume_attach_failed(case: Case) -> Hypothesis | None:
     """The volume cannot be attached to the node."""
@@ -100,7 +99,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
                 command = logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True)
                 advice = Fix(f"{error.remedy}: it then attaches the volume", (command,))
         return assessment.finding(
-            sentence, title=meaning.title() if meaning is not None else "", objects=objects, advice=advice, suspect=by
+            sentence, advice, objects, title=meaning.title() if meaning is not None else "", suspect=by
         )
     return None
 
@@ -144,12 +143,7 @@ def _errors(case: Case, node: str) -> list[str]:
 REASON = "ReadWriteOncePod access mode already in-use by another pod"
 
 
-@cause(
-    "volume-in-use",
-    "Another pod uses the claim",
-    needs=("pods", "persistentvolumeclaims", "events"),
-    explains=ROLLOUT_STALLS,
-)
+@cause("Another pod uses the claim", needs=("pods", "persistentvolumeclaims", "events"), explains=ROLLOUT_STALLS)
 def volume_in_use(case: Case) -> Hypothesis | None:
     """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -165,12 +159,11 @@ def volume_in_use(case: Case) -> Hypothesis | None:
     ]
     if users:
         assessment.supports(0.5, f"{users[0]} uses it", f"Pod/{users[0]} spec.volumes")
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: only one pod may use its claim, and "
-        f"{users[0] if users else 'another pod'} uses it"
+    sentence = blocked_pods.because(
+        f"only one pod may use its claim, and {users[0] if users else 'another pod'} uses it"
     )
     advice = Fix("Let the other pod end first: for a Deployment that means strategy Recreate", ())
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 _OFF = lazy_regex(
@@ -181,17 +174,9 @@ _OFF = lazy_regex(
 
 
 @cause(
-    "volume-multi-attach",
     "The volume is still attached elsewhere",
-    needs=(
-        "pods",
-        "persistentvolumeclaims",
-        "persistentvolumes",
-        "volumeattachments.storage.k8s.io",
-        "events",
-        "nodes",
-    ),
-    explains=(*ROLLOUT_STALLS, "start-silent", "volume-attach-failed", "mount-failed", "bootstrap-deadlock"),
+    needs=("pods", "persistentvolumeclaims", "persistentvolumes", "volumeattachments", "events", "nodes"),
+    explains=(*START_STALLS, "start-silent", "volume-attach-failed", "mount-failed"),
 )
 def volume_multi_attach(case: Case) -> Hypothesis | None:
     """The volume is still attached to another node, and can be attached to only one."""
@@ -261,8 +246,8 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
         holder = ObjectRef("Node", "", attachment[1]) if lost and attachment and not there else None
         return assessment.finding(
             f"{pod.name} cannot start on {pod.node or 'its node'}: its volume {problem}",
-            objects=[pod.label, *there, *([f"Node/{holder_name}"] if holder_name and not there else [])],
-            advice=advice,
+            advice,
+            [pod, *there, *([f"Node/{holder_name}"] if holder_name and not there else [])],
             suspect=holder,
         )
     return None
@@ -298,9 +283,7 @@ def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -
     of = f" of {label}" if label != user.label else ""
     sentence = f"{pod.name} cannot start on {pod.node or 'its node'}: {user.name}{of} uses its volume{there}, and only one node can have it (ReadWriteOnce)"
     advice = Fix(summary, tuple(commands), "two servers on one data directory damage the data")
-    return assessment.finding(
-        sentence, title="Another pod uses the volume", objects=[pod.label, user.label, label], advice=advice
-    )
+    return assessment.finding(sentence, advice, [pod, user, label], title="Another pod uses the volume")
 
 
 def _named_in(message: str) -> list[str]:

@@ -1,86 +1,67 @@
 """Causes in credentials, certificates and permissions."""
 
-from collections.abc import Iterable
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
+
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.rbac import AccessFault
-from quorate.diagnose.cluster.rbac import FORBIDDEN
-from quorate.diagnose.cluster.rbac import GRANT
-from quorate.diagnose.cluster.rbac import RefusedAccess
-from quorate.diagnose.cluster.rbac import access_fault
-from quorate.diagnose.cluster.rbac import grant_advice
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.servers import HANDSHAKES
-from quorate.diagnose.logs.servers import LOGINS
-from quorate.diagnose.logs.servers import called_server
-from quorate.diagnose.logs.servers import refusing_server
-from quorate.diagnose.logs.servers import server_behind
-from quorate.diagnose.logs.servers import server_of
-from quorate.diagnose.logs.servers import troubled_clients
+from quorate.diagnose.causes import (
+    APPLICATION_FAILS,
+    CALLERS,
+    CALLS_FAIL,
+    PODS_FAIL,
+    REQUESTS_FAIL,
+    ROLLOUT_STALLS,
+    cause,
+)
+from quorate.diagnose.cluster.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem, logged
+from quorate.diagnose.logs.servers import (
+    HANDSHAKES,
+    LOGINS,
+    called_server,
+    refusing_server,
+    server_behind,
+    server_of,
+    troubled_clients,
+)
 from quorate.diagnose.network.complaints import logs_were_read
-from quorate.diagnose.network.settings import pod_spec
-from quorate.diagnose.network.settings import words_of
+from quorate.diagnose.network.settings import pod_spec, words_of
 from quorate.diagnose.pods.configuration import maker_of
 from quorate.diagnose.pods.containers import volatile_place
-from quorate.diagnose.pods.credentials import GivenPassword
-from quorate.diagnose.pods.credentials import credentials_of
-from quorate.diagnose.pods.credentials import foreign_password
-from quorate.diagnose.pods.credentials import given_to
-from quorate.diagnose.pods.credentials import misspelt_user
-from quorate.diagnose.pods.credentials import password_with_line_break
-from quorate.diagnose.pods.credentials import set_at
-from quorate.diagnose.pods.credentials import take_the_right_one
-from quorate.diagnose.pods.credentials import write_password
-from quorate.diagnose.pods.credentials import write_without_line_break
-from quorate.diagnose.related import labels_of_pods
-from quorate.diagnose.related import services_selecting
+from quorate.diagnose.pods.credentials import (
+    GivenPassword,
+    credentials_of,
+    foreign_password,
+    given_to,
+    misspelt_user,
+    password_with_line_break,
+    set_at,
+    take_the_right_one,
+    write_password,
+    write_without_line_break,
+)
+from quorate.diagnose.related import labels_of_pods, services_selecting
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.diagnose.workload import pods_of
+from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
-from quorate.model.command import Command
-from quorate.model.command import VALUE
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.command import placeholder
+from quorate.model.command import VALUE, Command, get, grep, kubectl, placeholder
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import restart
-from quorate.model.fix import set_annotations
-from quorate.model.objects import annotations_of
-from quorate.model.objects import containers_in
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import status_of
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_annotations
+from quorate.model.objects import annotations_of, containers_in, label_of, name_of, own_namespace, status_of
 from quorate.model.operator_status import complaints
 from quorate.software.log_phrases import GENERAL
-from quorate.software.servers import at_port
-from quorate.software.servers import by_name
-from quorate.software.servers import has_data
-import re
+from quorate.software.servers import at_port, by_name, has_data
 
 FORBIDDEN_BEFORE = lazy_regex(
     r'cannot (\w+) ([\w/-]+)\.?([\w.-]*) (?:at the cluster scope|in the namespace "([\w-]+)")'
@@ -91,12 +72,7 @@ _NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io "(
 """The API server found a binding for the account, and not the role that it gives."""
 
 
-@cause(
-    "api-access-refused",
-    "Its service account may not do what it needs to",
-    needs=("pods", "rolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS),
-)
+@cause("Its service account may not do what it needs to", needs=("pods", "rolebindings", "roles"), explains=PODS_FAIL)
 def api_access_refused(case: Case) -> Hypothesis | None:
     """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
     problem = logged(case, "forbidden")
@@ -116,11 +92,15 @@ def api_access_refused(case: Case) -> Hypothesis | None:
         fault = access_fault(case.evidence, wanted)
         if fault is not None:
             return _correct(case, problem, fault, what)
-    objects = [*problem.labels, case.label, *([f"ServiceAccount/{account[3]}"] if len(account) == 4 else [])]
     sentence = problem.sentence(f"{problem.state}: {what}")
     if problem.phrase.advice:
         advice = problem.advice("", problem.log_command)
-    return problem.assess().finding(sentence, title=problem.title(), objects=objects, advice=advice)
+    return problem.assess().finding(
+        sentence,
+        advice,
+        [*problem.pods, case, *([f"ServiceAccount/{account[3]}"] if len(account) == 4 else [])],
+        title=problem.title(),
+    )
 
 
 def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> Hypothesis | None:
@@ -136,9 +116,9 @@ def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> H
     sentence = f"{problem.state}: its service account is bound to {kind} {role}, which does not exist, so it may do nothing: {problem.text}"
     return assessment.finding(
         sentence,
+        Fix(summary, (command,), "grant no more than it needs: not cluster-admin"),
+        [f"{kind}/{role}", *problem.pods, case],
         title=f"{kind} {role} does not exist",
-        objects=[f"{kind}/{role}", *problem.labels, case.label],
-        advice=Fix(summary, (command,), "grant no more than it needs: not cluster-admin"),
     )
 
 
@@ -151,9 +131,8 @@ def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) 
     assessment = problem.assess().supports(0.8, fault.text, label)
     command = Patch(ObjectRef.of(fault.obj), body, "json")
     advice = Fix(fault.summary, (command,), "others may use the same role: grant no more than is needed")
-    objects = [label, *problem.labels, case.label]
     sentence = f"{problem.state}: {what}: {fault.text}"
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, [label, *problem.pods, case])
 
 
 REASONS = (
@@ -183,12 +162,7 @@ REASONS = (
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
 
 
-@cause(
-    "certificate-refused",
-    "A certificate is not accepted",
-    needs=("pods", "services"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS),
-)
+@cause("A certificate is not accepted", needs=("pods", "services"), explains=PODS_FAIL)
 def certificate_refused(case: Case) -> Hypothesis | None:
     """A TLS connection fails because of a certificate: it has expired, is for another name, or comes from an unknown authority."""
     problem = logged(case, "certificate")
@@ -235,7 +209,7 @@ def certificate_refused(case: Case) -> Hypothesis | None:
             summary = "Let the server read the new certificate: restart it, or let it watch the files. A further renewal does not help"
             command = restart(ObjectRef.of(server))
     advice = Fix(summary, (command,), RISK)
-    return problem.assess().finding(sentence, objects=objects, advice=advice, suspect=suspect)
+    return problem.assess().finding(sentence, advice, objects, suspect=suspect)
 
 
 def _source(evidence: Evidence, server: Obj, secret: str) -> Obj | None:
@@ -279,7 +253,6 @@ REFUSED = lazy_regex(r"access ?denied|not authorized|unauthorized|forbidden|\b40
 
 
 @cause(
-    "cloud-access-refused",
     "A cloud does not let its ServiceAccount in",
     needs=("pods", "serviceaccounts"),
     explains=(
@@ -353,16 +326,15 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
         summary = "In the cloud, let the identity trust this ServiceAccount (namespace and name), and allow it what the message names"
     return assessment.finding(
         f"{problem.state}: {why}: {problem.text}",
-        objects=[*problem.labels, case.label, *([] if is_unseen else [f"ServiceAccount/{name}"])],
-        advice=Fix(summary, tuple(commands), "allow it no more than it needs"),
+        Fix(summary, tuple(commands), "allow it no more than it needs"),
+        [*problem.pods, case, *([] if is_unseen else [f"ServiceAccount/{name}"])],
     )
 
 
 @cause(
-    "credentials-outdated",
     "It still has a key or password that has changed since it started",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, "login-refused", "requests-fail", "service-degraded"),
+    needs=CALLERS,
+    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "login-refused"),
 )
 def credentials_outdated(case: Case) -> Hypothesis | None:
     """A workload still has a key or password that was changed since it has started, and the other side has the new one.
@@ -396,9 +368,8 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
     )
     return problem.assess().finding(
         f"{_refusal(problem)}: {problem.text[:300]}",
+        advice,
         title="It refuses tokens that were signed with another key",
-        objects=[*problem.labels, case.label],
-        advice=advice,
     )
 
 
@@ -427,8 +398,8 @@ def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hy
     )
     return assessment.finding(
         f"{_refusal(problem)}: {problem.text[:300]}. {started}, and has read {source} again",
-        objects=[source, *problem.labels, case.label, newer.label],
-        advice=advice,
+        advice,
+        [source, *problem.pods, case, newer],
     )
 
 
@@ -495,12 +466,7 @@ KEY = lazy_regex(r"api.?key|token", re.I)
 CREDENTIAL = lazy_regex(r"pass|pwd|token|secret|cred|auth|dsn|ur[il]|api_?key", re.I)
 
 
-@cause(
-    "login-refused",
-    "A server refuses its login",
-    needs=("pods", "services"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck", "server-unavailable"),
-)
+@cause("A server refuses its login", needs=("pods", "services"), explains=(*CALLS_FAIL, "init-stuck"))
 def login_refused(case: Case) -> Hypothesis | None:
     """A server refuses the login of an application: its password, user or token is wrong, or it may not connect from there."""
     problem = logged(case, "login-denied", "key-refused")
@@ -517,7 +483,7 @@ def login_refused(case: Case) -> Hypothesis | None:
             write_without_line_break(case, secret, key_),
             [f"Secret/{secret}", *problem.labels, case.label],
         )
-        return assessment.finding(sentence, title="A password ends with a line break", objects=objects, advice=advice)
+        return assessment.finding(sentence, advice, objects, title="A password ends with a line break")
     server, user = server_of(case, problem.message), problem.named("user")
     if (finding := problem.explained(server=label_of(server) if server else "")) is not None:
         return finding
@@ -529,7 +495,7 @@ def login_refused(case: Case) -> Hypothesis | None:
             problem.assess().supports(0.6, text, setting.holder),
             correct_setting(case, setting, user, right),
         )
-        return assessment.finding(sentence, objects=[setting.holder, *problem.labels, case.label], advice=advice)
+        return assessment.finding(sentence, advice, [setting.holder, *problem.pods, case])
     call = called_server(case, problem.message)
     phrase = problem.phrase
     # Software without servers of its own, such as a language or Argo CD, is the one that is refused.
@@ -550,7 +516,7 @@ def login_refused(case: Case) -> Hypothesis | None:
         sentence += f": {given.place} has another password than {at_server.place}, which {who} is given"
         assessment.supports(0.6, f"{given.setting.place} and {at_server.setting.place} differ", given.setting.holder)
         advice = write_password(case, server, given, at_server)
-        return assessment.finding(sentence, objects=objects, advice=advice)
+        return assessment.finding(sentence, advice, objects)
     if key:
         assessment.supports(
             0.3,
@@ -570,7 +536,7 @@ def login_refused(case: Case) -> Hypothesis | None:
         text = f"Secret {key[0]} is that of {foreign.owner}, and {who} has its password from Secret {foreign.right}"
         assessment.supports(0.6, text, f"{label_of(server)} spec.template")
         advice = take_the_right_one(case, problem.container, foreign)
-        return assessment.finding(f"{sentence}. {text}", objects=[case.label, *objects], advice=advice)
+        return assessment.finding(f"{sentence}. {text}", advice, [case, *objects])
     maker = maker_of(case.evidence, case.namespace, key[0]) if key else None
     users = _served_with(case, key, server) if key else []
     if users:
@@ -593,7 +559,7 @@ def login_refused(case: Case) -> Hypothesis | None:
         if at_server is not None:
             advice = replace(advice, title=f"{advice.title}. {KEPT.format(who=who, what=at_server.place)}")
     suspect = ObjectRef.of(maker) if maker is not None and complaints(maker) else None
-    return assessment.finding(sentence, objects=objects, advice=advice, suspect=suspect)
+    return assessment.finding(sentence, advice, objects, suspect=suspect)
 
 
 def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
@@ -620,8 +586,12 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         (_write(case, *holder[0]), *_restarts(case, holder[0][0])) if holder else (problem.log_command,),
         "if an operator, Helm or GitOps writes the Secret, change it there" if holder else "",
     )
-    objects = [*([f"Secret/{holder[0][0]}"] if holder else []), *problem.labels, case.label]
-    return assessment.finding(sentence, title="A provider refuses its key", objects=objects, advice=advice)
+    return assessment.finding(
+        sentence,
+        advice,
+        [*([f"Secret/{holder[0][0]}"] if holder else []), *problem.pods, case],
+        title="A provider refuses its key",
+    )
 
 
 def _write(case: Case, secret: str, key: str) -> Step:
@@ -658,10 +628,7 @@ def _unseen_password(
         command = case.show("secrets,pvc", sort_by=".metadata.creationTimestamp")
         risk = "a new volume would lose the data: do not delete the claim for this"
     return assessment.finding(
-        problem.sentence(sentence),
-        title=problem.title(),
-        objects=objects,
-        advice=problem.advice(summary, command, risk=risk),
+        problem.sentence(sentence), problem.advice(summary, command, risk=risk), objects, title=problem.title()
     )
 
 
@@ -755,10 +722,7 @@ USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
 
 
 @cause(
-    "privilege-missing",
-    "A server has not granted its user a right",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck", "server-unavailable", "requests-fail"),
+    "A server has not granted its user a right", needs=CALLERS, explains=(*CALLS_FAIL, "init-stuck", "requests-fail")
 )
 def privilege_missing(case: Case) -> Hypothesis | None:
     """A server lets the user of an application in, but has not granted it the right to do what it wants."""
@@ -801,8 +765,9 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: O
         (command,),
         "nothing has to be restarted",
     )
-    objects = [*([who] if server is not None else []), client.label, *problem.labels]
-    return assessment.finding(sentence, objects=objects, advice=advice, suspect=suspect)
+    return assessment.finding(
+        sentence, advice, [*([who] if server is not None else []), client, *problem.pods], suspect=suspect
+    )
 
 
 def _user(client: Case) -> str:

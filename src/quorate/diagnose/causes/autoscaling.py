@@ -1,83 +1,64 @@
 """Causes in the number of replicas."""
 
+import json
+import re
 from collections import Counter
-from collections.abc import Iterable
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
+
 from quorate.diagnose.advice.settings import set_value
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import cause
+from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, REQUESTS_FAIL, cause
 from quorate.diagnose.cluster.api_servers import service_of_group
-from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
-from quorate.diagnose.cluster.autoscaling import failing
-from quorate.diagnose.cluster.autoscaling import made_by_keda
-from quorate.diagnose.cluster.autoscaling import target_object
-from quorate.diagnose.cluster.autoscaling import target_of
-from quorate.diagnose.cluster.autoscaling import target_subject
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from quorate.diagnose.cluster.autoscaling import (
+    AUTOSCALERS,
+    failing,
+    made_by_keda,
+    target_object,
+    target_of,
+    target_subject,
+)
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.logs.servers import full_broker
-from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.network.calls import ready_behind
-from quorate.diagnose.network.complaints import complaining_callers
-from quorate.diagnose.network.complaints import complaints_naming
+from quorate.diagnose.network.calls import callers_of, ready_behind
+from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
 from quorate.diagnose.network.names import is_unserved
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.nodes.scheduling import selector_text
 from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.diagnose.workload import desired_pods
+from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import condition
-from quorate.kube.pod import is_terminating
+from quorate.kube.pod import condition, is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.command import placeholder
+from quorate.model.command import describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import ALL_CONTAINERS
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
-from quorate.model.fix import patch_pod_spec
-from quorate.model.fix import patch_template
-from quorate.model.fix import restart
-from quorate.model.fix import scale
+from quorate.model.fix import (
+    ALL_CONTAINERS,
+    Delete,
+    Fix,
+    ObjectRef,
+    Patch,
+    Remedy,
+    patch_pod_spec,
+    patch_template,
+    restart,
+    scale,
+)
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import may_say
-from quorate.model.logs.messages import messages_of
+from quorate.model.logs.messages import may_say, messages_of
 from quorate.model.managed_fields import spec_writes
-from quorate.model.objects import containers_in
-from quorate.model.objects import is_true
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import spec_of
-from quorate.model.objects import status_of
-from quorate.model.objects import transition_at
-from quorate.model.objects import uid_of
+from quorate.model.objects import containers_in, is_true, label_of, name_of, spec_of, status_of, transition_at, uid_of
 from quorate.model.pod_state import PodState
-from quorate.model.replication import members_needed
-from quorate.model.replication import quorum_word
+from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unseen import AT_LEAST
-from quorate.model.wording import plural
-from quorate.model.wording import verb
-import json
-import re
+from quorate.model.wording import plural, verb
 
 EXHAUSTED = ("too-many-connections", "pool-empty", "too-many-requests", "full", "locked", "deadlock")
 """What pods log whose load comes from a server that has nothing left for them."""
@@ -85,7 +66,7 @@ TOLERANCE = 1.1
 """An autoscaler acts only if the load differs from its target by more than a tenth (--horizontal-pod-autoscaler-tolerance)."""
 
 
-@cause("autoscaler-at-maximum", "An autoscaler stands at its maximum", needs=("horizontalpodautoscalers.autoscaling",))
+@cause("An autoscaler stands at its maximum", needs=("horizontalpodautoscalers",))
 def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
     """An autoscaler has reached its maximum, and the load is still above its target."""
     max_ = int(case.spec.get("maxReplicas") or 0)
@@ -119,7 +100,7 @@ def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
         "more pods open more connections to its database",
     )
     sentence = f"autoscaler {case.name} has {kind.lower()} {name} at its maximum of {max_} pods, and {metric} is still at {share:.0%} of the target"
-    return assessment.finding(sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [case, f"{kind}/{name}"])
 
 
 def _load(metric: Obj, current: Iterable[Obj]) -> tuple[str, float] | None:
@@ -146,9 +127,8 @@ def _load(metric: Obj, current: Iterable[Obj]) -> tuple[str, float] | None:
 
 
 @cause(
-    "autoscaler-target-wrong",
     "An autoscaler cannot scale its target",
-    needs=("horizontalpodautoscalers.autoscaling", "deployments.apps", "statefulsets.apps"),
+    needs=("horizontalpodautoscalers", "deployments", "statefulsets"),
     explains=("autoscaler-without-metrics",),
 )
 def autoscaler_target_wrong(case: Case) -> Hypothesis | None:
@@ -173,7 +153,7 @@ def autoscaler_target_wrong(case: Case) -> Hypothesis | None:
         (scale(case.ref_to(kind, name), replicas),),
     )
     sentence = f"{kind.lower()} {name} was scaled to 0, and autoscaler {case.name} does not scale what stands at 0"
-    return assessment.finding(sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [case, f"{kind}/{name}"])
 
 
 def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str) -> Hypothesis | None:
@@ -201,7 +181,7 @@ def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str
         )
     problem = "which does not exist" if is_absent or "not found" in message else "whose scale it cannot read"
     sentence = f"autoscaler {case.name} scales {kind.lower()} {name}, {problem}"
-    return assessment.finding(sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [case, f"{kind}/{name}"])
 
 
 _REQUEST = lazy_regex(r"missing request for ([\w./-]+)(?: (?:in|on) container (\S+) (?:of Pod|in pod) (\S+))?")
@@ -225,11 +205,7 @@ PROXIES = {
 FIRST_REQUEST = {"cpu": "100m", "memory": "128Mi"}
 
 
-@cause(
-    "autoscaler-without-metrics",
-    "An autoscaler cannot measure the load",
-    needs=("horizontalpodautoscalers.autoscaling", "apiservices.apiregistration.k8s.io"),
-)
+@cause("An autoscaler cannot measure the load", needs=("horizontalpodautoscalers", "apiservices"))
 def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
     """An autoscaler cannot measure the load: containers without requests, no metrics API, or an unknown metric."""
     found = failing(case, "ScalingActive")
@@ -276,7 +252,7 @@ def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
             (case.describe("hpa", case.name), kubectl("top", "pods", n=case.namespace)),
         )
     sentence = f"autoscaler {case.name} does not scale {target}: {problem}"
-    return assessment.finding(sentence, objects=[case.label], advice=advice, suspect=by)
+    return assessment.finding(sentence, advice, suspect=by)
 
 
 def _without_request(case: Case, assessment: Assessment, request: re.Match[str]) -> Hypothesis | None:
@@ -299,7 +275,7 @@ def _without_request(case: Case, assessment: Assessment, request: re.Match[str])
     commands = (kubectl("top", "pods", n=namespace, containers=True), change)
     advice = Fix(summary, commands, "this replaces its pods one after the other")
     sentence = f"autoscaler {case.name} cannot measure the load: {where} requests no {resource}"
-    return assessment.finding(sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [case, f"{kind}/{name}"])
 
 
 VERTICAL = "verticalpodautoscalers.autoscaling.k8s.io"
@@ -309,9 +285,8 @@ _KEY = lazy_regex(r"\{(\S+) [^\s}]+\}|[^\s/{}]+/([^\s/{}]+)")
 
 
 @cause(
-    "autoscalers-conflict",
     "Two autoscalers scale the same pods",
-    needs=("horizontalpodautoscalers.autoscaling", "verticalpodautoscalers.autoscaling.k8s.io"),
+    needs=("horizontalpodautoscalers", "verticalpodautoscalers.autoscaling.k8s.io"),
     explains=("autoscaler-without-metrics", "autoscaler-at-maximum", "replicas-overwritten"),
 )
 def autoscalers_conflict(case: Case) -> Hypothesis | None:
@@ -344,7 +319,7 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
             (case.show("hpa", *pair), case.show("deployments", o="wide")),
         )
         sentence = f"autoscalers {' and '.join(pair)} find the same pods, so neither scales"
-        return assessment.finding(sentence, objects=[f"HorizontalPodAutoscaler/{n}" for n in pair], advice=advice)
+        return assessment.finding(sentence, advice, [f"HorizontalPodAutoscaler/{n}" for n in pair])
     newest = max((case.obj, *same), key=lambda a: (str(a["metadata"].get("creationTimestamp") or ""), name_of(a)))
     extra = name_of(newest)
     advice = Fix(
@@ -354,7 +329,7 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
     )
     effect = "so neither does" if ambiguous is not None else "and each undoes what the other does"
     sentence = f"autoscalers {' and '.join(pair)} both scale {kind.lower()} {name}, {effect}"
-    return assessment.finding(sentence, objects=[f"HorizontalPodAutoscaler/{n}" for n in (extra, *pair)], advice=advice)
+    return assessment.finding(sentence, advice, [f"HorizontalPodAutoscaler/{n}" for n in (extra, *pair)])
 
 
 def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
@@ -384,7 +359,7 @@ def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
             (Patch(ObjectRef.of(vertical), {"spec": {"updatePolicy": {"updateMode": "Off"}}}),),
         )
         sentence = f"autoscalers {case.name} (number of pods) and {other} (their size) both react to {shared} of {kind.lower()} {name}"
-        return assessment.finding(sentence, objects=[case.label, f"VerticalPodAutoscaler/{other}"], advice=advice)
+        return assessment.finding(sentence, advice, [case, f"VerticalPodAutoscaler/{other}"])
     return None
 
 
@@ -395,9 +370,8 @@ OFTEN = 2
 
 
 @cause(
-    "replicas-overwritten",
     "Somebody else sets the number of pods that an autoscaler decides",
-    needs=("horizontalpodautoscalers.autoscaling", "deployments.apps", "events"),
+    needs=("horizontalpodautoscalers", "deployments", "events"),
     explains=("autoscaler-at-maximum",),
 )
 def replicas_overwritten(case: Case) -> Hypothesis | None:
@@ -448,7 +422,7 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
         "apply a manifest without the field only when the autoscaler has written it, or the number falls to 1 for a moment",
     )
     sentence = f"{writer} sets {label} to {size} pods again and again, and autoscaler {case.name} to {wanted}"
-    return assessment.finding(sentence, objects=[case.label, label], advice=advice)
+    return assessment.finding(sentence, advice, [case, label])
 
 
 def _applied_replicas(target: dict[str, object]) -> int | None:
@@ -467,7 +441,6 @@ MISSED = ("no-leader", "unresolved", "refused", "full", "not-a-member")
 
 
 @cause(
-    "scaled-below-members",
     "Fewer members run than the group has",
     needs=("pods", "configmaps", "events"),
     explains=(
@@ -541,7 +514,7 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
             (scale(case.ref, members),) if were_read or not claims else (case.show("pvc"),),
             "delete no claim of a member",
         )
-    return assessment.finding(sentence, objects=[case.label, *(p.label for p in case.unhealthy_pods)], advice=advice)
+    return assessment.finding(sentence, advice, [case, *case.unhealthy_pods])
 
 
 def _main(pod: dict[str, object]) -> str:
@@ -597,10 +570,9 @@ LONG = 5
 
 
 @cause(
-    "switched-off",
     "A setting switches off what is asked of it",
     needs=("pods", "configmaps"),
-    explains=("requests-fail", "logged-error", "service-degraded"),
+    explains=(*REQUESTS_FAIL, "logged-error"),
 )
 def switched_off(case: Case) -> Hypothesis | None:
     """A setting switches off what users or other services ask for: the server says so in its log, and the setting can be named."""
@@ -632,7 +604,7 @@ def _assess(case: Case, pod: PodState, container: str, lines: Sequence[LogLine])
         assessment.supports(0.5, f"{place} is {setting.value}", setting.holder)
         advice = _advice(case, setting, place)
         sentence = f"{pod.name} refuses what {place} switches off ({setting.value}): {line.text[:300]}"
-        return assessment.finding(sentence, objects=[setting.holder, case.label, pod.label], advice=advice)
+        return assessment.finding(sentence, advice, [setting.holder, case, pod])
     return None
 
 
@@ -685,11 +657,7 @@ RELEASE = lazy_regex(r"colou?r|version|slot|track|variant", re.I)
 SCALABLE = ("Deployment", "StatefulSet", "ReplicaSet", "ReplicationController")
 
 
-@cause(
-    "called-workload-at-zero",
-    "A workload that others need is scaled to 0",
-    needs=("services", "pods", "endpointslices.discovery.k8s.io"),
-)
+@cause("A workload that others need is scaled to 0", needs=("services", "pods", "endpointslices"))
 def called_workload_at_zero(case: Case) -> Hypothesis | None:
     """The workload behind a Service is scaled to 0 while others still call it, so their connections are refused."""
     if case.kind == "DaemonSet" and case.status.get("desiredNumberScheduled") == 0:
@@ -766,7 +734,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         assessment.supports(0.3, stopped[-1].message, case.label, stopped[-1].last)
     severity: Severity = "problem" if callers or routes or stopped else "notice"
     title = "" if callers or routes else "A workload is scaled to 0"
-    return assessment.finding(sentence, title=title, objects=objects, advice=advice, severity=severity)
+    return assessment.finding(sentence, advice, objects, title=title, severity=severity)
 
 
 def _needs_servers(caller: Obj) -> bool:
@@ -793,7 +761,7 @@ def _on_no_node(case: Case) -> Hypothesis | None:
         "Label the nodes on which it is to run, or correct what it asks of them", (get("nodes", show_labels=True),)
     )
     title = "A DaemonSet that others need runs on no node"
-    return assessment.finding(sentence, title=title, objects=[case.label, f"Service/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [case, f"Service/{name}"], title=title)
 
 
 def _routes_to(case: Case, services: list[Obj]) -> list[str]:
@@ -829,13 +797,13 @@ def _missed(case: Case, broker: Case) -> Hypothesis | None:
     replicas = _earlier_replicas(case) or 1
     return assessment.finding(
         f"{case.label}, which takes messages out of {broker.label}, as its name says, is scaled to 0, and {broker.label} is full",
-        title="The consumer of a full queue is scaled to 0",
-        objects=[case.label, broker.label],
-        advice=Fix(
+        Fix(
             "Scale it up again: it then works off what has piled up. Delete no queue, its messages would be lost",
             (scale(case.ref, replicas),),
             remedies=(Remedy("scale", case.label, (("to", replicas),)),),
         ),
+        [case, broker],
+        title="The consumer of a full queue is scaled to 0",
     )
 
 
@@ -852,7 +820,7 @@ def _stopped(case: Case) -> Hypothesis | None:
         remedies=(Remedy("scale", case.label, (("to", replicas),)),),
     )
     sentence = f"{case.label} was scaled to 0, so nobody does its work"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _earlier_replicas(case: Case) -> int:

@@ -1,65 +1,46 @@
 """Causes for which no node has room for a pod."""
 
+import re
 from dataclasses import dataclass
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.causes import NO_ROOM, ROLLOUT_STALLS, SCHEDULING, START_STALLS, cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.nodes.scheduling import find_unschedulable
-from quorate.diagnose.nodes.scheduling import node_names
-from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.nodes.scheduling import volume_affinity_text
-from quorate.diagnose.nodes.scheduling import volumes_of
-from quorate.diagnose.nodes.shortage import end_old_pod_first
-from quorate.diagnose.nodes.shortage import kept_old_pods
-from quorate.diagnose.nodes.shortage import shortage
-from quorate.diagnose.nodes.states import awaited_devices
-from quorate.diagnose.nodes.states import format_quantity
-from quorate.diagnose.nodes.states import is_plugin_of
-from quorate.diagnose.nodes.states import nodes_without
-from quorate.diagnose.nodes.states import requested
+from quorate.diagnose.nodes.scheduling import (
+    find_unschedulable,
+    node_names,
+    scheduling_failure,
+    volume_affinity_text,
+    volumes_of,
+)
+from quorate.diagnose.nodes.shortage import end_old_pod_first, kept_old_pods, shortage
+from quorate.diagnose.nodes.states import awaited_devices, format_quantity, is_plugin_of, nodes_without, requested
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
-from quorate.kube.pod import condition
-from quorate.kube.pod import is_finished
-from quorate.kube.pod import totals
+from quorate.kube.pod import condition, is_finished, totals
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
+from quorate.model.command import describe, get, grep
 from quorate.model.components import component_down
 from quorate.model.events import Event
-from quorate.model.fix import Fix
-from quorate.model.fix import Step
-from quorate.model.fix import patch_pod_spec
-from quorate.model.fix import remove_field
-from quorate.model.objects import containers_in
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.fix import Fix, Step, patch_pod_spec, remove_field
+from quorate.model.objects import containers_in, label_of, name_of, status_of
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural
-import re
 
 
-@cause("insufficient-cpu", "Not enough CPU on the nodes", needs=("pods", "nodes", "events"), explains=ROLLOUT_STALLS)
+@cause("Not enough CPU on the nodes", needs=SCHEDULING, explains=ROLLOUT_STALLS)
 def insufficient_cpu(case: Case) -> Hypothesis | None:
     """No node has enough free CPU for the pod."""
     return shortage(case, "", "cpu")
 
 
-@cause(
-    "insufficient-memory", "Not enough memory on the nodes", needs=("pods", "nodes", "events"), explains=ROLLOUT_STALLS
-)
+@cause("Not enough memory on the nodes", needs=SCHEDULING, explains=ROLLOUT_STALLS)
 def insufficient_memory(case: Case) -> Hypothesis | None:
     """No node has enough free memory for the pod."""
     return shortage(case, "", "memory")
@@ -68,12 +49,7 @@ def insufficient_memory(case: Case) -> Hypothesis | None:
 _SHORT = lazy_regex(r"Insufficient ([\w./-]*\w)")
 
 
-@cause(
-    "insufficient-other",
-    "Not enough of a resource on the nodes",
-    needs=("pods", "nodes", "events"),
-    explains=ROLLOUT_STALLS,
-)
+@cause("Not enough of a resource on the nodes", needs=SCHEDULING, explains=ROLLOUT_STALLS)
 def insufficient_other(case: Case) -> Hypothesis | None:
     """No node has enough of a resource other than CPU and memory: ephemeral storage, GPUs, or pods per node."""
     for pod in case.in_stage("unscheduled"):
@@ -93,12 +69,7 @@ def insufficient_other(case: Case) -> Hypothesis | None:
 REASON = "didn't have free ports"
 
 
-@cause(
-    "host-port-taken",
-    "The host port is taken",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("The host port is taken", needs=SCHEDULING, explains=START_STALLS)
 def host_port_taken(case: Case) -> Hypothesis | None:
     """The pod needs a host port, and another pod uses it on every node that could run the pod."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -111,9 +82,8 @@ def host_port_taken(case: Case) -> Hypothesis | None:
         assessment.supports(
             0.4, f"it needs the host port(s) {', '.join(ports)}", f"{pod.label} spec.containers[].ports[].hostPort"
         )
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: host port {', '.join(ports) or 'it needs'} is taken on "
-        "every node that could run it"
+    sentence = blocked_pods.because(
+        f"host port {', '.join(ports) or 'it needs'} is taken on every node that could run it"
     )
     summary = "Use a Service instead of a host port: a host port allows only one such pod on a node, and no surge"
     there = [p for n in blocked_pods.nodes for p in case.evidence.objects.indexed("pods", "node", name_of(n))]
@@ -135,7 +105,7 @@ def host_port_taken(case: Case) -> Hypothesis | None:
     elif any(p.name in holders or (not holders and _host_ports(p.pod) & {*ports}) for p in kept_old_pods(case, pod)):
         sentence += ". The rolling update keeps the old pod until the new one is ready"
         advice = end_old_pod_first(case, "use a Service instead of a host port")
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _host_ports(pod: Obj) -> set[str]:
@@ -226,14 +196,11 @@ _MACHINES = ("nodeclaim", "machine", "machinedeployment", "machinepool", "nodepo
 
 
 @cause(
-    "nodes-not-added",
     "The autoscaler adds no node",
     needs=("pods", "events"),
     explains=(
+        *NO_ROOM,
         *ROLLOUT_STALLS,
-        "insufficient-cpu",
-        "insufficient-memory",
-        "insufficient-other",
         "nodes-cordoned",
         "taints-untolerated",
         "node-selector-unmatched",
@@ -279,7 +246,7 @@ def _no_nodes(case: Case, waiting: list[PodState]) -> Hypothesis | None:
         (get("nodes", o="wide"), get("csr")),
     )
     sentence = f"{names(waiting)} cannot be scheduled: the cluster has no nodes"
-    return assessment.finding(sentence, title="The cluster has no nodes", objects=[pod.label], advice=advice)
+    return assessment.finding(sentence, advice, [pod], title="The cluster has no nodes")
 
 
 def _explained(case: Case, waiting: list[PodState], event: Event) -> Hypothesis | None:
@@ -295,7 +262,7 @@ def _explained(case: Case, waiting: list[PodState], event: Event) -> Hypothesis 
     texts = dict.fromkeys([best.text, *(m.text for m in known)])
     sentence = f"{names(waiting)} cannot be scheduled, and {who} adds no node: {'; '.join(texts)}"
     advice = Fix(best.advice, best.commands, best.risk)
-    return assessment.finding(sentence, title=best.title(), objects=[p.label for p in waiting], advice=advice)
+    return assessment.finding(sentence, advice, waiting, title=best.title())
 
 
 def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal) -> Hypothesis | None:
@@ -368,8 +335,7 @@ def _finding(
     sentence = f"{names(waiting)} cannot be scheduled, and no node is added: {who} {text}"
     advice = Fix(summary, tuple(commands), "" if summary is not _LIMIT else "further nodes cost money")
     down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
-    objects = [*([who] if "/" in who else []), *(p.label for p in waiting)]
-    return assessment.finding(sentence, objects=objects, advice=advice, suspect=down)
+    return assessment.finding(sentence, advice, [*([who] if "/" in who else []), *waiting], suspect=down)
 
 
 def _pool(case: Case, name: str) -> Obj | None:
@@ -386,17 +352,9 @@ _BY = lazy_regex(r"Preempted by (?:a )?pod (\S+)|Preempted by (\S+/\S+)")
 
 
 @cause(
-    "preempted",
     "Pods of higher priority preempt it",
-    needs=("pods", "events", "priorityclasses.scheduling.k8s.io"),
-    explains=(
-        "insufficient-cpu",
-        "insufficient-memory",
-        "insufficient-other",
-        "progress-deadline",
-        "grace-period-running",
-        "host-port-taken",
-    ),
+    needs=("pods", "events", "priorityclasses"),
+    explains=(*NO_ROOM, "progress-deadline", "grace-period-running", "host-port-taken"),
 )
 def preempted(case: Case) -> Hypothesis | None:
     """The scheduler evicts this workload's pods for pods of higher priority (preemption)."""
@@ -458,7 +416,7 @@ def preempted(case: Case) -> Hypothesis | None:
         ),
         f"a higher priority for {case.label} would let it preempt others in turn",
     )
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects)
 
 
 def _preemptor(case: Case, event: Event) -> Obj | None:
@@ -484,12 +442,7 @@ SAYS = lazy_regex(
 """What plugins log that find nothing."""
 
 
-@cause(
-    "devices-not-found",
-    "A device plugin finds no devices",
-    needs=("daemonsets.apps", "nodes", "pods"),
-    explains=("insufficient-other",),
-)
+@cause("A device plugin finds no devices", needs=("daemonsets", "nodes", "pods"), explains=("insufficient-other",))
 def devices_not_found(case: Case) -> Hypothesis | None:
     """A device plugin runs, but finds no device on its nodes, so pods that request one wait for ever."""
     if case.kind != "DaemonSet":
@@ -530,17 +483,15 @@ def devices_not_found(case: Case) -> Hypothesis | None:
             f"Check the driver and the container runtime of {where}: the plugin has to see the devices. Further nodes of this kind would not offer {resource} either",
             (command, describe("node", name_of(nodes[0]))),
         )
-    objects = [case.label, *(f"Node/{name_of(n)}" for n in nodes)]
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, [case, *(f"Node/{name_of(n)}" for n in nodes)])
 
 
 VOLUME_LIMIT_REASON = "exceed max volume count"
 
 
 @cause(
-    "volume-limit",
     "The nodes cannot attach more volumes",
-    needs=("pods", "nodes", "csinodes.storage.k8s.io", "events"),
+    needs=("pods", "nodes", "csinodes", "events"),
     explains=("progress-deadline", "bootstrap-deadlock"),
 )
 def volume_limit(case: Case) -> Hypothesis | None:
@@ -561,12 +512,12 @@ def volume_limit(case: Case) -> Hypothesis | None:
                 break
         if len(assessment.supporting) > 2:
             break
-    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: the nodes have as many volumes as they can attach"
+    sentence = blocked_pods.because("the nodes have as many volumes as they can attach")
     advice = Fix(
         "Add nodes, or use node types that attach more volumes; only attached volumes count, not unused claims",
         (get("volumeattachments"), get("csinodes", o="yaml")),
     )
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 SUMMARIES = {
@@ -592,9 +543,7 @@ def _was_rejected(pod: PodState) -> bool:
 
 
 @cause(
-    "rejected-by-node",
     "A node rejects the pods that are bound to it",
-    needs=("pods",),
     explains=("progress-deadline", "not-ready", "rollout-in-progress", "insufficient-cpu", "insufficient-memory"),
 )
 def rejected_by_node(case: Case) -> Hypothesis | None:
@@ -620,6 +569,4 @@ def rejected_by_node(case: Case) -> Hypothesis | None:
         summary = next(
             (text for reason, text in SUMMARIES.items() if last.reason.startswith(reason)), "Find why on the node"
         )
-    return assessment.finding(
-        sentence, objects=[case.label, *(p.label for p in rejected[:3])], advice=Fix(summary, tuple(commands))
-    )
+    return assessment.finding(sentence, Fix(summary, tuple(commands)), [case, *rejected[:3]])

@@ -1,72 +1,57 @@
 """Causes for which a PVC has no volume."""
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.storage import CLASSES
-from quorate.diagnose.storage import NO_PROVISIONER
-from quorate.diagnose.storage import PendingClaim
-from quorate.diagnose.storage import concerned_objects
-from quorate.diagnose.storage import list_names
-from quorate.diagnose.storage import pending_claims
-from quorate.diagnose.storage import waits_for_node
+from quorate.diagnose.storage import (
+    CLASSES,
+    NO_PROVISIONER,
+    PendingClaim,
+    concerned_objects,
+    list_names,
+    pending_claims,
+    waits_for_node,
+)
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
-from quorate.kube.claims import access_modes_match
-from quorate.kube.claims import capacity
-from quorate.kube.claims import default_class
-from quorate.kube.claims import has_class
-from quorate.kube.claims import is_volume_bound_to
-from quorate.kube.claims import requested_storage
-from quorate.kube.claims import storage_class_name
-from quorate.kube.claims import volume_mode
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import is_terminating
+from quorate.kube.claims import (
+    access_modes_match,
+    capacity,
+    default_class,
+    has_class,
+    is_volume_bound_to,
+    requested_storage,
+    storage_class_name,
+    volume_mode,
+)
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.pod import claim_names, is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import selector
-from quorate.kube.selectors import text
+from quorate.kube.selectors import selector, text
 from quorate.kube.suggestions import nearest
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import placeholder
+from quorate.model.command import get, grep, placeholder
 from quorate.model.components import operator_down
 from quorate.model.events import instant
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import remove_field
-from quorate.model.fix import set_annotations
-from quorate.model.objects import annotations_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, remove_field, set_annotations
+from quorate.model.objects import annotations_of, name_of, status_of
 from quorate.model.unseen import is_from_text
 
 
 @cause(
-    "claim-lost",
     "A claim has lost its volume",
     needs=("persistentvolumeclaims", "persistentvolumes", "events"),
     explains=(
-        "claim-pending",
+        *CLAIM_WAITS,
         "start-silent",
         "mount-failed",
         "volume-attach-failed",
         "volume-zone",
         "crash-application",
         "not-ready",
-        "provisioner-silent",
-        "bootstrap-deadlock",
     ),
 )
 def claim_lost(case: Case) -> Hypothesis | None:
@@ -106,9 +91,7 @@ def claim_lost(case: Case) -> Hypothesis | None:
         (case.show("pvc", name, o="yaml"), case.show("events", field_selector=f"involvedObject.name={name}")),
         "if you delete the claim, the pod gets an empty volume: for a member of a quorum do that only while the others are healthy",
     )
-    return assessment.finding(
-        sentence, objects=[*(f"PersistentVolumeClaim/{name_of(c)}" for c, _, _ in lost), *users], advice=advice
-    )
+    return assessment.finding(sentence, advice, [*(f"PersistentVolumeClaim/{name_of(c)}" for c, _, _ in lost), *users])
 
 
 def _told_alone(case: Case) -> Hypothesis | None:
@@ -124,7 +107,7 @@ def _told_alone(case: Case) -> Hypothesis | None:
         "if you delete the claim, the pod gets an empty volume",
     )
     sentence = f"{names(pods)} cannot be scheduled: the volume of its claim no longer exists"
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods)
 
 
 _NOT_FOUND = lazy_regex(r"persistentvolumeclaim \"([^\"]+)\" not found")
@@ -133,7 +116,6 @@ _ORDINAL = lazy_regex(r"-\d+$")
 
 
 @cause(
-    "claim-missing",
     "A claim does not exist",
     needs=("pods", "persistentvolumeclaims", "events"),
     explains=(*ROLLOUT_STALLS, "claim-pending", "start-silent", "mount-failed", "controller-backlogged"),
@@ -200,9 +182,7 @@ def claim_missing(case: Case) -> Hypothesis | None:
             sentence += f", and {full.text}"
             assessment.supports(0.1, full.text, f"{full.label} status.used")
             advice, objects = full.before(advice), [full.label, *objects]
-        return assessment.finding(
-            sentence, objects=objects, advice=advice, suspect=operator_down(case.evidence, case.obj)
-        )
+        return assessment.finding(sentence, advice, objects, suspect=operator_down(case.evidence, case.obj))
     return None
 
 
@@ -219,18 +199,15 @@ PATIENCE = 5 * MINUTE
 
 
 @cause(
-    "claim-outdated",
     "The claim asks for what no longer holds",
-    needs=("persistentvolumeclaims", "storageclasses.storage.k8s.io", "nodes"),
+    needs=("persistentvolumeclaims", "storageclasses", "nodes"),
     explains=(
-        "claim-pending",
+        *CLAIM_WAITS,
         "storage-class-unset",
         "storage-class-missing",
-        "provisioner-silent",
         "provisioning-failed",
         "no-matching-volume",
         "progress-deadline",
-        "bootstrap-deadlock",
     ),
 )
 def claim_outdated(case: Case) -> Hypothesis | None:
@@ -274,7 +251,7 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
         (Delete(case.ref_to("PersistentVolumeClaim", claim.name)), *pods),
         "the claim was never bound, so it holds no data",
     )
-    return assessment.finding(sentence, objects=concerned_objects(case, [claim]), advice=advice)
+    return assessment.finding(sentence, advice, concerned_objects(case, [claim]))
 
 
 def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
@@ -295,14 +272,13 @@ def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
         "Take that choice out of the claim: the scheduler then makes a new one",
         (set_annotations(case.ref_to("PersistentVolumeClaim", claim.name), {SELECTED_NODE: None}),),
     )
-    return assessment.finding(sentence, objects=concerned_objects(case, [claim]), advice=advice)
+    return assessment.finding(sentence, advice, concerned_objects(case, [claim]))
 
 
 REASON = "unbound immediate PersistentVolumeClaims"
 
 
 @cause(
-    "claim-pending",
     "A claim is not bound",
     needs=("pods", "persistentvolumeclaims", "events"),
     explains=("progress-deadline", "start-silent", "bootstrap-deadlock"),
@@ -352,10 +328,9 @@ def claim_pending(case: Case) -> Hypothesis | None:
         ),
         (case.describe("pvc", *(claim.name for claim in waiting[:1])), get("storageclass")),
     )
-    concerned_objects = [*(p.label for p in waiting), *(p.label for p in pods)]
     sentence = f"{subject} is not bound, so its pod cannot be scheduled"
     suspect = None if case.claims else _only_pending_claim(case)
-    return assessment.finding(sentence, objects=concerned_objects, advice=advice, suspect=suspect)
+    return assessment.finding(sentence, advice, [*waiting, *pods], suspect=suspect)
 
 
 def _only_pending_claim(case: Case) -> ObjectRef | None:
@@ -366,10 +341,9 @@ def _only_pending_claim(case: Case) -> ObjectRef | None:
 
 
 @cause(
-    "claim-terminating",
     "A claim is being deleted",
     needs=("persistentvolumeclaims", "persistentvolumes", "pods"),
-    explains=("claim-pending", "start-silent", "mount-failed", "provisioner-silent", "not-ready", "bootstrap-deadlock"),
+    explains=(*CLAIM_WAITS, "start-silent", "mount-failed", "not-ready"),
 )
 def claim_terminating(case: Case) -> Hypothesis | None:
     """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
@@ -426,9 +400,10 @@ def claim_terminating(case: Case) -> Hypothesis | None:
     # Who deletes a namespace wants its claims gone. If it does not go, that is a finding of its own.
     namespace = case.evidence.get("namespaces", "", case.namespace) or {"metadata": {}}
     severity: Severity = "notice" if is_terminating(namespace) else "problem"
-    objects = [f"PersistentVolumeClaim/{name}", *(p.label for p in waiting)]
     stuck = [p.label for p in users if p.stage == "terminating" and overdue(case, p)]
-    return assessment.finding(sentence, objects=objects, advice=advice, severity=severity, waits_for=stuck)
+    return assessment.finding(
+        sentence, advice, [f"PersistentVolumeClaim/{name}", *waiting], severity=severity, waits_for=stuck
+    )
 
 
 NO_VOLUME = "didn't find available persistent volumes"
@@ -436,17 +411,9 @@ NO_VOLUME = "didn't find available persistent volumes"
 
 
 @cause(
-    "no-matching-volume",
     "No volume fits the claim",
-    needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "events"),
-    explains=(
-        "claim-pending",
-        "provisioner-silent",
-        "provisioning-failed",
-        "storage-class-unset",
-        "progress-deadline",
-        "bootstrap-deadlock",
-    ),
+    needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
+    explains=(*CLAIM_WAITS, "provisioning-failed", "storage-class-unset", "progress-deadline"),
 )
 def no_matching_volume(case: Case) -> Hypothesis | None:
     """No volume fits the claim: its size, access modes, class or labels do not match."""
@@ -492,8 +459,7 @@ def _named(case: Case) -> Hypothesis | None:
         if former:
             advice = _bind_again(claim, name)
         sentence = f"claim {claim.name} cannot be bound: {message}"
-        objects = [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"]
-        return assessment.finding(sentence, objects=objects, advice=advice)
+        return assessment.finding(sentence, advice, [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"])
     return None
 
 
@@ -516,10 +482,14 @@ def _released(case: Case) -> Hypothesis | None:
             assessment = claim.assess(0.4, f"claim {claim.name} is Pending").supports(
                 0.9, message, f"PersistentVolume/{name} status.phase"
             )
-            objects = [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"]
             sentence = f"claim {claim.name} cannot be bound: {message}"
             title = "The volume is still reserved for a deleted claim"
-            return assessment.finding(sentence, title=title, objects=objects, advice=_bind_again(claim, name))
+            return assessment.finding(
+                sentence,
+                _bind_again(claim, name),
+                [*concerned_objects(case, [claim]), f"PersistentVolume/{name}"],
+                title=title,
+            )
     return None
 
 
@@ -571,7 +541,7 @@ def _free(case: Case) -> Hypothesis | None:
         + (f", or change what the claim asks for: {_closest(mismatches)[1]}" if mismatches else ""),
         (get("pv"), case.describe("pvc", claim.name)),
     )
-    return assessment.finding(sentence, objects=concerned_objects(case, claims), advice=advice)
+    return assessment.finding(sentence, advice, concerned_objects(case, claims))
 
 
 def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
@@ -590,7 +560,7 @@ def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
         "does that), or use a class with a provisioner in new claims",
         (get("pv"), get("storageclass")),
     )
-    return assessment.finding(sentence, objects=concerned_objects(case, claims), advice=advice)
+    return assessment.finding(sentence, advice, concerned_objects(case, claims))
 
 
 def _no_matching_volume_told_alone(case: Case) -> Hypothesis | None:
@@ -609,7 +579,7 @@ def _no_matching_volume_told_alone(case: Case) -> Hypothesis | None:
         (get("pv"), case.describe("pvc"), get("storageclass")),
         "a Released volume still holds the data of its previous claim",
     )
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods)
 
 
 def _static(case: Case, claim: PendingClaim) -> bool:

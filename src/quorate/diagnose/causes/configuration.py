@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.diagnose.advice.settings import correct_setting, patch_config_map
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, CONFIGURATION_LACKS, NEVER_READY, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import ADVICE, meaning_of
 from quorate.diagnose.logs.problems import TOKEN, LoggedProblem, logged, read_without_value, without_token
@@ -66,12 +66,7 @@ _SUMMARIES = (
 """What to do, by the message of the kubelet or the container runtime."""
 
 
-@cause(
-    "config-error",
-    "A container's configuration is rejected",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock"),
-)
+@cause("A container's configuration is rejected", explains=NEVER_READY)
 def config_error(case: Case) -> Hypothesis | None:
     """A container cannot be created from its configuration, for a reason other than a missing object or key."""
     pods = case.in_stage("config")
@@ -101,7 +96,7 @@ def config_error(case: Case) -> Hypothesis | None:
         case.describe("pod", pod.name),
     )
     title = "" if meaning is None else meaning.title()
-    return assessment.finding(sentence, title=title, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods, title=title)
 
 
 def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment) -> Hypothesis | None:
@@ -137,63 +132,26 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
         Patch(case.ref, patch, "json") if is_clear else case.show_yaml(),
     )
     title = "A variable refers to a container that does not exist"
-    return assessment.finding(
-        f"{names(pods)} cannot start: {text}", title=title, objects=[p.label for p in pods], advice=advice
-    )
+    return assessment.finding(f"{names(pods)} cannot start: {text}", advice, pods, title=title)
 
 
 @cause(
-    "config-key-missing",
     "A key is missing in a ConfigMap or Secret",
     needs=("pods", "events", "configmaps", "secrets"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "start-silent",
-        "not-ready",
-        "mount-failed",
-        "init-stuck",
-        "bootstrap-deadlock",
-        "config-error",
-    ),
+    explains=CONFIGURATION_LACKS,
 )
 def config_key_missing(case: Case) -> Hypothesis | None:
     """A key that the pod needs is not in its ConfigMap or Secret."""
     return find_missing_key(case)
 
 
-@cause(
-    "config-map-missing",
-    "A ConfigMap is missing",
-    needs=("pods", "events", "configmaps"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "start-silent",
-        "not-ready",
-        "mount-failed",
-        "init-stuck",
-        "bootstrap-deadlock",
-        "config-error",
-    ),
-)
+@cause("A ConfigMap is missing", needs=("pods", "events", "configmaps"), explains=CONFIGURATION_LACKS)
 def config_map_missing(case: Case) -> Hypothesis | None:
     """A ConfigMap that the pod needs does not exist."""
     return find_missing_object(case, "ConfigMap")
 
 
-@cause(
-    "secret-missing",
-    "A Secret is missing",
-    needs=("pods", "events", "secrets"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "start-silent",
-        "not-ready",
-        "mount-failed",
-        "init-stuck",
-        "bootstrap-deadlock",
-        "config-error",
-    ),
-)
+@cause("A Secret is missing", needs=("pods", "events", "secrets"), explains=CONFIGURATION_LACKS)
 def secret_missing(case: Case) -> Hypothesis | None:
     """A Secret that the pod needs does not exist."""
     return find_missing_object(case, "Secret")
@@ -215,9 +173,8 @@ LIMITS = ("pool-empty", "too-large", "too-many-requests", "too-many-files", "too
 
 
 @cause(
-    "setting-changed",
     "A setting was changed, and the application suffers from it",
-    needs=("pods", "replicasets.apps", "controllerrevisions.apps"),
+    needs=("pods", "replicasets", "controllerrevisions"),
     explains=(*APPLICATION_FAILS, "requests-fail"),
 )
 def setting_changed(case: Case) -> Hypothesis | None:
@@ -248,10 +205,7 @@ def setting_changed(case: Case) -> Hypothesis | None:
     ago = case.age(since)
     sentence = f"{problem.state}: revision {revision.number} {what} {ago} ago, and its log says that {problem.message.meaning}: {problem.text}"
     return assessment.finding(
-        sentence,
-        objects=[case.label, *problem.labels],
-        since=since,
-        advice=_advice(case, problem, change, old if shown else ""),
+        sentence, _advice(case, problem, change, old if shown else ""), [case, *problem.pods], since=since
     )
 
 
@@ -306,10 +260,9 @@ USAGE = lazy_regex(r"usage(?: of|:) ([\w./-]+)", re.I)
 
 
 @cause(
-    "setting-wrong",
     "A setting is missing or not valid",
     needs=("pods", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck", "bootstrap-deadlock"),
+    explains=(*PODS_FAIL, "init-stuck", "bootstrap-deadlock"),
 )
 def setting_wrong(case: Case) -> Hypothesis | None:
     """An application lacks a setting that it needs, or does not understand one: a variable, a flag, a line of its configuration."""
@@ -342,24 +295,24 @@ def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Hypothesis
         sentence = f"{problem.state}: container {problem.container} needs {wanted} from {holder}, {has}"
         assessment.supports(0.5, f"{holder} has {f'{present}, not' if present else 'no'} {wanted}", holder)
         advice = _name_again(case, holder, present, wanted)
-        return assessment.finding(sentence, objects=[holder, *objects], advice=advice)
+        return assessment.finding(sentence, advice, [holder, *objects])
     if problem.phrase.advice:
         exact = problem.advice("")
         more = exact.steps or (problem.log_command,)
         advice = advice_with_rollback(case, exact.title, *more, risk=exact.risk)
-        return assessment.finding(problem.sentence(""), title=problem.title(), objects=objects, advice=advice)
+        return assessment.finding(problem.sentence(""), advice, objects, title=problem.title())
     if (removed := _removed(case, problem)) is not None:
         name = removed.what.partition(" ")[2]
         assessment.supports(0.5, f"its newest revision removed the variable {name}", f"revisions of {case.label}")
         sentence = f"{problem.state}: container {problem.container} lacks the variable {name}, which its newest revision removed: {problem.text}"
-        return assessment.finding(sentence, objects=objects, advice=_put_back(case, problem, name, removed))
+        return assessment.finding(sentence, _put_back(case, problem, name, removed), objects)
     given = [v["name"] for v in problem.spec.get("env") or ()]
     similar = next(iter(nearest(variable, [g for g in given if g != variable], 1)), "")
     if not in_message and not similar:
         return None  # It may do without, or the image has a value.
     hint = f"; it is given {similar}" if similar else ", which has no value" if variable in given else ""
     sentence = f"{problem.state}: container {problem.container} needs the setting {variable} and has none{hint}"
-    return assessment.finding(sentence, objects=objects, advice=_give(case, problem, variable, similar))
+    return assessment.finding(sentence, _give(case, problem, variable, similar), objects)
 
 
 def _removed(case: Case, problem: LoggedProblem) -> TemplateChange | None:
@@ -442,7 +395,7 @@ def _invalid(
     sentence = problem.sentence(f"{problem.state}: {what}: {text}")
     if program := _program_with_usage(case, problem):
         sentence += f". The program that says so is {program}"
-    return assessment.finding(sentence, title=problem.title(), objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects, title=problem.title())
 
 
 def _program_with_usage(case: Case, problem: LoggedProblem) -> str:
@@ -507,18 +460,9 @@ FILES = lazy_regex(r"(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)
 
 
 @cause(
-    "connection-settings-differ",
     "Server and client are set to different TLS or login methods",
-    needs=("pods", "services", "configmaps", "replicasets.apps", "controllerrevisions.apps"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
-        "init-stuck",
-        "server-unavailable",
-        "requests-fail",
-        "login-refused",
-    ),
+    needs=("pods", "services", "configmaps", "replicasets", "controllerrevisions"),
+    explains=(*CALLS_FAIL, "init-stuck", "requests-fail", "login-refused"),
 )
 def connection_settings_differ(case: Case) -> Hypothesis | None:
     """A server and its client are set to different ways to connect: one speaks TLS and the other does not, or they know no common login method."""
@@ -596,7 +540,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
     )
     if setting is None and problem.phrase.advice:
         advice = problem.advice(advice.title, problem.log_command)
-    return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=suspect)
+    return assessment.finding(sentence, advice, objects, title=title, suspect=suspect)
 
 
 def _scheme(client: Case, services: list[str], *, demanded: bool) -> tuple[Setting, str, str] | None:
@@ -650,10 +594,9 @@ GIVE_TOKEN = {"spec": {"template": {"spec": {"automountServiceAccountToken": Tru
 
 
 @cause(
-    "file-missing",
     "A file that it needs does not exist",
     needs=("pods", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "crash-command", "init-stuck"),
+    explains=(*PODS_FAIL, "crash-command", "init-stuck"),
 )
 def file_missing(case: Case) -> Hypothesis | None:
     """An application lacks a file, library or module: it is not in the image, or not where a volume is mounted."""
@@ -736,7 +679,7 @@ def file_missing(case: Case) -> Hypothesis | None:
         commands = [_move(case, misplaced)]
     advice = advice_with_rollback(case, summary, *commands)
     title = problem.title() if is_exact else ""
-    return assessment.finding(sentence, title=title, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects, title=title)
 
 
 def _absent_part(case: Case, problem: LoggedProblem, path: str, volume: Obj) -> str:

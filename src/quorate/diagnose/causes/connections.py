@@ -1,85 +1,48 @@
 """Causes in how a client uses its connections to a server."""
 
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
+import re
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
+
 from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
-from quorate.diagnose.cluster.autoscaling import scaled_up
-from quorate.diagnose.cluster.autoscaling import target_of
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, REQUESTS_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scaled_up, target_of
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import own_frame
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import MANY
-from quorate.diagnose.logs.problems import STILL
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.problems import logged_problems
-from quorate.diagnose.logs.servers import called_server
-from quorate.diagnose.logs.servers import possible_servers
-from quorate.diagnose.logs.servers import runs
-from quorate.diagnose.logs.servers import server_behind
-from quorate.diagnose.logs.servers import server_of
-from quorate.diagnose.logs.servers import troubled_callers
-from quorate.diagnose.network.calls import Call
-from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.network.complaints import complaints_of
-from quorate.diagnose.network.complaints import repeated_error
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import settings_of
-from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.rollouts import newest
-from quorate.diagnose.rollouts import undo_patch
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.diagnose.workload import desired_pods
+from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
+from quorate.diagnose.logs.servers import (
+    called_server,
+    possible_servers,
+    runs,
+    server_behind,
+    server_of,
+    troubled_callers,
+)
+from quorate.diagnose.network.calls import Call, callers_of
+from quorate.diagnose.network.complaints import complaints_of, repeated_error
+from quorate.diagnose.network.settings import Setting, settings_of
+from quorate.diagnose.rollouts import latest_changes, newest, undo_patch
+from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.objects import controller_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import placeholder
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import patch_pod_spec
-from quorate.model.fix import restart
-from quorate.model.fix import scale
-from quorate.model.fix import set_annotations
-from quorate.model.fix import set_env
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale, set_annotations, set_env
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import LogMessage
-from quorate.model.logs.messages import has_ended
-from quorate.model.logs.messages import log_of
-from quorate.model.logs.messages import may_say
-from quorate.model.logs.messages import messages_of
-from quorate.model.objects import annotations_of
-from quorate.model.objects import containers_in
-from quorate.model.objects import created_at
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import uid_of
+from quorate.model.logs.messages import LogMessage, has_ended, log_of, may_say, messages_of
+from quorate.model.objects import annotations_of, containers_in, created_at, label_of, name_of, own_namespace, uid_of
 from quorate.model.wording import plural
 from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import is_named_after
-import re
 
 
 @cause(
-    "connection-stale",
     "It does not connect again to a server that is back",
     needs=("pods", "services"),
-    explains=("logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong"),
+    explains=(*REQUESTS_FAIL, "logged-error", "not-ready", "readiness-probe-wrong"),
 )
 def connection_stale(case: Case) -> Hypothesis | None:
     """An application runs on, but has lost its connection for good: the server is back, and it does not connect again."""
@@ -107,9 +70,7 @@ def connection_stale(case: Case) -> Hypothesis | None:
         f"Restart {case.name}, not {name}: it does not connect again by itself. Its developers should let it reconnect",
         (restart(case.ref),) if case.kind in ROLLED_OUT else (problem.log_command,),
     )
-    return assessment.finding(
-        f"{case.label} {what}{is_back}: {message.text[:300]}", objects=[case.label, *problem.labels], advice=advice
-    )
+    return assessment.finding(f"{case.label} {what}{is_back}: {message.text[:300]}", advice, [case, *problem.pods])
 
 
 LIMIT = lazy_regex(r"max.*(conn|clients)|maxclients", re.I)
@@ -119,12 +80,7 @@ SHARED = 0.9
 POOL = lazy_regex(r"pool|max.*conn|connection.*limit", re.I)
 
 
-@cause(
-    "connections-exhausted",
-    "A server has no connection left for it",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "server-unavailable", "login-refused"),
-)
+@cause("A server has no connection left for it", needs=CALLERS, explains=(*CALLS_FAIL, "login-refused"))
 def connections_exhausted(case: Case) -> Hypothesis | None:
     """A server takes no further connection, because its clients hold all that it allows."""
     problem = logged(case, "too-many-connections")
@@ -143,10 +99,11 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
         if scaled is not None:
             assessment.supports(0.2, *scaled)
             sentence += f"; {scaled[0]}"
-        objects = [*([who] if len(servers) == 1 else []), *problem.labels, case.label]
         sentence += f": {problem.text}"
         title = "" if who == GENERAL else f"{who} has no connection left"
-        return assessment.finding(sentence, title=title, objects=objects, advice=_advice(case, None, []))
+        return assessment.finding(
+            sentence, _advice(case, None, []), [*([who] if len(servers) == 1 else []), *problem.pods, case], title=title
+        )
     limit, who = _number(case, server, LIMIT), label_of(server)
     if limit is not None:
         assessment.supports(0.4, f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
@@ -161,9 +118,7 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
     )
     sentence = f"{problem.state}: {sentence}{f'; {wanted}' if wanted else ''}"
     return assessment.finding(
-        sentence,
-        objects=[who, *problem.labels, case.label],
-        advice=_advice(case, limit, callers_of(case.evidence, call.service or {})),
+        sentence, _advice(case, limit, callers_of(case.evidence, call.service or {})), [who, *problem.pods, case]
     )
 
 
@@ -187,7 +142,7 @@ def _of_server(case: Case) -> Hypothesis | None:
     sentence = f"{case.label} takes no {f'more than {limit.value}' if limit is not None else 'further'} connections, and turns clients away"
     if callers:
         sentence += f"; {', '.join(text for text, _, _ in _holders(case, callers[0][1])[:3])}"
-    return assessment.finding(sentence, objects=[case.label], advice=_advice(case, limit, callers))
+    return assessment.finding(sentence, _advice(case, limit, callers))
 
 
 def _by_numbers(case: Case) -> Hypothesis | None:
@@ -202,7 +157,7 @@ def _by_numbers(case: Case) -> Hypothesis | None:
             wanted = f"{label_of(server)} takes no more than {limit.value} connections; {', '.join(text for text, _, _ in holders[:3])}"
             assessment = Assessment().supports(0.5, wanted, limit.holder).cites(0.5, error)
             advice = _advice(case, limit, callers_of(case.evidence, call.service or {}))
-            return assessment.finding(wanted, objects=[label_of(server), case.label], advice=advice)
+            return assessment.finding(wanted, advice, [server, case])
     return None
 
 
@@ -267,13 +222,10 @@ def _advice(case: Case, limit: Setting | None, callers: list[tuple[Obj, Call]]) 
 
 
 @cause(
-    "connections-leaked",
     "It does not give back its connections",
-    needs=("pods",),
     explains=(
+        *REQUESTS_FAIL,
         "logged-error",
-        "requests-fail",
-        "service-degraded",
         "not-ready",
         "readiness-probe-wrong",
         "liveness-probe-wrong",
@@ -301,7 +253,7 @@ def connections_leaked(case: Case) -> Hypothesis | None:
         (restart(case.ref),) if case.kind in ROLLED_OUT else (problem.log_command,),
     )
     sentence = f"{case.label} has no connection left in its pool, because {place or 'it'} does not give them back"
-    return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
+    return assessment.finding(sentence, advice, [case, *problem.pods])
 
 
 LOAD = lazy_regex(
@@ -328,20 +280,18 @@ class Rise:
 
 
 @cause(
-    "client-floods",
     "A client floods its server with requests",
-    needs=("pods", "services", "events", "replicasets.apps"),
+    needs=("pods", "services", "events", "replicasets"),
     explains=(
         *APPLICATION_FAILS,
+        *REQUESTS_FAIL,
         "liveness-probe-wrong",
         "readiness-probe-wrong",
         "crash-signal",
         "crash-out-of-memory",
         "cpu-limit-low",
         "connections-exhausted",
-        "requests-fail",
         "server-unavailable",
-        "service-degraded",
         "limit-reached",
     ),
 )
@@ -434,17 +384,15 @@ def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: 
     )
     return assessment.finding(
         f"{client.label} floods {server.label}: {rise.what} {ago} ago, and since then {strain}",
-        objects=[client.label, server.label, *(p.label for p in server.pods)],
+        advice,
+        [client, server, *server.pods],
         since=rise.since,
-        advice=advice,
         caused_by=None if is_client else ObjectRef.of(client.obj),
     )
 
 
 @cause(
-    "client-version-wrong",
     "A program does not fit the version of its server",
-    needs=("pods",),
     explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "job-failed", "cronjob-runs-fail", "init-stuck"),
 )
 def client_version_wrong(case: Case) -> Hypothesis | None:
@@ -471,9 +419,9 @@ def client_version_wrong(case: Case) -> Hypothesis | None:
     advice = problem.advice("Run it from an image whose client programs fit the version of the server", *commands)
     return assessment.finding(
         problem.sentence(f"{problem.state}: {has}, and {is_}: {problem.text}"),
+        advice,
+        [*problem.pods, case, maker, server],
         title=problem.title(),
-        objects=[*problem.labels, case.label, maker, *([label_of(server)] if server is not None else [])],
-        advice=advice,
     )
 
 
@@ -488,10 +436,9 @@ _NUMBER = lazy_regex(r"(\d+(?:\.\d+)?)(?:\s*(?:r?/s|/sec|rps|qps))?$")
 
 
 @cause(
-    "rate-limited",
     "A server refuses requests, as its settings allow only so many",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, "server-unavailable", "requests-fail", "service-degraded"),
+    needs=CALLERS,
+    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "server-unavailable"),
 )
 def rate_limited(case: Case) -> Hypothesis | None:
     """A server of the cluster refuses requests, because its own settings allow only so many."""
@@ -547,8 +494,8 @@ def _rate_limited_finding(
     )
     return assessment.finding(
         sentence,
-        objects=[limit.holder, server.label, client.label, *problem.labels],
-        advice=advice,
+        advice,
+        [limit.holder, server, client, *problem.pods],
         caused_by=ObjectRef.of(server.obj) if at_client else None,
     )
 
@@ -566,9 +513,7 @@ DEFAULT = 1_000_000
 """Bytes that nginx takes if nothing is set, about."""
 
 
-@cause(
-    "request-too-large", "Requests are larger than the Ingress allows", needs=("ingresses.networking.k8s.io", "pods")
-)
+@cause("Requests are larger than the Ingress allows", needs=("ingresses", "pods"))
 def request_too_large(case: Case) -> Hypothesis | None:
     """An ingress controller refuses requests of an Ingress, because they or the answers are larger than it allows."""
     if case.kind != "Ingress":
@@ -604,7 +549,7 @@ def request_too_large(case: Case) -> Hypothesis | None:
             f"Raise {annotation} of {case.label} to what the application itself allows",
             (set_annotations(case.ref, {f"nginx.ingress.kubernetes.io/{annotation}": size}),),
         )
-        return assessment.finding(sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice)
     return None
 
 

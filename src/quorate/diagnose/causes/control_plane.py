@@ -1,65 +1,44 @@
 """Causes in the control plane."""
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.api_servers import api_service
-from quorate.diagnose.cluster.api_servers import control_plane_pods
+import re
+
+from quorate.diagnose.case import Case, clause
+from quorate.diagnose.causes import APPLICATION_FAILS, CLAIM_WAITS, PROBES_FAIL, START_STALLS, cause
+from quorate.diagnose.cluster.api_servers import api_service, control_plane_pods
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
-from quorate.diagnose.cluster.controllers import MANAGER
-from quorate.diagnose.cluster.controllers import OBSERVE_LIMIT
-from quorate.diagnose.cluster.controllers import SCHEDULER
-from quorate.diagnose.cluster.controllers import last_controller_event
-from quorate.diagnose.cluster.controllers import leader_of
-from quorate.diagnose.cluster.controllers import manager_writes_after
-from quorate.diagnose.cluster.controllers import missing_since
-from quorate.diagnose.cluster.controllers import peers
-from quorate.diagnose.cluster.controllers import unobserved_for
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.cluster.controllers import (
+    MANAGER,
+    OBSERVE_LIMIT,
+    SCHEDULER,
+    last_controller_event,
+    leader_of,
+    manager_writes_after,
+    missing_since,
+    peers,
+    unobserved_for,
+)
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS
-from quorate.diagnose.workload import workload_of
+from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
-from quorate.kube.pod import condition
-from quorate.kube.pod import is_terminating
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.pod import condition, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import human_duration
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.command import logs
-from quorate.model.components import component_down
-from quorate.model.components import matches
+from quorate.model.command import describe, get, grep, kubectl, logs
+from quorate.model.components import component_down, matches
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import Fix, Manual, ObjectRef
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import log_of
-from quorate.model.objects import annotations_of
-from quorate.model.objects import created_at
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.objects import annotations_of, created_at, name_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural
-from quorate.model.wording import verb
-import re
+from quorate.model.wording import plural, verb
 
 
-@cause(
-    "api-service-down",
-    "The server of an API group does not answer",
-    needs=("apiservices.apiregistration.k8s.io", "services", "pods", "endpointslices.discovery.k8s.io"),
-)
+@cause("The server of an API group does not answer", needs=("apiservices", "services", "pods", "endpointslices"))
 def api_service_down(case: Case) -> Hypothesis | None:
     """An API group is not served: the server in the cluster that its APIService names does not answer."""
     service = api_service(case.obj) if case.kind == "APIService" else None
@@ -94,7 +73,7 @@ def api_service_down(case: Case) -> Hypothesis | None:
         "without its APIService, clients that need the group fail",
     )
     sentence = f"API group {service.group} is not served: {problem}{f'; {broken[0]}' if broken else ''}"
-    return assessment.finding(sentence, objects=[case.label], advice=advice, suspect=by)
+    return assessment.finding(sentence, advice, suspect=by)
 
 
 def _broken(case: Case, group: str) -> list[str]:
@@ -109,9 +88,8 @@ def _broken(case: Case, group: str) -> list[str]:
 
 
 @cause(
-    "controller-backlogged",
     "The controller does not process the object",
-    needs=("leases.coordination.k8s.io", "statefulsets.apps", "deployments.apps", "pods", "events"),
+    needs=("leases", "statefulsets", "deployments", "pods", "events"),
     explains=("spec-rewritten", "on-delete-drift"),
 )
 def controller_backlogged(case: Case) -> Hypothesis | None:
@@ -210,13 +188,12 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
             get(raw="/metrics") | grep("workqueue_depth|apiserver_flowcontrol_rejected", E=True),
         ),
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 @cause(
-    "controller-down",
     "The controller manager is down or not the leader",
-    needs=("leases.coordination.k8s.io", "statefulsets.apps", "deployments.apps", "pods"),
+    needs=("leases", "statefulsets", "deployments", "pods"),
     explains=("claim-pending", "provisioner-silent", "on-delete-drift", "spec-rewritten"),
 )
 def controller_down(case: Case) -> Hypothesis | None:
@@ -300,10 +277,7 @@ def controller_down(case: Case) -> Hypothesis | None:
         "when it is back, it processes everything that has waited at once",
     )
     return assessment.finding(
-        sentence,
-        objects=[case.label, f"Lease/{MANAGER}"],
-        advice=advice,
-        suspect=component_down(case.evidence, MANAGER),
+        sentence, advice, [case, f"Lease/{MANAGER}"], suspect=component_down(case.evidence, MANAGER)
     )
 
 
@@ -314,7 +288,6 @@ _SOLVED = lazy_regex(r"alarm disarmed|disarmed.*NOSPACE", re.I)
 
 
 @cause(
-    "etcd-full",
     "The database of etcd is full",
     needs=("pods", "events"),
     explains=(
@@ -351,9 +324,8 @@ def etcd_full(case: Case) -> Hypothesis | None:
         "a member does not answer while it is defragmented; a restart or a change of the API server does not help",
     )
     by = None if is_server or not at else ObjectRef("Pod", "kube-system", at)
-    objects = [label, case.label] if at else [case.label]
     sentence = f"{label} takes no more writes, as its database has reached its quota: {text}"
-    return assessment.finding(sentence, objects=objects, advice=advice, suspect=by)
+    return assessment.finding(sentence, advice, [label, case.label] if at else [case.label], suspect=by)
 
 
 def _said(case: Case) -> tuple[str, str]:
@@ -379,17 +351,9 @@ def _waits_for_volume(case: Case, pod: PodState) -> bool:
 
 
 @cause(
-    "scheduler-silent",
     "No scheduler handles the pod",
-    needs=("pods", "leases.coordination.k8s.io", "events"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "claim-pending",
-        "provisioner-silent",
-        "bootstrap-deadlock",
-        "insufficient-cpu",
-        "controller-backlogged",
-    ),
+    needs=("pods", "leases", "events"),
+    explains=(*START_STALLS, *CLAIM_WAITS, "insufficient-cpu", "controller-backlogged"),
 )
 def scheduler_silent(case: Case) -> Hypothesis | None:
     """No scheduler handles the pod: the scheduler is down, or the pod names one that does not exist."""
@@ -454,7 +418,7 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
         assessment.supports(0.4, f"{name} says: {line[:300]}", f"log of Pod/{name}")
         sentence, objects = f"{sentence}: {name} runs, but says: {line[:300]}", [f"Pod/{name}", *objects]
         advice = Fix(f"Correct what {name} complains about", (logs(name, "kube-system"), *advice.steps[:1]))
-    return assessment.finding(sentence, objects=objects, advice=advice, suspect=by)
+    return assessment.finding(sentence, advice, objects, suspect=by)
 
 
 def _last_error(case: Case) -> tuple[str, str] | None:
@@ -474,7 +438,7 @@ EFFECTS = {
 NODE = "system:node:"
 
 
-@cause("kubelet-certificate-pending", "Certificates of kubelets wait for approval", needs=())
+@cause("Certificates of kubelets wait for approval", needs=())
 def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     """Certificates of kubelets wait for approval: without them a node does not join, or the API server gets no logs from it."""
     # Tell it the same way at each request: a kubelet makes a new one every quarter of an hour.
@@ -493,7 +457,7 @@ def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     )
     sentence = f"the kubelet of {whose} waits for its certificate: {EFFECTS[signer]}"
     nodes = [f"Node/{n}" for n in names if ":" not in n]
-    return assessment.finding(sentence, objects=[*nodes, case.label], since=since, advice=advice)
+    return assessment.finding(sentence, advice, [*nodes, case], since=since)
 
 
 def _pending(evidence: Evidence, signer: str) -> list[Obj]:

@@ -1,53 +1,37 @@
 """Causes for which a container crashes."""
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.messages import ADVICE
-from quorate.diagnose.logs.messages import CONTRAST
-from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.logs.problems import LAST_WORDS
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import OF_CLIENTS
-from quorate.diagnose.logs.problems import STILL
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.problems import logged_problems
-from quorate.diagnose.logs.servers import called_server
-from quorate.diagnose.logs.servers import passes_on
-from quorate.diagnose.logs.servers import possible_servers
-from quorate.diagnose.logs.servers import runs
-from quorate.diagnose.logs.servers import server_of
-from quorate.diagnose.network.calls import ready_behind
-from quorate.diagnose.network.calls import service_named
+import re
+
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.causes import NEVER_READY, PROBES_FAIL, ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.messages import ADVICE, CONTRAST, meaning_of
+from quorate.diagnose.logs.problems import LAST_WORDS, OF_CLIENTS, STILL, LoggedProblem, logged, logged_problems
+from quorate.diagnose.logs.servers import called_server, passes_on, possible_servers, runs, server_of
+from quorate.diagnose.network.calls import ready_behind, service_named
 from quorate.diagnose.network.dns import several_unreached
-from quorate.diagnose.network.settings import pod_spec
-from quorate.diagnose.network.settings import setting_in
+from quorate.diagnose.network.settings import pod_spec, setting_in
 from quorate.diagnose.nodes.states import lost_node_in
 from quorate.diagnose.pods.containers import words
-from quorate.diagnose.pods.crashes import Crash
-from quorate.diagnose.pods.crashes import ERROR_LINE
-from quorate.diagnose.pods.crashes import crashes
-from quorate.diagnose.pods.crashes import denied_huge_pages
-from quorate.diagnose.pods.crashes import describe_exit
-from quorate.diagnose.pods.crashes import find_churn
-from quorate.diagnose.pods.crashes import largest_crash
-from quorate.diagnose.pods.crashes import log_command
-from quorate.diagnose.pods.files import given_file
-from quorate.diagnose.pods.files import is_hidden
-from quorate.diagnose.pods.files import mount_at
-from quorate.diagnose.pods.files import source_of
+from quorate.diagnose.pods.crashes import (
+    ERROR_LINE,
+    Crash,
+    crashes,
+    denied_huge_pages,
+    describe_exit,
+    find_churn,
+    largest_crash,
+    log_command,
+)
+from quorate.diagnose.pods.files import given_file, is_hidden, mount_at, source_of
 from quorate.diagnose.pods.probes import concerns
-from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.rollouts import caused_by_update
-from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.rollouts import undo_patch
-from quorate.diagnose.rollouts import update_that_began_it
+from quorate.diagnose.rollouts import (
+    advice_with_rollback,
+    caused_by_update,
+    latest_changes,
+    undo_patch,
+    update_that_began_it,
+)
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
@@ -56,20 +40,12 @@ from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.components import network_down_on
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.logs.messages import LogMessage
-from quorate.model.logs.messages import PEER_KINDS
+from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.logs.messages import PEER_KINDS, LogMessage
 from quorate.model.logs.quoted_errors import deciding_error
-from quorate.model.objects import containers_in
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.objects import containers_in, label_of, name_of, status_of
 from quorate.model.redaction import redact
-from quorate.model.unseen import UNNAMED_CONTAINER
-from quorate.model.unseen import is_from_text
-import re
+from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 
 ELSEWHERE = (126, 127, 137)
 """Exit codes that other causes explain."""
@@ -93,10 +69,9 @@ def _own(crash: Crash) -> bool:
 
 
 @cause(
-    "crash-application",
     "The application exits with an error",
     needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock", "budget-blocks"),
+    explains=(*NEVER_READY, "budget-blocks"),
     tells_why=False,
 )
 def crash_application(case: Case) -> Hypothesis | None:
@@ -152,7 +127,7 @@ def crash_application(case: Case) -> Hypothesis | None:
             to = case.revisions[-2]
             summary = f"Go back to revision {to.number}, or give it a command that keeps running"
             advice = Fix(summary, (undo_patch(case, to),), "its pods are replaced")
-    return assessment.finding(sentence, title=title, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice, title=title)
 
 
 def _only_shell(case: Case, crash: Crash) -> str:
@@ -182,8 +157,7 @@ def _ends_at_once(case: Case) -> Hypothesis | None:
     advice = advice_with_rollback(
         case, "Read what it logs before it ends", case.show_logs(case.resource, all_containers=True)
     )
-    objects = [case.label, *(p.label for p in case.pods if p.name == loop.pod)]
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, [case, *(p.label for p in case.pods if p.name == loop.pod)])
 
 
 def _is_known(case: Case, crash: Crash) -> bool:
@@ -209,10 +183,9 @@ NOT_BEGUN = (
 
 
 @cause(
-    "crash-command",
     "The container's command cannot be run",
     needs=("pods", "events"),
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "init-stuck", "file-missing", "setting-wrong", "bootstrap-deadlock"),
+    explains=(*START_FAILS, "init-stuck", "file-missing", "setting-wrong"),
 )
 def crash_command(case: Case) -> Hypothesis | None:
     """The container's command does not exist or cannot be executed."""
@@ -269,7 +242,7 @@ def crash_command(case: Case) -> Hypothesis | None:
         summary = f"Mount {source_of(volume)} at a folder of its own"
     sentence = f"{names(crash.pods)} cannot run{f' init container {pod.container}' if pod.init else ''}: {reason}"
     advice = advice_with_rollback(case, summary, log_command(case, pod))
-    return assessment.finding(sentence, title=title, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice, title=title)
 
 
 def _signal(crash: Crash) -> int:
@@ -279,11 +252,7 @@ def _signal(crash: Crash) -> int:
 
 
 @cause(
-    "crash-signal",
-    "A signal ends the container",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock", "budget-blocks"),
-    tells_why=False,
+    "A signal ends the container", needs=("pods", "events"), explains=(*NEVER_READY, "budget-blocks"), tells_why=False
 )
 def crash_signal(case: Case) -> Hypothesis | None:
     """A signal ends the container: the program is faulty, or something outside kills it."""
@@ -305,7 +274,7 @@ def crash_signal(case: Case) -> Hypothesis | None:
     }.get(signal, "A signal ended the program: its log may say why")
     sentence = f"{clause(crash.pods, 'crashes')}: {describe_exit(crash.exit)}"
     advice = advice_with_rollback(case, summary, log_command(case, pod))
-    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 NO_PROGRAM = (1, 126, 128, 255)
@@ -313,19 +282,9 @@ NO_PROGRAM = (1, 126, 128, 255)
 
 
 @cause(
-    "wrong-architecture",
     "The program is of another architecture than the node",
     needs=("pods", "nodes"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "crash-command",
-        "crash-signal",
-        "slow-start",
-        "liveness-probe-wrong",
-        "init-stuck",
-        "bootstrap-deadlock",
-    ),
+    explains=(*START_FAILS, "crash-command", "crash-signal", "slow-start", "liveness-probe-wrong", "init-stuck"),
 )
 def wrong_architecture(case: Case) -> Hypothesis | None:
     """A program of an image does not run on the processor of its node: it is of another architecture, or needs a newer one."""
@@ -348,7 +307,7 @@ def wrong_architecture(case: Case) -> Hypothesis | None:
         sentence = (
             f"{names(problem.pods)} cannot run: {image} holds a program for {right}, and {nodes} is {', '.join(here)}"
         )
-        return assessment.finding(sentence, objects=objects, advice=_keep_on(case, right, ", ".join(here)))
+        return assessment.finding(sentence, _keep_on(case, right, ", ".join(here)), objects)
     file = problem.named("file")
     if len(here) > 1 and file:
         # No image has programs of one more architecture than its nodes: the kernel does not take the file for a program at all.
@@ -367,7 +326,7 @@ def wrong_architecture(case: Case) -> Hypothesis | None:
         )
     if file.endswith(".sh") and len(here) < 2:
         summary += f". If {file} is a script, it may also lack its first line, #!/bin/sh"
-    return assessment.finding(sentence, objects=objects, advice=Fix(summary, (get("nodes", L="kubernetes.io/arch"),)))
+    return assessment.finding(sentence, Fix(summary, (get("nodes", L="kubernetes.io/arch"),)), objects)
 
 
 def _keep_on(case: Case, right: str, wrong: str) -> Fix:
@@ -404,9 +363,7 @@ def _by_nodes(case: Case) -> Hypothesis | None:
     assessment.missing('its log was not read, which would say "exec format error"')
     image = pods[0].container_spec().get("image") or "its image"
     sentence = f"{names(pods)} cannot run: {image} probably holds a program for {right}, and it fails on each node with {wrong}"
-    return assessment.finding(
-        sentence, objects=[*(p.label for p in pods), case.label], advice=_keep_on(case, right, wrong)
-    )
+    return assessment.finding(sentence, _keep_on(case, right, wrong), [*pods, case])
 
 
 def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Hypothesis | None:
@@ -416,8 +373,7 @@ def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Hypothesis
         "Run it on nodes with newer processors (virtual machines may hide what theirs can do), or take a version that needs less",
         (get("nodes", L="node.kubernetes.io/instance-type"),),
     )
-    objects = [*problem.labels, case.label, *(f"Node/{n}" for n in nodes)]
-    return problem.assess().finding(sentence, objects=objects, advice=advice)
+    return problem.assess().finding(sentence, advice, [*problem.pods, case, *(f"Node/{n}" for n in nodes)])
 
 
 def _architecture(case: Case, node: str) -> str:
@@ -428,17 +384,15 @@ def _architecture(case: Case, node: str) -> str:
 
 
 @cause(
-    "post-start-failed",
     "The postStart hook of a container fails",
     needs=("pods", "events"),
     explains=(
-        *ROLLOUT_STALLS,
+        *START_STALLS,
         "crash-signal",
         "crash-application",
         "crash-out-of-memory",
         "slow-start",
         "liveness-probe-wrong",
-        "bootstrap-deadlock",
     ),
 )
 def post_start_failed(case: Case) -> Hypothesis | None:
@@ -462,7 +416,7 @@ def post_start_failed(case: Case) -> Hypothesis | None:
         )
         summary = "Correct the hook. It runs as soon as the container does, so it has to wait by itself for what it needs of the application"
         advice = advice_with_rollback(case, summary, log_command(case, pod))
-        return assessment.finding(sentence, objects=[*(p.label for p in pods), case.label], advice=advice)
+        return assessment.finding(sentence, advice, [*pods, case])
     return None
 
 
@@ -483,7 +437,6 @@ _HOST = lazy_regex(r"//(?:[^\s/@]*@)?([a-z][\w.-]*)", re.I)
 
 
 @cause(
-    "logged-error",
     "Its log says what is wrong",
     needs=("pods", "services"),
     explains=(*PROBES_FAIL, *ROLLOUT_STALLS, "crash-application", "not-ready"),
@@ -534,9 +487,9 @@ def logged_error(case: Case) -> Hypothesis | None:
         suspect = _unavailable_server(case, message) or _namesake(case, message)
     return problem.assess().finding(
         sentence,
+        problem.advice(ADVICE.get(message.kind) or LEFT[message.kind], command),
+        objects,
         title=problem.title(message.meaning),
-        objects=objects,
-        advice=problem.advice(ADVICE.get(message.kind) or LEFT[message.kind], command),
         suspect=suspect,
         severity="notice" if _only_waits(case, problem, server) else "problem",
     )
@@ -586,9 +539,9 @@ def _quoted(case: Case) -> Hypothesis | None:
                 command = case.show_logs(pod.name, container, previous=True)
                 return assessment.finding(
                     f"the log of {pod.name} says: {text[:500]}",
+                    Fix(summary, (command,)),
+                    [pod],
                     title="Its log names an error",
-                    objects=[pod.label],
-                    advice=Fix(summary, (command,)),
                 )
     return None
 

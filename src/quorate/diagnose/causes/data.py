@@ -1,67 +1,48 @@
 """Causes in the data on a volume, and in its backups."""
 
-from dataclasses import dataclass
-from dataclasses import replace
-from quorate.diagnose.advice.settings import correct_setting
-from quorate.diagnose.advice.settings import set_value
-from quorate.diagnose.advice.steps import doubled_size
-from quorate.diagnose.advice.steps import expansion
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.servers import runs
-from quorate.diagnose.logs.servers import server_of
-from quorate.diagnose.logs.servers import troubled_clients
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import settings_of
-from quorate.diagnose.network.settings import words_of
+import re
+from dataclasses import dataclass, replace
+
+from quorate.diagnose.advice.settings import correct_setting, set_value
+from quorate.diagnose.advice.steps import doubled_size, expansion
+from quorate.diagnose.case import Case, clause
+from quorate.diagnose.causes import (
+    APPLICATION_FAILS,
+    CALLERS,
+    CALLS_FAIL,
+    NEVER_READY,
+    PODS_FAIL,
+    REQUESTS_FAIL,
+    START_FAILS,
+    cause,
+)
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem, logged
+from quorate.diagnose.logs.servers import runs, server_of, troubled_clients
+from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
-from quorate.kube.claims import requested_storage
-from quorate.kube.claims import storage_class_name
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.claims import requested_storage, storage_class_name
+from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe
-from quorate.model.command import placeholder
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
-from quorate.model.fix import Step
-from quorate.model.fix import patch_container
-from quorate.model.fix import restart
-from quorate.model.fix import scale
-from quorate.model.objects import created_at
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.command import describe, placeholder
+from quorate.model.fix import Fix, ObjectRef, Patch, Remedy, Step, patch_container, restart, scale
+from quorate.model.objects import created_at, label_of, name_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.software.configuration import says
 from quorate.software.entry import catalogue
 from quorate.software.log_phrases import GENERAL
-from quorate.software.servers import images_where
-from quorate.software.servers import runs_one_of
-import re
+from quorate.software.servers import images_where, runs_one_of
 
 
 @cause(
-    "archiving-fails",
     "A database cannot archive its write-ahead log",
-    needs=("pods",),
     explains=(*APPLICATION_FAILS, "volume-full", "file-missing", "crash-signal", "progress-deadline"),
 )
 def archiving_fails(case: Case) -> Hypothesis | None:
@@ -81,10 +62,10 @@ def archiving_fails(case: Case) -> Hypothesis | None:
         problem.log_command,
         risk="delete no files in pg_wal, and do not switch archiving off: the database or its backups would be lost",
     )
-    return assessment.finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
-@cause("backup-old", "No backup has succeeded for more than a day", needs=("persistentvolumeclaims",), tells_why=False)
+@cause("No backup has succeeded for more than a day", needs=("persistentvolumeclaims",), tells_why=False)
 def backup_old(case: Case) -> Hypothesis | None:
     """An alert says that no backup has succeeded for more than a day: of a claim of the workload, or of a schedule of this Velero."""
     schedules = (s for s in case.evidence.signs if s.kind == "backup-old" and s.labels.get("schedule"))
@@ -105,15 +86,10 @@ def backup_old(case: Case) -> Hypothesis | None:
         "Read why the newest backups have failed; if there are none, repair or resume their schedule", (command,)
     )
     assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
-    return assessment.finding(f"{case.label}: {sign.text} for {what}", objects=[case.label], advice=advice)
+    return assessment.finding(f"{case.label}: {sign.text} for {what}", advice)
 
 
-@cause(
-    "data-corrupt",
-    "The data on the volume is damaged",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "crash-application", "crash-signal", "not-ready", "bootstrap-deadlock"),
-)
+@cause("The data on the volume is damaged", explains=(*NEVER_READY, "crash-application", "crash-signal"))
 def data_corrupt(case: Case) -> Hypothesis | None:
     """The application cannot start with its data: it was not shut down cleanly, or the volume is damaged."""
     problem = logged(case, "corrupt")
@@ -126,9 +102,7 @@ def data_corrupt(case: Case) -> Hypothesis | None:
         problem.log_command,
         risk="with an empty volume the member has lost acknowledged writes: do this only while the others form a quorum",
     )
-    return problem.assess().finding(
-        problem.sentence(sentence), title=problem.title(), objects=problem.labels, advice=advice
-    )
+    return problem.assess().finding(problem.sentence(sentence), advice, problem.pods, title=problem.title())
 
 
 MISSED = ("migration", "missing-data")
@@ -151,10 +125,9 @@ class Loss:
 
 
 @cause(
-    "data-lost",
     "A database lost its data with its pod",
     needs=("pods", "services"),
-    explains=(*APPLICATION_FAILS, "migration-pending", "data-name-wrong", "requests-fail", "service-degraded"),
+    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "migration-pending", "data-name-wrong"),
 )
 def data_lost(case: Case) -> Hypothesis | None:
     """A database lost its data with its pod, because no volume keeps it, and those who use it miss their tables."""
@@ -201,9 +174,9 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef |
     )
     return assessment.finding(
         f"{label} keeps its data in {loss.kept}: its new pod began empty {ago} ago, and {client.label} misses what it had there",
-        objects=[label, loss.pod.label, client.label],
+        advice,
+        [label, loss.pod, client],
         since=loss.since,
-        advice=advice,
         caused_by=by,
     )
 
@@ -251,12 +224,7 @@ KEYS = frozenset(
 """Words of settings that name data."""
 
 
-@cause(
-    "data-name-wrong",
-    "It asks a server for a database that is not there",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "server-unavailable"),
-)
+@cause("It asks a server for a database that is not there", needs=CALLERS, explains=CALLS_FAIL)
 def data_name_wrong(case: Case) -> Hypothesis | None:
     """An application uses the name of a database, bucket, topic or virtual host that its server does not have."""
     problem = logged(case, "missing-data")
@@ -275,7 +243,7 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
         assessment.supports(0.5, f"{own.where} says {own.value}", own.holder)
     sentence = f"{problem.state}: {setting.where} names {name}, which does not exist{has}"
     advice = correct_setting(case, setting, name, own.value if has and own is not None else "")
-    return assessment.finding(sentence, objects=[setting.holder, *problem.labels, case.label], advice=advice)
+    return assessment.finding(sentence, advice, [setting.holder, *problem.pods, case])
 
 
 def _setting(case: Case, name: str) -> Setting | None:
@@ -286,17 +254,9 @@ def _setting(case: Case, name: str) -> Setting | None:
 
 
 @cause(
-    "data-of-another-cluster",
     "The data belongs to another cluster",
     needs=("pods", "persistentvolumeclaims", "configmaps"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "slow-start",
-        "liveness-probe-wrong",
-        "bootstrap-deadlock",
-        "data-version",
-    ),
+    explains=(*START_FAILS, "slow-start", "liveness-probe-wrong", "data-version"),
 )
 def data_of_another_cluster(case: Case) -> Hypothesis | None:
     """The data on a volume belongs to another cluster: the software was installed again, or a member founded a cluster of its own."""
@@ -327,7 +287,7 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
         summary = f"Give {label} a volumeClaimTemplate for its data, and restore that from a backup: it also had the list of topics"
         advice = Fix(summary, (problem.log_command,), risk)
         objects.insert(0, label)
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects)
 
 
 def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
@@ -342,18 +302,9 @@ def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
 
 
 @cause(
-    "data-version",
     "The data is of another version of the software",
-    needs=("pods", "persistentvolumeclaims", "controllerrevisions.apps"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "data-corrupt",
-        "slow-start",
-        "liveness-probe-wrong",
-        "bootstrap-deadlock",
-        "setting-wrong",
-    ),
+    needs=("pods", "persistentvolumeclaims", "controllerrevisions"),
+    explains=(*START_FAILS, "data-corrupt", "slow-start", "liveness-probe-wrong", "setting-wrong"),
 )
 def data_version(case: Case) -> Hypothesis | None:
     """The data on a volume was written by another version of the software, which this one does not read."""
@@ -387,8 +338,12 @@ def data_version(case: Case) -> Hypothesis | None:
         sentence = f"{problem.state}: {problem.message.meaning}: {problem.text}"
         exact = problem.advice("", risk=advice.risk)
         advice = replace(advice, title=exact.title, risk=exact.risk)
-    objects = [*problem.labels, case.label, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])]
-    return problem.assess().finding(sentence, title=problem.title(), objects=objects, advice=advice)
+    return problem.assess().finding(
+        sentence,
+        advice,
+        [*problem.pods, case, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])],
+        title=problem.title(),
+    )
 
 
 def _readable(version: str) -> str:
@@ -402,10 +357,9 @@ RISK = "the data is whole: delete neither volumes nor what the software notes on
 
 
 @cause(
-    "layout-fixed",
     "Its data is laid out for another number",
     needs=("pods", "configmaps", "events"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "bootstrap-deadlock"),
+    explains=(*PODS_FAIL, "bootstrap-deadlock"),
 )
 def layout_fixed(case: Case) -> Hypothesis | None:
     """The data is laid out for a number of members, drives or tokens that cannot change, and the software was given another one."""
@@ -430,7 +384,7 @@ def layout_fixed(case: Case) -> Hypothesis | None:
             advice = replace(set_value(case, found[0], stored), risk=RISK)
             objects.insert(0, found[0].holder)
     sentence = f"{problem.state}: {what}: {problem.text}"
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects)
 
 
 def _former_replicas(case: Case, given: str, stored: str) -> int:
@@ -466,12 +420,7 @@ WAITS = lazy_regex(r"wait|check|dependenc", re.I)
 """Names of init containers that wait until somebody else has migrated."""
 
 
-@cause(
-    "migration-pending",
-    "The schema of its database is not up to date",
-    needs=("pods", "jobs.batch"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck"),
-)
+@cause("The schema of its database is not up to date", needs=("pods", "jobs"), explains=(*PODS_FAIL, "init-stuck"))
 def migration_pending(case: Case) -> Hypothesis | None:
     """The schema of a database is not that which the application expects: its migrations have not run, or have failed."""
     problem = logged(case, "migration")
@@ -499,25 +448,17 @@ def migration_pending(case: Case) -> Hypothesis | None:
     exact = problem.advice(summary, risk="copy the database first")
     return assessment.finding(
         sentence,
+        advice_with_rollback(case, exact.title if job is None else summary, command, risk=exact.risk),
+        objects,
         title=problem.title(),
-        objects=objects,
-        advice=advice_with_rollback(case, exact.title if job is None else summary, command, risk=exact.risk),
         suspect=suspect,
     )
 
 
 @cause(
-    "volume-full",
     "The volume is full",
-    needs=("pods", "persistentvolumeclaims", "storageclasses.storage.k8s.io"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "data-corrupt",
-        "crash-signal",
-        "volume-permission",
-        "bootstrap-deadlock",
-    ),
+    needs=("pods", "persistentvolumeclaims", "storageclasses"),
+    explains=(*START_FAILS, "data-corrupt", "crash-signal", "volume-permission"),
 )
 def volume_full(case: Case) -> Hypothesis | None:
     """The volume (or the node's disk) is full."""
@@ -559,9 +500,7 @@ def volume_full(case: Case) -> Hypothesis | None:
             "A container that crashes is started again within five minutes",
             (case.describe("pvc", claims[0]), problem.log_command),
         )
-    return problem.assess().finding(
-        sentence, objects=[*problem.labels, f"PersistentVolumeClaim/{claims[0]}"], advice=advice
-    )
+    return problem.assess().finding(sentence, advice, [*problem.pods, f"PersistentVolumeClaim/{claims[0]}"])
 
 
 def _enlarged_since(case: Case, claim: Obj, problem: LoggedProblem) -> str:
@@ -591,9 +530,8 @@ def _server_full(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     who = f"{problem.phrase.software}{f' ({label_of(server)})' if server is not None else ''}"
     return problem.assess().finding(
         f"{problem.state}: the disk of {who} is full: {problem.text}",
+        Fix("Free space on the volume of the server, or expand its claim", (problem.log_command,)),
         title="The disk of a server that it calls is full",
-        objects=[*problem.labels, case.label],
-        advice=Fix("Free space on the volume of the server, or expand its claim", (problem.log_command,)),
         suspect=ObjectRef.of(server) if server is not None else None,
     )
 
@@ -610,9 +548,7 @@ def _disk_full(case: Case, problem: LoggedProblem, mount: str) -> Hypothesis | N
         summary = "Let it write less there, or mount a claim or a larger emptyDir where it writes"
         advice = Fix(summary, (problem.log_command, describe("node", problem.first.node)))
     sentence = problem.sentence(f"{problem.state}: {where} is full: {problem.text}")
-    return problem.assess().finding(
-        sentence, title=problem.title(), objects=[*problem.labels, case.label], advice=advice
-    )
+    return problem.assess().finding(sentence, advice, title=problem.title())
 
 
 def _condition(storage_class: Obj | None) -> str:

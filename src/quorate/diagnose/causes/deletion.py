@@ -1,65 +1,38 @@
 """Causes for which an eviction or a deletion does not finish."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
-from quorate.checks.finalizers import BUILT_IN
-from quorate.checks.finalizers import Keeper
-from quorate.checks.finalizers import advice_for
-from quorate.checks.finalizers import keeper_of
-from quorate.checks.finalizers import remaining_resources
-from quorate.checks.mistakes import ALWAYS_ALLOW
-from quorate.checks.mistakes import ONE_UNAVAILABLE
-from quorate.checks.mistakes import leave_out
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.api_servers import API_SERVICES
-from quorate.diagnose.cluster.api_servers import api_service
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from typing import Any
+
+from quorate.checks.finalizers import BUILT_IN, Keeper, advice_for, keeper_of, remaining_resources
+from quorate.checks.mistakes import ALWAYS_ALLOW, ONE_UNAVAILABLE, leave_out
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.causes import SCHEDULING, cause
+from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.states import node_states
 from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
-from quorate.kube.pod import condition
-from quorate.kube.pod import grace_period
-from quorate.kube.pod import is_terminating
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.pod import condition, grace_period, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import Command
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.events import Event
-from quorate.model.events import REFUSED
-from quorate.model.events import instant
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
-from quorate.model.objects import deleted_at
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.command import Command, describe, get, grep
+from quorate.model.events import REFUSED, Event, instant
+from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
+from quorate.model.objects import deleted_at, label_of, name_of, status_of
 from quorate.model.pod_state import state_of
 from quorate.model.unseen import is_from_text
-from quorate.model.wording import plural
-from quorate.model.wording import verb
-from typing import Any
-import re
+from quorate.model.wording import plural, verb
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
 
 
-@cause(
-    "budget-blocks", "A disruption budget blocks every drain", needs=("poddisruptionbudgets.policy", "pods", "nodes")
-)
+@cause("A disruption budget blocks every drain", needs=("poddisruptionbudgets", "pods", "nodes"))
 def budget_blocks(case: Case) -> Hypothesis | None:
     """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
     if case.kind == "PodDisruptionBudget":
@@ -121,9 +94,9 @@ def budget_blocks(case: Case) -> Hypothesis | None:
             advice = _let_unready_go(case, budget)
         return assessment.finding(
             sentence,
-            objects=[budget.label, case.label, *(p.label for p in blocked_pods)],
+            advice,
+            [budget, case, *blocked_pods],
             severity=severity,
-            advice=advice,
             waits_for=() if budget.never_allows else [p.label for p in case.unhealthy_pods],
         )
     return _of_eviction(case)
@@ -167,14 +140,14 @@ def _of_eviction(case: Case) -> Hypothesis | None:
         (case.show("pods"),) if unready else (change,),
         "do not evict past the budget: it protects the other members",
     )
-    return assessment.finding(sentence, objects=[label, pod.label], advice=advice)
+    return assessment.finding(sentence, advice, [label, pod])
 
 
 def _of_budget(case: Case) -> Hypothesis | None:
     """Find what a budget does to the workloads that it protects. If their pods are not ready, the cause lies there."""
     for obj in concerned_objects(case.evidence, case.obj):
         protected = case.other(obj)
-        finding = budget_blocks.detect(protected)
+        finding = budget_blocks.function(protected)
         if finding is not None and case.label in finding.objects:
             by = ObjectRef(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
             return replace(finding, suspect=by)
@@ -192,7 +165,7 @@ def _of_budget_alone(case: Case) -> Hypothesis | None:
         (case.show("pods"), case.describe("pdb", case.name)),
     )
     sentence = f"budget {case.name}{f' ({given})' if given else ''} allows no eviction of a pod now, so a drain of their nodes waits"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _let_unready_go(case: Case, budget: Budget) -> Fix:
@@ -230,10 +203,7 @@ def _advice(case: Case, budget: Budget) -> Fix:
 
 
 @cause(
-    "budgets-overlap",
-    "Two disruption budgets select the same pods",
-    needs=("poddisruptionbudgets.policy", "pods"),
-    explains=("budget-blocks",),
+    "Two disruption budgets select the same pods", needs=("poddisruptionbudgets", "pods"), explains=("budget-blocks",)
 )
 def budgets_overlap(case: Case) -> Hypothesis | None:
     """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
@@ -248,7 +218,7 @@ def budgets_overlap(case: Case) -> Hypothesis | None:
         f"budgets {budget_names} both select the pods of {case.label}: evictions (and so drains) fail with an error"
     )
     advice = _narrowing(case, overlapping) or _decision(case, overlapping)
-    return assessment.finding(sentence, objects=[b.label for b in overlapping], advice=advice)
+    return assessment.finding(sentence, advice, overlapping)
 
 
 def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Fix | None:
@@ -291,9 +261,7 @@ RISK = "removing it by hand skips the clean-up: what the finalizer guards (an ex
 
 
 @cause(
-    "finalizer-stuck",
     "A finalizer keeps an object that should be gone",
-    needs=("pods",),
     explains=("terminating-stuck", "controller-backlogged", "grace-period-running", "progress-deadline"),
 )
 def finalizer_stuck(case: Case) -> Hypothesis | None:
@@ -364,16 +332,14 @@ def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer
     )
     columns = "NAMESPACE:.metadata.namespace,NAME:.metadata.name,FINALIZERS:.metadata.finalizers"
     advice = Fix(summary, (get(case.name, A=True, o=f"custom-columns={columns}"),), RISK)
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice, [case])
 
 
 def _found(
     assessment: Assessment, sentence: str, objects: list[str], finalizer: str, keeper: Keeper, show: Command
 ) -> Hypothesis | None:
     summary, commands = advice_for(finalizer, keeper)
-    return assessment.finding(
-        sentence, objects=objects, advice=Fix(summary, (show, *commands), RISK), suspect=keeper.down
-    )
+    return assessment.finding(sentence, Fix(summary, (show, *commands), RISK), objects, suspect=keeper.down)
 
 
 def _ended(pod: dict[str, object]) -> bool:
@@ -386,7 +352,7 @@ def _ended(pod: dict[str, object]) -> bool:
     return bool(states) and all("terminated" in s for s in states)
 
 
-@cause("grace-period-running", "A pod is shutting down within its grace period", needs=("pods",))
+@cause("A pod is shutting down within its grace period")
 def grace_period_running(case: Case) -> Hypothesis | None:
     """Nothing is wrong: a pod is shutting down within its grace period."""
     pods = [p for p in case.in_stage("terminating") if not overdue(case, p) and p.node not in case.unreachable_nodes]
@@ -405,7 +371,7 @@ def grace_period_running(case: Case) -> Hypothesis | None:
     advice = Fix(
         "Wait. A preStop hook runs within the grace period, and a database needs the time to shut down cleanly"
     )
-    return assessment.finding(sentence, objects=[p.label for p in pods], severity="progress", advice=advice)
+    return assessment.finding(sentence, advice, pods, severity="progress")
 
 
 _GROUP_VERSION = lazy_regex(r"(?<![a-z0-9.-])([a-z0-9-]+(?:\.[a-z0-9-]+)+)/(v[0-9a-z]+)")
@@ -413,12 +379,7 @@ _IN_INSTANCES = lazy_regex(r"([^\s,:]+) in \d+ resource instances")
 NAMESPACE_STUCK_RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
 
 
-@cause(
-    "namespace-stuck",
-    "A namespace is not deleted",
-    needs=("namespaces", "apiservices.apiregistration.k8s.io", "pods"),
-    explains=("finalizer-stuck",),
-)
+@cause("A namespace is not deleted", needs=("namespaces", "apiservices", "pods"), explains=("finalizer-stuck",))
 def namespace_stuck(case: Case) -> Hypothesis | None:
     """A namespace that is being deleted does not go: a finalizer, an API group that is not served, or what is left in it keeps it."""
     since = deleted_at(case.obj)
@@ -442,7 +403,7 @@ def _listed(case: Case) -> Hypothesis | None:
         (get("namespace", case.name, o="jsonpath={.status.conditions}"), get("apiservices") | grep("False")),
         NAMESPACE_STUCK_RISK,
     )
-    return assessment.finding(f"{case.label} is being deleted, and still there", objects=[case.label], advice=advice)
+    return assessment.finding(f"{case.label} is being deleted, and still there", advice)
 
 
 def _true(case: Case, kind: str) -> str:
@@ -465,9 +426,7 @@ def _ending(case: Case) -> Hypothesis | None:
     )
     advice = Fix("Wait", (get("pods", n=case.name),), "a forced deletion may damage data that the pod still writes")
     sentence = f"{case.label} is on its way: {latest} ends within its grace period, at most {left} from now"
-    return assessment.finding(
-        sentence, title="A namespace is being deleted", objects=[case.label], severity="progress", advice=advice
-    )
+    return assessment.finding(sentence, advice, title="A namespace is being deleted", severity="progress")
 
 
 def _discovery(case: Case, since: int | None) -> Hypothesis | None:
@@ -491,9 +450,7 @@ def _discovery(case: Case, since: int | None) -> Hypothesis | None:
     )
     sentence = f"{case.label} is not deleted: {what}, so what is left in the namespace cannot be listed"
     by = ObjectRef("APIService", "", names[0]) if names else None
-    return assessment.finding(
-        sentence, objects=[case.label, *(f"APIService/{n}" for n in names)], advice=advice, suspect=by
-    )
+    return assessment.finding(sentence, advice, [case, *(f"APIService/{n}" for n in names)], suspect=by)
 
 
 def _content(case: Case) -> Hypothesis | None:
@@ -522,9 +479,7 @@ def _content(case: Case) -> Hypothesis | None:
             summary = f"Bring the server of {hooks[0]} back. If it was removed for good, its owner deletes that configuration, too"
             advice = Fix(summary, (get(hooks[0].lower(), o="yaml"),), NAMESPACE_STUCK_RISK)
         return assessment.finding(
-            f"{case.label} is not deleted: its content cannot be: {failure}",
-            objects=[*hooks, case.label],
-            advice=advice,
+            f"{case.label} is not deleted: its content cannot be: {failure}", advice, [*hooks, case]
         )
     finalizer = next(iter(finalizers))
     labels = [label_of(o) for o in held if finalizer in o["metadata"]["finalizers"]]
@@ -559,10 +514,7 @@ def _content(case: Case) -> Hypothesis | None:
     )
     sentence = f"{case.label} is not deleted: finalizer {finalizer} keeps {what}; {state}"
     return assessment.finding(
-        sentence,
-        objects=[case.label, *labels],
-        advice=Fix(summary, (show, *commands), NAMESPACE_STUCK_RISK),
-        suspect=keeper.down,
+        sentence, Fix(summary, (show, *commands), NAMESPACE_STUCK_RISK), [case, *labels], suspect=keeper.down
     )
 
 
@@ -598,9 +550,7 @@ def _own(case: Case, since: int) -> Hypothesis | None:
             ),
             NAMESPACE_STUCK_RISK,
         )
-        return assessment.finding(
-            f"{case.label} is not processed by the controller manager", objects=[case.label], advice=advice
-        )
+        return assessment.finding(f"{case.label} is not processed by the controller manager", advice)
     field = "spec.finalizers" if own[0] in (case.spec.get("finalizers") or ()) else "metadata.finalizers"
     keeper = keeper_of(case.evidence, own[0])
     assessment = Assessment().supports(
@@ -613,7 +563,7 @@ def _own(case: Case, since: int) -> Hypothesis | None:
     advice = Fix(summary, (get("namespace", case.name, o="yaml"), *commands), NAMESPACE_STUCK_RISK)
     sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
     by = keeper.down
-    return assessment.finding(sentence, objects=[case.label], advice=advice, suspect=by)
+    return assessment.finding(sentence, advice, suspect=by)
 
 
 def _removed(case: Case) -> bool:
@@ -636,9 +586,8 @@ LONG_HOOK = 20 * MINUTE
 
 
 @cause(
-    "terminating-stuck",
     "A pod does not terminate",
-    needs=("pods", "nodes", "events"),
+    needs=SCHEDULING,
     explains=("controller-backlogged", "grace-period-running", "progress-deadline"),
 )
 def terminating_stuck(case: Case) -> Hypothesis | None:
@@ -678,7 +627,7 @@ def terminating_stuck(case: Case) -> Hypothesis | None:
         "a forced deletion only removes the object: the old processes may keep writing to the volume next to "
         "those of the new pod",
     )
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods)
 
 
 def _held_by_hook(case: Case) -> Hypothesis | None:
@@ -711,7 +660,5 @@ def _held_by_hook(case: Case) -> Hypothesis | None:
                 "the hook protects data that the other members do not have yet: a forced deletion skips it",
             )
             others = [p.label for p in case.unhealthy_pods if p.stage != "terminating"]
-            return assessment.finding(
-                sentence, title="Its preStop hook does not end", objects=[pod.label], advice=advice, waits_for=others
-            )
+            return assessment.finding(sentence, advice, [pod], title="Its preStop hook does not end", waits_for=others)
     return None

@@ -8,7 +8,7 @@ from quorate.checks.mistakes import HEADLESS, headless_service, hides_members, w
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expose
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, START_FAILS, cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.problems import OBSERVERS, LoggedProblem, logged, logged_problems, misses_no_name
@@ -71,7 +71,6 @@ REASON = "MissingClusterDNS"
 
 
 @cause(
-    "cluster-dns-unset",
     "The kubelet does not know the cluster's DNS",
     needs=("events", "pods"),
     explains=(*APPLICATION_FAILS, "name-unresolved"),
@@ -93,17 +92,16 @@ def cluster_dns_unset(case: Case) -> Hypothesis | None:
         "(k3s, RKE2: leave --cluster-dns out). Restart the kubelet, then let the pods of that node be created again",
         (get("service", "kube-dns", n="kube-system"), get(raw=f"/api/v1/nodes/{node}/proxy/configz")),
     )
-    return assessment.finding(sentence, objects=[f"Node/{node}", pod.label], advice=advice)
+    return assessment.finding(sentence, advice, [f"Node/{node}", pod])
 
 
 LABEL = ("k8s-app", "kube-dns")
 
 
 @cause(
-    "dns-not-ready",
     "The cluster's DNS is not ready",
-    needs=("pods", "deployments.apps", "services"),
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "name-unresolved", "bootstrap-deadlock"),
+    needs=("pods", "deployments", "services"),
+    explains=(*START_FAILS, "name-unresolved"),
 )
 def dns_not_ready(case: Case) -> Hypothesis | None:
     """The cluster's DNS does not run, so pods cannot resolve the names of their peers."""
@@ -140,8 +138,8 @@ def dns_not_ready(case: Case) -> Hypothesis | None:
     server = workload_of(case.evidence, servers[0]) if states[0].stage != "unready" else None
     return assessment.finding(
         sentence,
-        objects=[p.label for p in affected] or [case.label],
-        advice=advice,
+        advice,
+        [p.label for p in affected] or [case.label],
         suspect=ObjectRef(server["kind"], "kube-system", name_of(server)) if server is not None else None,
     )
 
@@ -179,7 +177,7 @@ def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Hypothesis | 
         return None
     assessment = problem.assess().supports(0.85, f"{at.label} {fault}", f"{at.label} (kube-system)")
     sentence = f"names cannot be resolved: {at.label} in kube-system, the DNS of the cluster, {fault}"
-    return assessment.finding(sentence, objects=[at.label, *problem.labels], advice=advice)
+    return assessment.finding(sentence, advice, [at, *problem.pods])
 
 
 SILENT = "A server to which the cluster's DNS forwards does not answer"
@@ -202,10 +200,9 @@ class Reason:
 
 
 @cause(
-    "name-unresolved",
     "A name that it asks for has no address",
     needs=("pods", "services", "namespaces"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck", "server-unavailable"),
+    explains=(*CALLS_FAIL, "init-stuck"),
 )
 def name_unresolved(case: Case) -> Hypothesis | None:
     """A name has no address for a pod: its DNS settings lead elsewhere than to the cluster's DNS, or there is no such name."""
@@ -246,7 +243,7 @@ def name_unresolved(case: Case) -> Hypothesis | None:
     place = service_named(case.evidence, host, case.namespace) if host else None
     if place is not None and reason.where == "services" and reason.blamed is None:
         objects.append(f"Service/{place[1]}")
-    return assessment.finding(sentence, title=title, objects=objects, advice=advice, caused_by=caller)
+    return assessment.finding(sentence, advice, objects, title=title, caused_by=caller)
 
 
 def _of_callers(case: Case) -> Hypothesis | None:
@@ -269,7 +266,7 @@ def _of_callers(case: Case) -> Hypothesis | None:
     pods = problem.labels if problem is not None else [p.label for p in case.unhealthy_pods]
     advice = Fix(fault.summary, (patch_pod_spec(case.ref, **fault.change),))
     sentence = f"{case.label} does not resolve {host}: {fault.text}"
-    return assessment.finding(sentence, objects=[case.label, *pods], advice=advice)
+    return assessment.finding(sentence, advice, [case, *pods])
 
 
 def _neighbour(case: Case) -> tuple[str, str] | None:
@@ -515,7 +512,6 @@ def _alias(case: Case, service: Obj) -> Reason:
 
 
 @cause(
-    "headless-service-missing",
     "The governing Service does not exist",
     needs=("services",),
     explains=(
@@ -572,7 +568,7 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
     if (full := full_count(case.evidence, case.namespace, "services")) is not None:
         sentence += f", and {full.text}"
         advice, objects = full.before(advice), [full.label, *objects]
-    return assessment.finding(sentence, objects=objects, advice=advice, severity="notice" if alone else "problem")
+    return assessment.finding(sentence, advice, objects, severity="notice" if alone else "problem")
 
 
 def _misses_no_name(case: Case) -> bool:
@@ -591,9 +587,7 @@ def _needs_no_names(case: Case) -> bool:
     return not any(domain in text for text in (*(s.value for s in case.settings), *lines))
 
 
-@cause(
-    "service-not-headless", "The governing Service is not headless", needs=("services",), explains=("dns-not-ready",)
-)
+@cause("The governing Service is not headless", needs=("services",), explains=("dns-not-ready",))
 def service_not_headless(case: Case) -> Hypothesis | None:
     """The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
     name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
@@ -635,12 +629,10 @@ def service_not_headless(case: Case) -> Hypothesis | None:
     severity: Severity = (
         "notice" if misses_no_name(case) or _needs_no_names(case) or (from_chart and is_alike) else "problem"
     )
-    objects = [f"Service/{name}", case.label]
-    return assessment.finding(sentence, objects=objects, severity=severity, advice=advice)
+    return assessment.finding(sentence, advice, [f"Service/{name}", case], severity=severity)
 
 
 @cause(
-    "called-service-missing",
     "It calls a Service that does not exist",
     needs=("services", "configmaps", "pods", "resourcequotas"),
     explains=(
@@ -719,8 +711,8 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         )
         return assessment.finding(
             f"{sentence}; {right} exists",
-            objects=[setting.holder, *objects],
-            advice=correct_setting(case, setting, *_old_and_new(call, fitting, right)),
+            correct_setting(case, setting, *_old_and_new(call, fitting, right)),
+            [setting.holder, *objects],
         )
     if workload is not None:
         port = call.port or _only_port(workload) or 80
@@ -732,7 +724,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         if (full := full_count(evidence, call.namespace, "services")) is not None:
             sentence += f", and {full.text}"
             advice, objects = full.before(advice), [full.label, *objects]
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects)
 
 
 def _is_for_traces(case: Case, call: Call) -> bool:

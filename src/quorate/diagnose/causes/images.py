@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import NEVER_READY, cause
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.logs.messages import meaning_of
@@ -32,12 +32,7 @@ from quorate.model.objects import name_of, own_namespace, status_of
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 
-@cause(
-    "image-name-invalid",
-    "The image's name is not valid",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock"),
-)
+@cause("The image's name is not valid", explains=NEVER_READY)
 def image_name_invalid(case: Case) -> Hypothesis | None:
     """The image's name is not a valid reference."""
     for pull in failing_pulls(case):
@@ -46,16 +41,11 @@ def image_name_invalid(case: Case) -> Hypothesis | None:
         sentence = f"{names(pull.pods)} cannot start: {pull.image!r} is not a valid image name"
         command = patch_container(case.obj, pull.first.container, image=placeholder("image:tag"))
         advice = advice_with_rollback(case, "Write the image as registry/repository:tag, in lower case", command)
-        return pull.assess(0.96).finding(sentence, objects=[p.label for p in pull.pods], advice=advice)
+        return pull.assess(0.96).finding(sentence, advice)
     return None
 
 
-@cause(
-    "image-never-pulled",
-    "The image is not on the node, and must not be pulled",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock"),
-)
+@cause("The image is not on the node, and must not be pulled", explains=NEVER_READY)
 def image_never_pulled(case: Case) -> Hypothesis | None:
     """The pull policy is Never, and the node does not have the image."""
     for pull in failing_pulls(case):
@@ -70,16 +60,11 @@ def image_never_pulled(case: Case) -> Hypothesis | None:
             if case.kind in WORKLOADS and pull.first.container != UNNAMED_CONTAINER
             else (),
         )
-        return pull.assess(0.96).finding(sentence, objects=[p.label for p in pull.pods], advice=advice)
+        return pull.assess(0.96).finding(sentence, advice)
     return None
 
 
-@cause(
-    "image-not-found",
-    "The image cannot be found",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock"),
-)
+@cause("The image cannot be found", needs=("pods", "events"), explains=NEVER_READY)
 def image_not_found(case: Case) -> Hypothesis | None:
     """The image, or its tag, is not in its registry."""
     for pull in failing_pulls(case):
@@ -129,7 +114,7 @@ def image_not_found(case: Case) -> Hypothesis | None:
             sentence = f"{names(pull.pods)} cannot start: the registry in {image} is misspelt: other pods pull from {misspelt.partition('/')[0]}"
         sentence += f" any more: it was moved to {moved}" if moved else ""
         title = "" if meaning is None else meaning.title()
-        return assessment.finding(sentence, title=title, objects=[p.label for p in pull.pods], advice=advice)
+        return assessment.finding(sentence, advice, title=title)
     return None
 
 
@@ -137,10 +122,9 @@ ARCHITECTURE = "kubernetes.io/arch"
 
 
 @cause(
-    "image-platform",
     "The image is not made for the node's architecture",
     needs=("pods", "events", "nodes"),
-    explains=(*ROLLOUT_STALLS, "image-not-found", "not-ready", "bootstrap-deadlock"),
+    explains=(*NEVER_READY, "image-not-found"),
 )
 def image_platform(case: Case) -> Hypothesis | None:
     """The image exists, but not for the architecture or the operating system of the node."""
@@ -166,9 +150,7 @@ def image_platform(case: Case) -> Hypothesis | None:
                 commands.append(patch_pod_spec(case.ref, nodeSelector={ARCHITECTURE: others[0]}))
         sentence = f"{names(pull.pods)} cannot start: image {pull.image} is not published for {kind}, which {pull.first.node} is"
         return assessment.finding(
-            sentence,
-            objects=[p.label for p in pull.pods],
-            advice=Fix(summary, tuple(commands), "ask the image's makers for which architectures it is published"),
+            sentence, Fix(summary, tuple(commands), "ask the image's makers for which architectures it is published")
         )
     return None
 
@@ -181,10 +163,9 @@ def _architecture(node: dict[str, object]) -> str:
 
 
 @cause(
-    "pull-secret-missing",
     "An image pull secret is missing",
     needs=("pods", "events", "secrets"),
-    explains=(*ROLLOUT_STALLS, "registry-refused", "image-not-found", "not-ready", "bootstrap-deadlock"),
+    explains=(*NEVER_READY, "registry-refused", "image-not-found"),
 )
 def pull_secret_missing(case: Case) -> Hypothesis | None:
     """A pod names an imagePullSecret that does not exist."""
@@ -212,17 +193,16 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
         command = login_command(pull, missing[0], case.namespace)
         return assessment.finding(
             sentence,
-            objects=[*(p.label for p in pull.pods), *(f"Secret/{n}" for n in missing)],
-            advice=Fix(f"Create the secret {missing[0]}, or name one that exists", (command,)),
+            Fix(f"Create the secret {missing[0]}, or name one that exists", (command,)),
+            [*pull.pods, *(f"Secret/{n}" for n in missing)],
         )
     return None
 
 
 @cause(
-    "registry-refused",
     "The registry refuses the pull",
     needs=("pods", "events", "serviceaccounts", "secrets"),
-    explains=(*ROLLOUT_STALLS, "image-not-found", "not-ready", "bootstrap-deadlock"),
+    explains=(*NEVER_READY, "image-not-found"),
 )
 def registry_refused(case: Case) -> Hypothesis | None:
     """The registry refuses the pull: wrong or missing credentials, or no access to the repository."""
@@ -253,7 +233,7 @@ def registry_refused(case: Case) -> Hypothesis | None:
             summary += ", if the repository is private. Else correct its name, or push it"
         if not secrets and (role := cloud_login(pull.image)) is not None:
             sentence = f"{names(pull.pods)} cannot start: the registry refuses the pull of {pull.image}"
-            return assessment.finding(sentence, objects=[p.label for p in pull.pods], advice=role)
+            return assessment.finding(sentence, role)
         secret = str(secrets[0]) if secrets else "registry-login"
         # Of an existing Secret the login is replaced, and the kubelet tries again by itself.
         commands = (
@@ -268,8 +248,7 @@ def registry_refused(case: Case) -> Hypothesis | None:
             ),
         )
         sentence = f"{names(pull.pods)} cannot start: the registry refuses the pull of {pull.image}{doubt}"
-        objects = [p.label for p in pull.pods]
-        return assessment.finding(sentence, objects=objects, advice=Fix(summary, commands))
+        return assessment.finding(sentence, Fix(summary, commands))
     return None
 
 
@@ -306,12 +285,7 @@ TITLES: Mapping[str, str] = {
 """It can be reached then."""
 
 
-@cause(
-    "registry-unreachable",
-    "The registry cannot be reached",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "image-not-found", "not-ready", "bootstrap-deadlock"),
-)
+@cause("The registry cannot be reached", needs=("pods", "events"), explains=(*NEVER_READY, "image-not-found"))
 def registry_unreachable(case: Case) -> Hypothesis | None:
     """The registry does not answer: name resolution, network, certificate, or a rate limit."""
     for pull in failing_pulls(case):
@@ -346,13 +320,7 @@ def registry_unreachable(case: Case) -> Hypothesis | None:
             else (),
         )
         certificate = _certificate_for(case.evidence, host) if kind == "certificate" else None
-        return assessment.finding(
-            sentence,
-            title=TITLES.get(kind, ""),
-            objects=[p.label for p in pull.pods],
-            advice=advice,
-            suspect=certificate,
-        )
+        return assessment.finding(sentence, advice, title=TITLES.get(kind, ""), suspect=certificate)
     return None
 
 

@@ -31,7 +31,7 @@ from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
 
 
-@cause("ingress-backend-wrong", "An Ingress sends to a Service or port that does not exist", needs=("services",))
+@cause("An Ingress sends to a Service or port that does not exist", needs=("services",))
 def ingress_backend_wrong(case: Case) -> Hypothesis | None:
     """An Ingress sends requests to a Service or port that does not exist, so its clients get errors."""
     if case.kind != "Ingress":
@@ -65,7 +65,7 @@ def ingress_backend_wrong(case: Case) -> Hypothesis | None:
         assessment = Assessment().supports(0.9, text, f"{case.label} {field}")
         advice = _advice(case, field, "port" if service else "name", right)
         sentence = f"Ingress {case.name} sends requests to {name}, but {text}"
-        return assessment.finding(sentence, objects=[case.label, f"Service/{name}"], advice=advice)
+        return assessment.finding(sentence, advice, [case, f"Service/{name}"])
     return _described_empty(case) or _split_rule(case)
 
 
@@ -95,7 +95,7 @@ def _split_rule(case: Case) -> Hypothesis | None:
             "requests for other host names, or for the bare address, then no longer reach these paths",
         )
         title, sentence = "The rule of a host has no paths", f"Ingress {case.name} names no Service for {host}: {text}"
-        return assessment.finding(sentence, title=title, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice, title=title)
     return None
 
 
@@ -114,7 +114,7 @@ def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> 
         (case.show("ingress", case.name, o="yaml"), get("services,secrets", n=namespace)),
     )
     title = "An Ingress sends to a Service of another namespace"
-    return assessment.finding(sentence, title=title, objects=[case.label, f"Service/{name}"], advice=advice)
+    return assessment.finding(sentence, advice, [case, f"Service/{name}"], title=title)
 
 
 def _described_empty(case: Case) -> Hypothesis | None:
@@ -134,8 +134,7 @@ def _described_empty(case: Case) -> Hypothesis | None:
     command = case.show("service,endpointslices,pods", o="wide", show_labels=True)
     title = "" if is_missing else "No pods are behind the Service of an Ingress"
     sentence = f"Ingress {case.name} sends requests to {name}:{port}, but {text}"
-    objects = [case.label, f"Service/{name}"]
-    return assessment.finding(sentence, title=title, objects=objects, advice=Fix(summary, (command,)))
+    return assessment.finding(sentence, Fix(summary, (command,)), [case, f"Service/{name}"], title=title)
 
 
 def _advice(case: Case, field: str, wrong: str, right: list[str]) -> Fix:
@@ -174,7 +173,7 @@ USUAL = 10 * MINUTE
 """So long an authority may take to issue a certificate."""
 
 
-@cause("ingress-certificate-missing", "The certificate of an Ingress does not exist", needs=("secrets",))
+@cause("The certificate of an Ingress does not exist", needs=("secrets",))
 def ingress_certificate_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a Secret with a certificate that does not exist, so its clients get the default one of the controller."""
     if case.kind != "Ingress" or not case.was_read("secrets"):
@@ -217,10 +216,10 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
         advice = _ingress_certificate_missing_advice(case, entry, name)
     return assessment.finding(
         sentence,
+        advice,
+        [case, f"Secret/{name}"],
         title=ON_ITS_WAY if is_busy else "",
-        objects=[case.label, f"Secret/{name}"],
         since=made,
-        advice=advice,
         severity="progress" if is_busy else "problem",
         caused_by=ObjectRef.of(maker) if maker is not None and complaints(maker) else None,
     )
@@ -258,9 +257,8 @@ WRONG_ONE = lazy_regex(
 
 
 @cause(
-    "ingress-certificate-unused",
     "The certificate of an Ingress is for a host that no rule names",
-    needs=("ingresses.networking.k8s.io",),
+    needs=("ingresses",),
     explains=("ingress-rewrite-wrong",),
 )
 def ingress_certificate_unused(case: Case) -> Hypothesis | None:
@@ -289,7 +287,7 @@ def ingress_certificate_unused(case: Case) -> Hypothesis | None:
             (Patch(case.ref, patch, "json"),),
             "requests for other hosts, or for the bare address, no longer find this rule" if "" in ruled else "",
         )
-        return assessment.finding(sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice)
     return None
 
 
@@ -308,7 +306,7 @@ SERVE_ALL = lazy_regex(r"traefik|\bk3s\b|\bGKE\b|\bgce\b|\balb\b|kong|haproxy|mi
 """Controllers and clusters that serve an Ingress without a class."""
 
 
-@cause("ingress-class-missing", "No controller serves the Ingress", needs=("ingressclasses.networking.k8s.io",))
+@cause("No controller serves the Ingress", needs=("ingressclasses",))
 def ingress_class_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a class that does not exist, or none where there is no default, so no controller serves it."""
     classes = case.evidence.list("ingressclasses.networking.k8s.io") if case.kind == "Ingress" else ()
@@ -327,7 +325,7 @@ def ingress_class_missing(case: Case) -> Hypothesis | None:
     assessment.supports(0.4, "no controller has given it an address", f"{case.label} status.loadBalancer")
     command = Patch(case.ref, {"spec": {"ingressClassName": right}}) if right else get("ingressclasses")
     advice = Fix(f"Set its class to {right}" if right else "Set its class to one that exists", (command,))
-    return assessment.finding(f"{case.label} is not served: {text}", objects=[case.label], advice=advice)
+    return assessment.finding(f"{case.label} is not served: {text}", advice)
 
 
 def _classless(case: Case) -> Hypothesis | None:
@@ -343,7 +341,7 @@ def _classless(case: Case) -> Hypothesis | None:
         "Name the class of the controller in spec.ingressClassName. The controller of NGINX Inc. (nginx-ingress) also needs a host in each rule",
         (get("ingressclasses"), Patch(case.ref, {"spec": {"ingressClassName": "nginx"}})),
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 GROUP = lazy_regex(r"\$(\d)")
@@ -359,7 +357,7 @@ TIMES = 3
 MAX_PODS = 2
 
 
-@cause("ingress-rewrite-wrong", "The paths of an Ingress do not fit its rewriting", needs=())
+@cause("The paths of an Ingress do not fit its rewriting", needs=())
 def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
     """The paths of an Ingress and its rewriting do not fit each other, so requests arrive with a wrong path, or not at all."""
     if case.kind != "Ingress" or not is_served_by_nginx(case):
@@ -392,7 +390,7 @@ def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
             if lost:
                 assessment.supports(0.6, f"the application has answered {lost} requests for / with 404", "its log")
             advice = _ingress_rewrite_wrong_advice(case, at, right, target)
-            return assessment.finding(sentence, objects=[case.label], advice=advice)
+            return assessment.finding(sentence, advice)
     return None
 
 
@@ -459,7 +457,7 @@ _CLASS = "kubernetes.io/ingress.class"
 _POOLS = ("ipaddresspool", "ciliumloadbalancerippool")
 
 
-@cause("load-balancer-failed", "No load balancer can be set up", needs=("services", "events"))
+@cause("No load balancer can be set up", needs=("services", "events"))
 def load_balancer_failed(case: Case) -> Hypothesis | None:
     """A Service of type LoadBalancer, or an Ingress, gets no address: its controller says why."""
     # An event alone tells the type, too.
@@ -501,9 +499,9 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
         commands = [get("services", A=True) | grep("LoadBalancer"), *(_describe(o) for o in pools[:1])]
     return assessment.finding(
         sentence,
+        Fix(summary, tuple(commands)),
+        [*pools, case],
         title=title,
-        objects=[*(label_of(o) for o in pools), case.label],
-        advice=Fix(summary, tuple(commands)),
         suspect=component_down(case.evidence, *_CONTROLLERS),
     )
 
@@ -528,7 +526,7 @@ def _without_controller(case: Case, created: Instant | None) -> Hypothesis | Non
         "the Service by its node port, or an ingress controller by the network of its host",
         (case.describe(case.resource),),
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
@@ -550,7 +548,7 @@ def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
         "--publish-service for ingress-nginx, reportIngressStatus for that of NGINX, publishedService for Traefik; its own Service needs an address for that",
         (get("ingressclasses"), get("pods,services", A=True) | grep("ingress", "traefik", i=True)),
     )
-    return assessment.finding(sentence, title="An Ingress gets no address", objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice, title="An Ingress gets no address")
 
 
 def _pools(case: Case) -> list[Obj]:
@@ -563,7 +561,7 @@ def _describe(pool: Obj) -> Command:
     return describe(pool["kind"].lower(), name_of(pool), n=pool["metadata"].get("namespace"))
 
 
-@cause("traffic-policy-local", "A Service leads only to pods on the node of the caller", needs=("services", "pods"))
+@cause("A Service leads only to pods on the node of the caller", needs=("services", "pods"))
 def traffic_policy_local(case: Case) -> Hypothesis | None:
     """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
     if case.kind != "Service" or case.spec.get("internalTrafficPolicy") != "Local" or is_headless(case.obj):
@@ -585,5 +583,5 @@ def traffic_policy_local(case: Case) -> Hypothesis | None:
             "callers then reach its pods on all nodes",
         )
         sentence = f"Service {case.name} has internalTrafficPolicy Local, so it leads nowhere on nodes without one of its pods: {text}"
-        return assessment.finding(sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice)
     return None

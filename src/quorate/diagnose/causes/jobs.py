@@ -31,11 +31,7 @@ MIN_DEADLINE = 10
 _TOO_MANY = lazy_regex(r"too many missed start times?", re.I)
 
 
-@cause(
-    "cronjob-not-started",
-    "Due runs of a CronJob do not start",
-    needs=("cronjobs.batch", "events", "leases.coordination.k8s.io"),
-)
+@cause("Due runs of a CronJob do not start", needs=("cronjobs", "events", "leases"))
 def cronjob_not_started(case: Case) -> Hypothesis | None:
     """Runs of a CronJob were due and did not start: their starting deadline passed first, or no controller manager works."""
     if case.kind != "CronJob" or case.spec.get("suspend"):
@@ -97,7 +93,7 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
             (case.describe(case.resource), get("lease", MANAGER, n="kube-system")),
         )
     sentence = f"{count} of {case.label} {'has' if runs.missed == 1 else 'have'} not started: {reason}"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 MANY = 3
@@ -105,10 +101,7 @@ MANY = 3
 
 
 @cause(
-    "cronjob-run-unfinished",
-    "A run of a CronJob does not end",
-    needs=("cronjobs.batch", "jobs.batch", "pods", "events"),
-    explains=("cronjob-not-started",),
+    "A run of a CronJob does not end", needs=("cronjobs", "jobs", "pods", "events"), explains=("cronjob-not-started",)
 )
 def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     """A run of a CronJob has not ended when the next ones are due: they do not start, pile up, or replace each other."""
@@ -155,10 +148,10 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     sentence = f"run {names[0]} of {case.label} has not ended for {human_duration(age)}, and {effect}"
     return assessment.finding(
         sentence,
-        objects=[case.label, *(f"Job/{n}" for n in names)],
+        _advice(case, runs, names[0], policy),
+        [case, *(f"Job/{n}" for n in names)],
         severity=slow,
         since=started,
-        advice=_advice(case, runs, names[0], policy),
         suspect=ObjectRef("Job", case.namespace, names[0]),
     )
 
@@ -200,7 +193,7 @@ def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
     )
 
 
-@cause("cronjob-runs-fail", "The runs of a CronJob fail", needs=("cronjobs.batch", "jobs.batch", "pods", "events"))
+@cause("The runs of a CronJob fail", needs=("cronjobs", "jobs", "pods", "events"))
 def cronjob_runs_fail(case: Case) -> Hypothesis | None:
     """The last runs of a CronJob have failed."""
     if case.kind != "CronJob":
@@ -228,10 +221,7 @@ def _failed(case: Case, names: list[str]) -> Hypothesis | None:
     )
     sentence = f"{plural(len(names), 'run')} of {case.label} {verb(names, 'has')} failed, the last one as {names[0]}"
     return assessment.finding(
-        sentence,
-        objects=[case.label, f"Job/{names[0]}"],
-        advice=advice,
-        suspect=ObjectRef("Job", case.namespace, names[0]),
+        sentence, advice, [case, f"Job/{names[0]}"], suspect=ObjectRef("Job", case.namespace, names[0])
     )
 
 
@@ -255,18 +245,13 @@ def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
     sentence = (
         f"the last run of {case.label} has not succeeded, and its Job was deleted before anybody could read its log"
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 REASONS = ("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
 
 
-@cause(
-    "cronjob-schedule-invalid",
-    "The schedule of a CronJob is never due",
-    needs=("cronjobs.batch", "events"),
-    explains=("cronjob-not-started",),
-)
+@cause("The schedule of a CronJob is never due", needs=("cronjobs", "events"), explains=("cronjob-not-started",))
 def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
     """The schedule of a CronJob can never start a run: it cannot be parsed, its time zone does not exist, or no day matches it."""
     if case.kind != "CronJob" or "schedule" not in case.spec:  # not seen: the API demands one
@@ -300,7 +285,7 @@ def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
         "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC",
         (Patch(case.ref, {"spec": change}),),
     )
-    return assessment.finding(f"{case.label} never runs: {problem}", objects=[case.label], advice=advice)
+    return assessment.finding(f"{case.label} never runs: {problem}", advice)
 
 
 LONG = 21 * DAY
@@ -315,12 +300,7 @@ _MEANT = lazy_regex(
 """What notes at a CronJob say that need not run."""
 
 
-@cause(
-    "cronjob-suspended",
-    "A CronJob is suspended",
-    needs=("cronjobs.batch",),
-    explains=("cronjob-not-started", "cronjob-run-unfinished"),
-)
+@cause("A CronJob is suspended", needs=("cronjobs",), explains=("cronjob-not-started", "cronjob-run-unfinished"))
 def cronjob_suspended(case: Case) -> Hypothesis | None:
     """A CronJob is suspended and starts no runs."""
     if case.kind != "CronJob" or not case.spec.get("suspend"):
@@ -347,7 +327,7 @@ def cronjob_suspended(case: Case) -> Hypothesis | None:
         "without a startingDeadlineSeconds the run that was due last starts at once" if late else "",
     )
     severity: Severity = "notice" if runs.last is None or _is_on_purpose(case, case.now - runs.last) else "problem"
-    return assessment.finding(sentence, objects=[case.label], severity=severity, advice=advice)
+    return assessment.finding(sentence, advice, severity=severity)
 
 
 def _is_on_purpose(case: Case, pause: Duration) -> bool:
@@ -366,7 +346,7 @@ ADVICE = {
 }
 
 
-@cause("job-failed", "The Job has failed", needs=("jobs.batch", "pods", "events"), tells_why=False)
+@cause("The Job has failed", needs=("jobs", "pods", "events"), tells_why=False)
 def job_failed(case: Case) -> Hypothesis | None:
     """A Job has failed: it exceeded its deadline, or none of its pods is left to show the error."""
     failed = case.condition_failed or _reported(case)
@@ -397,7 +377,7 @@ def job_failed(case: Case) -> Hypothesis | None:
         ),
         "a failed Job does not restart: delete it and create it again",
     )
-    return assessment.finding(f"{case.label} has failed: {failure}", objects=[case.label], advice=advice)
+    return assessment.finding(f"{case.label} has failed: {failure}", advice)
 
 
 def _reported(case: Case) -> Obj | None:
@@ -414,9 +394,8 @@ QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 
 
 @cause(
-    "job-kept-open",
     "A container that never ends keeps the Job open",
-    needs=("pods", "jobs.batch"),
+    needs=("pods", "jobs"),
     explains=("not-ready", "crash-application"),
 )
 def job_kept_open(case: Case) -> Hypothesis | None:
@@ -475,13 +454,13 @@ def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesi
     )
     has = "has done its work" if len(names) == 1 else "have done their work"
     sentence = f"{work} {has}, and {kept}, an ordinary container, runs on and keeps {case.label} open"
-    return assessment.finding(sentence, objects=[case.label, pod.label], since=ended or None, advice=advice)
+    return assessment.finding(sentence, advice, [case, pod], since=ended or None)
 
 
 QUEUE = "kueue.x-k8s.io/queue-name"
 
 
-@cause("job-suspended", "A Job is suspended", needs=("jobs.batch",))
+@cause("A Job is suspended", needs=("jobs",))
 def job_suspended(case: Case) -> Hypothesis | None:
     """A Job is suspended and starts no pods: a person or a queue such as Kueue holds it back."""
     if case.kind != "Job" or not case.spec.get("suspend") or case.status.get("completionTime") or case.condition_failed:
@@ -509,4 +488,4 @@ def job_suspended(case: Case) -> Hypothesis | None:
     # A queue holds a Job back for minutes, as a matter of course, and people create Jobs that are to start later.
     severity: Severity = "notice" if age < 10 * MINUTE else "problem"
     sentence = f"{case.label} starts no pods, because it is suspended{f': it waits in queue {queue}' if queue else ''}"
-    return assessment.finding(sentence, objects=[case.label], severity=severity, advice=advice)
+    return assessment.finding(sentence, advice, severity=severity)

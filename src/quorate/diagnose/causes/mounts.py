@@ -1,68 +1,45 @@
 """Causes for which a volume is not mounted or not writable."""
 
+import re
 from dataclasses import replace
 from posixpath import dirname
+
 from quorate.checks.mistakes import EXPANDABLE
 from quorate.diagnose.advice.steps import show_pods_on
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.causes import ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.nodes.daemons import missing_driver
-from quorate.diagnose.pods.crashes import Crash
-from quorate.diagnose.pods.crashes import largest_crash
-from quorate.diagnose.pods.crashes import log_command
-from quorate.diagnose.pods.files import mount_at
-from quorate.diagnose.pods.files import source_of
-from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.storage import DENIED
-from quorate.diagnose.storage import MISSING_OBJECT
-from quorate.diagnose.storage import TIMED_OUT
-from quorate.diagnose.storage import pods_waiting_for_volumes
-from quorate.diagnose.storage import start_driver
-from quorate.diagnose.storage import unregistered_driver
+from quorate.diagnose.pods.crashes import Crash, largest_crash, log_command
+from quorate.diagnose.pods.files import mount_at, source_of
+from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
+from quorate.diagnose.storage import (
+    DENIED,
+    MISSING_OBJECT,
+    TIMED_OUT,
+    pods_waiting_for_volumes,
+    start_driver,
+    unregistered_driver,
+)
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.claims import requested_storage
-from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.command import placeholder
-from quorate.model.components import find_component
-from quorate.model.components import pod_down_on
-from quorate.model.components import words_of
-from quorate.model.fix import Fix
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import patch_pod_spec
-from quorate.model.objects import command_words
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
-from quorate.model.objects import transition_at
+from quorate.model.command import get, grep, kubectl, placeholder
+from quorate.model.components import find_component, pod_down_on, words_of
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step, patch_pod_spec
+from quorate.model.objects import command_words, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
-from quorate.software.entry import Save
-from quorate.software.entry import catalogue
+from quorate.software.entry import Save, catalogue
 from quorate.software.servers import runs_one_of
-import re
 
 _SERVER = lazy_regex(r"Mounting arguments:.*?\s(?://([\w.-]+)/|\[?([\w.:-]+?)\]?:/)\S*\s", re.S)
 _SILENT = lazy_regex(
@@ -71,12 +48,7 @@ _SILENT = lazy_regex(
 )
 
 
-@cause(
-    "mount-failed",
-    "The volume cannot be mounted",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "start-silent", "bootstrap-deadlock"),
-)
+@cause("The volume cannot be mounted", needs=("pods", "events"), explains=(*START_STALLS, "start-silent"))
 def mount_failed(case: Case) -> Hypothesis | None:
     """The node cannot mount the pod's volumes, for a reason other than a missing object or an attachment."""
     for waiting_pod in pods_waiting_for_volumes(case):
@@ -135,9 +107,12 @@ def mount_failed(case: Case) -> Hypothesis | None:
         )
         by = pod_down_on(case.evidence, node, {"csi", *words_of(driver)}) if driver else None
         sentence = f"{waiting_pod.pod.name} cannot start: {reason}"
-        objects = [*([missing.label] if missing is not None else []), waiting_pod.pod.label]
         return assessment.finding(
-            sentence, title=meaning.title() if meaning is not None else "", objects=objects, advice=advice, suspect=by
+            sentence,
+            advice,
+            [missing, waiting_pod.pod],
+            title=meaning.title() if meaning is not None else "",
+            suspect=by,
         )
     return None
 
@@ -160,9 +135,7 @@ def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Hypothesi
         (case.show_yaml(),),
     )
     sentence = f"{pod.name} cannot start: {text}, and the kubelet mounts a claim only once for a pod"
-    return assessment.finding(
-        sentence, title="Two volumes name the same claim", objects=[pod.label, case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, [pod, case], title="Two volumes name the same claim")
 
 
 _MOUNT = lazy_regex(
@@ -174,9 +147,7 @@ _VOLUME = lazy_regex(r"/volumes/[^/]+/([^/\s\"]+)|/volume-subpaths/([^/\s\"]+)")
 
 
 @cause(
-    "mount-path-wrong",
     "A volume does not fit the path where it is mounted",
-    needs=("pods",),
     explains=(*ROLLOUT_STALLS, "crash-command", "config-error", "crash-application"),
 )
 def mount_path_wrong(case: Case) -> Hypothesis | None:
@@ -194,7 +165,7 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
         f"To put a single file at {path}, name its key in subPath of the volumeMount. Otherwise mount the volume at a directory",
         (case.show_yaml(),),
     )
-    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _refused_mount(crash: Crash) -> re.Match[str] | None:
@@ -207,12 +178,7 @@ READ_ONLY = ("secret", "configMap", "projected", "downwardAPI")
 """Volumes that the kubelet fills: their files belong to root, and no container can change them."""
 
 
-@cause(
-    "file-too-open",
-    "Others may use a file that must be its own",
-    needs=("pods",),
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "data-corrupt", "bootstrap-deadlock"),
-)
+@cause("Others may use a file that must be its own", explains=(*START_FAILS, "data-corrupt"))
 def file_too_open(case: Case) -> Hypothesis | None:
     """An application refuses a file or directory because others than its own user may use it, mostly since fsGroup opened its volume."""
     problem = logged(case, "too-open")
@@ -233,7 +199,7 @@ def file_too_open(case: Case) -> Hypothesis | None:
         )
     sentence = f"{problem.state}: {why}, and container {problem.container} refuses that: {text}"
     advice = _copy(file) if any(mount[1].get(k) for k in READ_ONLY) else _close(case, problem, file, group)
-    return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
+    return assessment.finding(sentence, advice, [case, *problem.pods])
 
 
 def _copy(file: str) -> Fix:
@@ -268,10 +234,7 @@ _PATH = lazy_regex(r"(?<![\w/.])(/[\w.@-]+(?:/[\w.@-]+)*)")
 
 
 @cause(
-    "read-only-root",
-    "The container may not write to its own file system",
-    needs=("pods",),
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "volume-permission", "file-missing", "bootstrap-deadlock"),
+    "The container may not write to its own file system", explains=(*START_FAILS, "volume-permission", "file-missing")
 )
 def read_only_root(case: Case) -> Hypothesis | None:
     """The application writes to its own file system, and readOnlyRootFilesystem forbids that; or to a volume that it mounts with readOnly."""
@@ -313,7 +276,7 @@ def read_only_root(case: Case) -> Hypothesis | None:
         tuple(commands),
         "an emptyDir hides what the image has there, and is lost with the pod",
     )
-    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> Hypothesis | None:
@@ -337,12 +300,7 @@ def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> H
         log_command(case, pod),
         risk="if another pod writes there, two writers may damage the data",
     )
-    return assessment.finding(
-        sentence,
-        title="The container mounts its volume read-only",
-        objects=[*(p.label for p in crash.pods), case.label],
-        advice=advice,
-    )
+    return assessment.finding(sentence, advice, [*crash.pods, case], title="The container mounts its volume read-only")
 
 
 REASON = "VolumePermissionChangeInProgress"
@@ -350,10 +308,9 @@ _RECURSIVE = lazy_regex(r"\bch(?:own|mod|grp) (?:-\w*R\w*|--recursive)\b")
 
 
 @cause(
-    "slow-ownership",
     "The owner of every file on a volume is being changed",
     needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "init-stuck", "config-error", "start-silent", "mount-failed", "bootstrap-deadlock"),
+    explains=(*START_STALLS, "init-stuck", "config-error", "start-silent", "mount-failed"),
 )
 def slow_ownership(case: Case) -> Hypothesis | None:
     """The kubelet changes the owner of every file on a large volume (fsGroup) before it starts the pod."""
@@ -373,7 +330,7 @@ def slow_ownership(case: Case) -> Hypothesis | None:
             f"{f' to fsGroup {group}' if group is not None else ''}{f' ({files} so far)' if files else ''}"
         )
         advice = _advice(case, pod.name)
-        return assessment.finding(sentence, objects=[pod.label], advice=advice)
+        return assessment.finding(sentence, advice, [pod])
     return _untold(case) or _by_init_container(case) or _by_selinux(case)
 
 
@@ -394,9 +351,7 @@ def _by_selinux(case: Case) -> Hypothesis | None:
             (case.describe("pod", pod.name),),
             "do not delete the pod meanwhile: the change would begin again",
         )
-        return assessment.finding(
-            sentence, title="Every file on a volume gets its SELinux label", objects=[pod.label], advice=advice
-        )
+        return assessment.finding(sentence, advice, [pod], title="Every file on a volume gets its SELinux label")
     return None
 
 
@@ -419,7 +374,7 @@ def _by_init_container(case: Case) -> Hypothesis | None:
             (case.show_logs(pod.name, pod.container),),
             "do not delete the pod meanwhile: the change would begin again",
         )
-        return assessment.finding(sentence, objects=[pod.label], advice=advice)
+        return assessment.finding(sentence, advice, [pod])
     return None
 
 
@@ -449,7 +404,7 @@ def _untold(case: Case) -> Hypothesis | None:
             f"{pod.name} probably waits until the kubelet has changed the owner of every file on "
             f"{', '.join(claim_names(pod.pod)) or 'its volume'} to fsGroup {context['fsGroup']}"
         )
-        return assessment.finding(sentence, objects=[pod.label], advice=_advice(case, pod.name))
+        return assessment.finding(sentence, _advice(case, pod.name), [pod])
     return None
 
 
@@ -465,22 +420,16 @@ def _advice(case: Case, pod: str) -> Fix:
 _CHANGES_OWNER = lazy_regex(r"\bchown\b")
 
 
-@cause(
-    "volume-permission",
-    "The application may not write to its volume",
-    needs=("pods",),
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "data-corrupt", "bootstrap-deadlock"),
-)
+@cause("The application may not write to its volume", explains=(*START_FAILS, "data-corrupt"))
 def volume_permission(case: Case) -> Hypothesis | None:
     """The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
     if (problem := logged(case, "wrong-file-system")) is not None:
         advice = problem.advice("Keep this data on a block volume", problem.log_command)
-        objects = [*problem.labels, case.label]
         # What the log says after it follows from it.
         return (
             replace(problem, decides=True)
             .assess()
-            .finding(problem.sentence(""), title=problem.title(), objects=objects, advice=advice)
+            .finding(problem.sentence(""), advice, [*problem.pods, case], title=problem.title())
         )
     problem = logged(case, "not-permitted")
     if problem is None:
@@ -535,9 +484,7 @@ def volume_permission(case: Case) -> Hypothesis | None:
         advice = Fix(summary, (problem.log_command,), "others may use the same directory")
     if problem.is_running and mount_path and (save := _how_to_save(problem.spec)) is not None:
         advice = _save_first(case, problem, mount_path, security.get("runAsUser"), save)
-    return assessment.finding(
-        problem.sentence(sentence), title=problem.title(), objects=[*problem.labels, case.label], advice=advice
-    )
+    return assessment.finding(problem.sentence(sentence), advice, title=problem.title())
 
 
 def _without_fs_group(case: Case, volume: Obj) -> str:
@@ -558,7 +505,7 @@ def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Hypot
         (problem.log_command, *(() if case.kind == "Pod" else (case.delete_pod(problem.first.name),))),
         "a new pod has nothing of what is in the emptyDirs of this one",
     )
-    return assessment.finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _how_to_save(container: Obj) -> Save | None:
@@ -591,11 +538,7 @@ def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None,
 _TOO_SOON = lazy_regex(r"ModificationRateExceeded|modification rate per volume|wait at least \d+ hours", re.I)
 
 
-@cause(
-    "volume-resize-pending",
-    "A claim has not grown to its requested size",
-    needs=("persistentvolumeclaims", "storageclasses.storage.k8s.io", "events"),
-)
+@cause("A claim has not grown to its requested size", needs=("persistentvolumeclaims", "storageclasses", "events"))
 def volume_resize_pending(case: Case) -> Hypothesis | None:
     """A claim has not grown to its requested size: the driver cannot expand it, or the file system waits for a restart of the pod."""
     for claim in case.claims:
@@ -678,9 +621,9 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
             )
         return assessment.finding(
             f"claim {name} has not grown {size}: {problem}",
-            objects=[f"PersistentVolumeClaim/{name}"],
+            advice,
+            [f"PersistentVolumeClaim/{name}"],
             severity=severity,
-            advice=advice,
             suspect=component.subject if component is not None and component.is_down else None,
         )
     return None

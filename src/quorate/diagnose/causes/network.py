@@ -4,7 +4,15 @@ import re
 
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import (
+    APPLICATION_FAILS,
+    CALLERS,
+    CALLS_FAIL,
+    PROBES_FAIL,
+    ROLLOUT_STALLS,
+    START_STALLS,
+    cause,
+)
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import last_error, meaning_of
 from quorate.diagnose.logs.problems import logged
@@ -22,16 +30,15 @@ from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.model.fix import Create, Fix, ObjectRef, Patch, patch_template, restart
 from quorate.model.logs.lines import LogLine, lasting_lines
 from quorate.model.logs.messages import may_say
-from quorate.model.objects import containers_in, label_of, name_of, own_namespace, spec_of, status_of
+from quorate.model.objects import containers_in, name_of, own_namespace, spec_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
 from quorate.model.wording import plural
 
 
 @cause(
-    "network-policy-blocks",
     "A NetworkPolicy keeps out what a workload needs",
-    needs=("networkpolicies.networking.k8s.io", "pods", "services", "namespaces"),
+    needs=("networkpolicies", "pods", "services", "namespaces"),
     explains=(
         *APPLICATION_FAILS,
         *PROBES_FAIL,
@@ -60,9 +67,8 @@ def network_policy_blocks(case: Case) -> Hypothesis | None:
     policy = blocked.policy["metadata"]
     label = f"NetworkPolicy/{policy['name']}"
     sentence = f"{label} keeps {blocked.text}{f': {blocked.slip.text}' if blocked.slip is not None else ''}"
-    objects = [label, label_of(blocked.source)]
     by = None if case.obj is blocked.policy else ObjectRef("NetworkPolicy", policy.get("namespace", ""), policy["name"])
-    return assessment.finding(sentence, objects=objects, advice=_advice(case, blocked), caused_by=by)
+    return assessment.finding(sentence, _advice(case, blocked), [label, blocked.source], caused_by=by)
 
 
 def _advice(case: Case, blocked: Blocked) -> Fix:
@@ -143,10 +149,9 @@ SWITCH = "sidecar.istio.io/inject"
 
 
 @cause(
-    "mesh-sidecar-missing",
     "It has no sidecar of the mesh, and the others take no connections from outside of it",
-    needs=("pods", "replicasets.apps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "requests-fail", "server-unavailable"),
+    needs=("pods", "replicasets"),
+    explains=(*CALLS_FAIL, "requests-fail"),
 )
 def mesh_sidecar_missing(case: Case) -> Hypothesis | None:
     """A pod outside of the service mesh calls pods within it that take only encrypted connections from the mesh."""
@@ -199,9 +204,7 @@ def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) ->
         sentence += f"; {SWITCH} of its template is false"
         assessment.supports(0.4, f"{SWITCH} is false", pod.label)
     return assessment.finding(
-        sentence,
-        objects=[case.label, pod.label, *([policy] if policy else [])],
-        advice=_mesh_sidecar_missing_advice(case, switched_off),
+        sentence, _mesh_sidecar_missing_advice(case, switched_off), [case, pod, *([policy] if policy else [])]
     )
 
 
@@ -236,9 +239,8 @@ URL = lazy_regex(r"\b(https?)://(?:[^\s/@]*@)?([\w.-]+)")
 
 
 @cause(
-    "proxy-in-between",
     "Its calls to a Service go to a proxy",
-    needs=("pods", "services", "configmaps"),
+    needs=CALLERS,
     explains=(*APPLICATION_FAILS, "requests-fail", "name-unresolved", "outside-service-fails"),
 )
 def proxy_in_between(case: Case) -> Hypothesis | None:
@@ -269,8 +271,7 @@ def proxy_in_between(case: Case) -> Hypothesis | None:
                 sentence = f"{case.label} calls Service {name_of(service)} through a proxy: {text}"
                 # A server in trouble answers with the same statuses, and not every client reads these variables.
                 server = next(map(ObjectRef.of, case.servers_of(service)), None)
-                objects = [setting.holder, case.label]
-                return assessment.finding(sentence, objects=objects, advice=advice, suspect=server)
+                return assessment.finding(sentence, advice, [setting.holder, case], suspect=server)
     return None
 
 
@@ -279,9 +280,8 @@ REPLACEMENTS = ("cilium", "kube-router", "antrea", "ovnkube")
 
 
 @cause(
-    "service-proxy-missing",
     "kube-proxy does not run on the node",
-    needs=("pods", "services", "nodes", "daemonsets.apps"),
+    needs=("pods", "services", "nodes", "daemonsets"),
     explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "init-stuck", "slow-start"),
 )
 def service_proxy_missing(case: Case) -> Hypothesis | None:
@@ -301,7 +301,7 @@ def service_proxy_missing(case: Case) -> Hypothesis | None:
         (get("daemonsets,pods", n="kube-system", o="wide"),),
         "not if the network plugin does its work, as Calico with eBPF: then it was switched off on purpose",
     )
-    return assessment.finding(sentence, objects=[missing.label, *problem.labels], advice=advice)
+    return assessment.finding(sentence, advice, [missing, *problem.pods])
 
 
 PROBLEMS = (
@@ -334,10 +334,9 @@ _RANGE = lazy_regex(r"range set: (?:\d+\.){3}(\d+)-(?:\d+\.){3}(\d+)")
 
 
 @cause(
-    "sandbox-failed",
     "The node cannot create the pod's network or sandbox",
     needs=("pods", "events", "nodes"),
-    explains=(*ROLLOUT_STALLS, "start-silent", "bootstrap-deadlock"),
+    explains=(*START_STALLS, "start-silent"),
 )
 def sandbox_failed(case: Case) -> Hypothesis | None:
     """The node cannot create the pod's sandbox, usually because of its network plugin."""
@@ -397,7 +396,7 @@ def sandbox_failed(case: Case) -> Hypothesis | None:
             *(p.label for p in affected),
         ]
         title = "" if meaning is None or problem == unused else meaning.title()
-        return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=by)
+        return assessment.finding(sentence, advice, objects, title=title, suspect=by)
     return None
 
 
@@ -430,7 +429,6 @@ STOPPED = (UNSEEN_EXIT_CODE, 0, 137, 143)
 
 
 @cause(
-    "sandbox-recreated",
     "The node re-creates its pods again and again",
     needs=("pods", "events"),
     explains=(*APPLICATION_FAILS, "crash-signal", "start-silent", "server-unavailable"),
@@ -456,8 +454,7 @@ def sandbox_recreated(case: Case) -> Hypothesis | None:
         (describe("node", node),) if node else (),
         "all pods of the node restart once; delete no data of etcd",
     )
-    objects = [*([f"Node/{node}"] if node else []), *(p.label for p in pods)]
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, [*([f"Node/{node}"] if node else []), *pods])
 
 
 def _recreated(case: Case, pod: Obj) -> tuple[int, int, str] | None:

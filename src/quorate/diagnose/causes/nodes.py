@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, NEVER_READY, ROLLOUT_STALLS, SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.logs.problems import LoggedProblem, logged
@@ -41,19 +41,9 @@ _FULL = lazy_regex(r"/var/(?:lib|log)/\S+: no space left on device")
 
 
 @cause(
-    "node-disk-full",
     "The disk of the node is full",
     needs=("pods", "events", "nodes"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "image-not-found",
-        "not-ready",
-        "evicted",
-        "bootstrap-deadlock",
-        "config-error",
-        "sandbox-failed",
-        "start-silent",
-    ),
+    explains=(*NEVER_READY, "image-not-found", "evicted", "config-error", "sandbox-failed", "start-silent"),
 )
 def node_disk_full(case: Case) -> Hypothesis | None:
     """The disk of a node is full, so that no image can be unpacked there."""
@@ -68,8 +58,7 @@ def node_disk_full(case: Case) -> Hypothesis | None:
             assessment.supports(0.3, f"{nodes[0]} has DiskPressure", f"Node/{nodes[0]} status.conditions")
         sentence = f"{names(pull.pods)} cannot start: the disk of {', '.join(nodes) or 'its node'} is full, so image {pull.image} cannot be unpacked"
         advice = _advice(nodes[0])
-        objects = [*(p.label for p in pull.pods), *(f"Node/{n}" for n in nodes)]
-        return assessment.finding(sentence, objects=objects, advice=advice)
+        return assessment.finding(sentence, advice, [*pull.pods, *(f"Node/{n}" for n in nodes)])
     return _at_creation(case)
 
 
@@ -81,8 +70,7 @@ def _at_creation(case: Case) -> Hypothesis | None:
         if message:
             assessment = Assessment().supports(0.93, message, pod.status_path, pod.since)
             sentence = f"{pod.name} cannot start: the disk of {pod.node or 'its node'} is full: {message}"
-            objects = [*([f"Node/{pod.node}"] if pod.node else []), pod.label]
-            return assessment.finding(sentence, objects=objects, advice=_advice(pod.node))
+            return assessment.finding(sentence, _advice(pod.node), [*([f"Node/{pod.node}"] if pod.node else []), pod])
     return None
 
 
@@ -106,7 +94,7 @@ def _of_node(case: Case) -> Hypothesis | None:
         (describe("node", case.name), get(raw=f"/api/v1/nodes/{case.name}/proxy/stats/summary")),
     )
     sentence = f"the disk of node {case.name} is nearly full: its kubelet evicts pods and takes no new ones"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 STANDARD = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
@@ -120,20 +108,9 @@ _FAULTS = lazy_regex(
 
 
 @cause(
-    "node-faulty",
     "A node reports a fault",
-    needs=("pods", "nodes", "events"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
-        "name-unresolved",
-        "server-unavailable",
-        "crash-signal",
-        "start-silent",
-        "startup-probe-wrong",
-        "requests-fail",
-    ),
+    needs=SCHEDULING,
+    explains=(*CALLS_FAIL, "name-unresolved", "crash-signal", "start-silent", "startup-probe-wrong", "requests-fail"),
 )
 def node_faulty(case: Case) -> Hypothesis | None:
     """Pods fail on one node only, and that node reports a fault: of its kernel, its disk, its network, or its clock."""
@@ -158,7 +135,7 @@ def node_faulty(case: Case) -> Hypothesis | None:
         (describe("node", name), cordon(name)),
         "the other nodes need room for its pods",
     )
-    return assessment.finding(sentence, objects=[f"Node/{name}", *(p.label for p in failing)], advice=advice)
+    return assessment.finding(sentence, advice, [f"Node/{name}", *failing])
 
 
 def _fault(case: Case, node: Obj) -> tuple[str, str, Instant | None] | None:
@@ -180,17 +157,15 @@ _NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I
 
 
 @cause(
-    "node-lost",
     "A node does not answer",
-    needs=("pods", "nodes", "events"),
+    needs=SCHEDULING,
     explains=(
-        *ROLLOUT_STALLS,
+        *NEVER_READY,
         "start-silent",
         "taints-untolerated",
         "nodes-cordoned",
         "terminating-stuck",
         "grace-period-running",
-        "not-ready",
         "volume-multi-attach",
         "volume-attach-failed",
         "volume-zone",
@@ -202,7 +177,6 @@ _NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I
         "node-selector-unmatched",
         "node-affinity-unmatched",
         "finalizer-stuck",
-        "bootstrap-deadlock",
         "budget-blocks",
     ),
 )
@@ -265,9 +239,7 @@ def node_lost(case: Case) -> Hypothesis | None:
         )
         if case.pod_spec.get("nodeName") in gone:
             return _bound_by_template(case, assessment, nodes[0])
-    return assessment.finding(
-        sentence, objects=[*(f"Node/{n}" for n in nodes), *(p.label for p in affected)], since=since, advice=advice
-    )
+    return assessment.finding(sentence, advice, [*(f"Node/{n}" for n in nodes), *affected], since=since)
 
 
 def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothesis | None:
@@ -282,9 +254,7 @@ def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothe
     sentence = (
         f"the template of {case.label} binds its pods to node {node}, which does not exist, so no kubelet starts them"
     )
-    return assessment.finding(
-        sentence, title="Its pods are bound to a node that does not exist", objects=[case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, [case], title="Its pods are bound to a node that does not exist")
 
 
 def _bring_back(case: Case, node: str) -> Fix:
@@ -336,7 +306,7 @@ def _not_ready(
     if missing is not None:
         assessment.supports(0.6, missing.text, missing.where)
         sentence, advice, objects = f"{sentence}. {missing.text}", missing.advice, [*objects, missing.label]
-    return assessment.finding(sentence, title="A node is not ready", objects=objects, advice=advice, suspect=plugin)
+    return assessment.finding(sentence, advice, objects, title="A node is not ready", suspect=plugin)
 
 
 def _left(case: Case, pod: PodState) -> bool:
@@ -415,7 +385,7 @@ def _node_lost_of_node(case: Case) -> Hypothesis | None:
                 "Running containers go on meanwhile",
                 commands,
             )
-    return assessment.finding(sentence, title=title, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice, title=title)
 
 
 SHORT = {"MemoryPressure": "memory", "DiskPressure": "disk space", "PIDPressure": "process ids"}
@@ -423,9 +393,8 @@ PRESSURES = tuple(SHORT)
 
 
 @cause(
-    "evicted",
     "A node evicts pods because it runs short of resources",
-    needs=("pods", "nodes", "events"),
+    needs=SCHEDULING,
     explains=(
         "crash-application",
         "crash-out-of-memory",
@@ -435,19 +404,19 @@ PRESSURES = tuple(SHORT)
         "controller-backlogged",
     ),
 )
-def detect_evicted(case: Case) -> Hypothesis | None:
+def evicted(case: Case) -> Hypothesis | None:
     """A node runs short of memory or disk and evicts pods."""
-    evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted"]
+    victims = [p for p in case.in_stage("failed") if p.reason == "Evicted"]
     events = [t for p in case.pods for t in case.events_of(p.pod, "Evicted") if case.now - t.last < HOUR]
-    if not evicted and not events:
+    if not victims and not events:
         return None
     pressures, assessment = _pressed(case), Assessment()
-    if evicted:
+    if victims:
         assessment.supports(
             0.85,
-            f"{names(evicted)}: {evicted[0].message or 'Evicted'}",
-            f"{evicted[0].label} status.reason",
-            evicted[0].since,
+            f"{names(victims)}: {victims[0].message or 'Evicted'}",
+            f"{victims[0].label} status.reason",
+            victims[0].since,
         )
     if events:
         assessment.cites_event(0.6, events[-1])
@@ -455,16 +424,16 @@ def detect_evicted(case: Case) -> Hypothesis | None:
         assessment.supports(
             0.5, f"node {pressures[0][0]} has {pressures[0][1]}", f"Node/{pressures[0][0]} status.conditions"
         )
-    is_missed = case.ready < case.desired or (bool(evicted) and (bool(pressures) or case.kind == "Pod"))
+    is_missed = case.ready < case.desired or (bool(victims) and (bool(pressures) or case.kind == "Pod"))
     severity: Severity = "problem" if is_missed else "notice"
-    nodes = sorted({p.node for p in evicted if p.node}) or [n for n, _ in pressures]
+    nodes = sorted({p.node for p in victims if p.node}) or [n for n, _ in pressures]
     eater = next((e for n in nodes if (e := largest_consumer(case.evidence, n)) is not None), None)
     if eater is not None:
-        return _eaten(case, assessment, eater, evicted, nodes, severity)
+        return _eaten(case, assessment, eater, victims, nodes, severity)
     short = f"the node ran short of {SHORT[pressures[0][1]] if pressures else 'resources'}"
-    message = (evicted[0].message if evicted else "") or (events[-1].message if events else "")
+    message = (victims[0].message if victims else "") or (events[-1].message if events else "")
     sentence = (
-        f"{names(evicted) or events[-1].name} {'were' if len(evicted) > 1 else 'was'} evicted from "
+        f"{names(victims) or events[-1].name} {'were' if len(victims) > 1 else 'was'} evicted from "
         f"{', '.join(nodes) or 'its node'}: {message or short}"
     )
     is_disk = "ephemeral-storage" in sentence or any(kind == "DiskPressure" for _, kind in pressures)
@@ -477,10 +446,10 @@ def detect_evicted(case: Case) -> Hypothesis | None:
     )
     # Of several workloads that it concerns, the node is what they share.
     objects = [
-        *([p.label for p in evicted] or [case.label]),
+        *([p.label for p in victims] or [case.label]),
         *(f"Node/{n}" for n in dict.fromkeys(n for n, _ in pressures)),
     ]
-    return assessment.finding(sentence, objects=objects, severity=severity, advice=advice)
+    return assessment.finding(sentence, advice, objects, severity=severity)
 
 
 def _eaten(
@@ -507,11 +476,12 @@ def _eaten(
     if meta["uid"] == uid_of(case.obj):
         title = "It uses up its node, which evicts pods"
         sentence = f"{eater.label} uses up the {eater.resource} of {node}: {used}{where}. The node evicts it and its neighbours"
-        return assessment.finding(sentence, title=title, objects=[eater.label], severity=severity, advice=advice)
+        return assessment.finding(sentence, advice, [eater], title=title, severity=severity)
     sentence = f"{names(evicted) or case.label} was evicted from {node}, as {eater.label} in {meta.get('namespace')} uses it up: {used}{where}"
     by = ObjectRef(eater.workload["kind"], meta.get("namespace", ""), meta["name"])
-    objects = [eater.label, *([p.label for p in evicted] or [case.label])]
-    return assessment.finding(sentence, objects=objects, severity=severity, advice=advice, suspect=by)
+    return assessment.finding(
+        sentence, advice, [eater, *([p.label for p in evicted] or [case.label])], severity=severity, suspect=by
+    )
 
 
 def _pressed(case: Case) -> list[tuple[str, str]]:
@@ -534,9 +504,8 @@ _OF_TIME = lazy_regex(
 
 
 @cause(
-    "clock-skew",
     "The clocks of two machines differ",
-    needs=("pods", "nodes", "leases.coordination.k8s.io"),
+    needs=("pods", "nodes", "leases"),
     explains=(
         *APPLICATION_FAILS,
         *ROLLOUT_STALLS,
@@ -574,8 +543,7 @@ def _of_logs(case: Case) -> Hypothesis | None:
         sentence = f"{problem.state}: the clock of {node} {error.text}: {text}"
         assessment.supports(0.85, f"the clock of {node} {error.text}", error.where)
         nodes, risk = [node], RISK
-    objects = [*(f"Node/{n}" for n in nodes), *problem.labels, case.label]
-    return assessment.finding(sentence, objects=objects, advice=_synchronise(nodes, risk))
+    return assessment.finding(sentence, _synchronise(nodes, risk), [*(f"Node/{n}" for n in nodes), *problem.pods, case])
 
 
 def _of_events(case: Case) -> Hypothesis | None:
@@ -592,7 +560,7 @@ def _of_events(case: Case) -> Hypothesis | None:
         assessment.cites_event(0.8, event, pod)
         sentence = f"{pod.name} cannot start: the clock of {pod.node} {error.text}, so the node refuses what is valid: {event.message}"
         advice = _synchronise([pod.node], RISK)
-        return assessment.finding(sentence, objects=[f"Node/{pod.node}", pod.label], advice=advice)
+        return assessment.finding(sentence, advice, [f"Node/{pod.node}", pod])
     return None
 
 
@@ -645,7 +613,6 @@ _LIMIT = lazy_regex(
 
 
 @cause(
-    "local-storage-exceeded",
     "A pod writes more to the disk of its node than its limit allows",
     needs=("pods", "events"),
     explains=(*ROLLOUT_STALLS, "evicted", "not-ready"),
@@ -677,9 +644,9 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
     )
     return assessment.finding(
         f"{names(evicted)} {verb(evicted, 'was')} evicted: {what} grew beyond {size}",
-        objects=[case.label, *(p.label for p in evicted)],
+        advice,
+        [case, *evicted],
         severity="notice" if is_over else "problem",
-        advice=advice,
     )
 
 

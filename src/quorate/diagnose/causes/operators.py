@@ -2,28 +2,17 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
+from typing import Any
+
 from quorate.checks.finalizers import keeper_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.chaos import Experiment
-from quorate.diagnose.cluster.chaos import IN_PODS
-from quorate.diagnose.cluster.chaos import ONCE
-from quorate.diagnose.cluster.chaos import experiments_of
-from quorate.diagnose.cluster.custom_resources import references
-from quorate.diagnose.cluster.custom_resources import without_targets
-from quorate.diagnose.cluster.custom_resources import wrong_reference
-from quorate.diagnose.cluster.rbac import grant_advice
-from quorate.diagnose.cluster.rbac import refused_access
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from quorate.diagnose.causes import CALLS_FAIL, cause
+from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
+from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
+from quorate.diagnose.cluster.rbac import grant_advice, refused_access
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.logs.messages import OperatorError
-from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.logs.messages import operator_error
+from quorate.diagnose.logs.messages import OperatorError, meaning_of, operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.related import concerned_objects
@@ -37,28 +26,14 @@ from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import Command
-from quorate.model.command import command
-from quorate.model.command import get
-from quorate.model.command import logs
+from quorate.model.command import Command, command, get, logs
 from quorate.model.evidence import Evidence
-from quorate.model.external_owners import is_person
-from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.managed_fields import ManagedFieldsEntry
-from quorate.model.managed_fields import SYSTEM_MANAGERS
-from quorate.model.objects import created_at
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import uid_of
-from quorate.model.operator_status import Complaint
-from quorate.model.operator_status import complaints
-from quorate.model.operator_status import is_custom
-from quorate.model.unseen import UNNAMED
-from quorate.model.unseen import UNSEEN_GROUP
-from quorate.model.unseen import is_from_text
-from typing import Any
+from quorate.model.external_owners import is_person, owner_of_object
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
+from quorate.model.objects import created_at, name_of, own_namespace, uid_of
+from quorate.model.operator_status import Complaint, complaints, is_custom
+from quorate.model.unseen import UNNAMED, UNSEEN_GROUP, is_from_text
 
 ENDS = ("completionTime", "completionTimestamp", "finishedAt", "completedAt")
 """Fields with the end of work that is done once."""
@@ -67,11 +42,7 @@ PATIENCE = 10 * MINUTE
 """So long an operator may work on a change."""
 
 
-@cause(
-    "custom-resource-failing",
-    "An operator reports that a custom resource fails",
-    needs=("the custom resource", "events"),
-)
+@cause("An operator reports that a custom resource fails", needs=("the custom resource", "events"))
 def custom_resource_failing(case: Case) -> Hypothesis | None:
     """The operator of a custom resource reports that it fails, or has not processed its newest spec."""
     group = str(case.obj.get("apiVersion") or "").rpartition("/")[0]
@@ -94,7 +65,7 @@ def _impossible(case: Case, group: str) -> Hypothesis | None:
         f"Set {where}.limits.{name} to at least {request}, or lower the request",
         (case.show(_resource(case, group), o="yaml"),),
     )
-    return assessment.finding(sentence, title="Its pods would be invalid", objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice, title="Its pods would be invalid")
 
 
 def _above_limit(value: Any, where: str) -> Iterator[tuple[str, str, str, str]]:
@@ -155,7 +126,7 @@ def _reported(case: Case, group: str) -> Hypothesis | None:
         assessment.contradicts(0.25, "its status does not say why")
         advice = Fix("Read in the log of its operator why", (*commands, _operator_command(case, group)))
     return assessment.finding(
-        sentence, title=title, objects=objects, since=first.since, severity=severity, advice=advice, suspect=troubled
+        sentence, advice, objects, title=title, since=first.since, severity=severity, suspect=troubled
     )
 
 
@@ -173,8 +144,7 @@ def _only_logged(case: Case) -> Hypothesis | None:
         return None
     assessment = Assessment().supports(0.75, f"its operator logs: {error.text}", error.where)
     sentence = f"{case.label} has no status, and its operator logs: {error.text}"
-    objects = [case.label, f"Pod/{name_of(error.pod)}"]
-    return assessment.finding(sentence, objects=objects, advice=_advice_for(case, error))
+    return assessment.finding(sentence, _advice_for(case, error), [case, f"Pod/{name_of(error.pod)}"])
 
 
 def _advice_for(case: Case, error: OperatorError) -> Fix:
@@ -248,19 +218,13 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
     sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {keeper.text}"
     by = keeper.down
     advice = Fix("See whether its operator runs, and what it logs", (_operator_command(case, group),))
-    return assessment.finding(
-        sentence,
-        title="The operator of a custom resource does not work",
-        objects=[case.label],
-        advice=advice,
-        suspect=by,
-    )
+    return assessment.finding(sentence, advice, title="The operator of a custom resource does not work", suspect=by)
 
 
 SOON = 10 * MINUTE
 
 
-@cause("owner-fights", "Its owner reverts direct changes", needs=("controllerrevisions.apps", "replicasets.apps"))
+@cause("Its owner reverts direct changes", needs=("controllerrevisions", "replicasets"))
 def owner_fights(case: Case) -> Hypothesis | None:
     """The workload was changed directly, and its owner (an operator or a GitOps tool) reverts the change."""
     owner = owner_of_object(case.obj, case.evidence)
@@ -299,7 +263,7 @@ def owner_fights(case: Case) -> Hypothesis | None:
         (case.show(case.resource, o="yaml", show_managed_fields=True),),
         "direct changes do not last",
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _reverted(case: Case) -> str:
@@ -314,9 +278,8 @@ MANY, RATE_WINDOW = 4, 10 * MINUTE
 
 
 @cause(
-    "spec-rewritten",
     "Its spec is rewritten again and again",
-    needs=("controllerrevisions.apps", "replicasets.apps"),
+    needs=("controllerrevisions", "replicasets"),
     explains=("not-ready", "progress-deadline", "rollout-in-progress", "owner-fights"),
 )
 def spec_rewritten(case: Case) -> Hypothesis | None:
@@ -378,7 +341,7 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
         f"Stop {client or 'the writer'}, or the client that it competes with: only one client should own a field",
         (case.show(case.resource, o="yaml", show_managed_fields=True),),
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _is_tuned(case: Case, writers: list[ManagedFieldsEntry]) -> bool:
@@ -398,16 +361,12 @@ def _returns(case: Case) -> int:
 
 
 @cause(
-    "experiment-running",
     "A chaos experiment disturbs pods",
     needs=("the custom resource", "events", "pods"),
     explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
+        *CALLS_FAIL,
         "startup-probe-wrong",
         "requests-fail",
-        "server-unavailable",
         "name-unresolved",
         "crash-out-of-memory",
         "crash-signal",
@@ -469,14 +428,14 @@ def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | 
     title = "A feature flag makes a service fail" if is_flag else ""
     return assessment.finding(
         f"{text}{on}",
+        advice,
+        [subject, case],
         title=title,
-        objects=[subject.label, case.label],
-        advice=advice,
         caused_by=subject if is_read and subject.label != case.label else None,
     )
 
 
-@cause("change-unfinished", "A change by quorate has not ended", needs=("configmaps",))
+@cause("A change by quorate has not ended", needs=("configmaps",))
 def change_unfinished(case: Case) -> Hypothesis | None:
     """`quorate resize` or `quorate rollout` has begun to change the StatefulSet and has not ended: it still runs, waits, or was interrupted."""
     change = unfinished_change(case)
@@ -508,7 +467,6 @@ RESOURCES = ("ingresses.networking.k8s.io", "services", "networkpolicies.network
 
 
 @cause(
-    "trouble-told",
     "A setting does not do what is expected of it",
     needs=(),
     explains=(
@@ -536,7 +494,7 @@ def trouble_told(case: Case) -> Hypothesis | None:
     for part in parts:
         assessment.supports(weight if part is parts[0] else 0.2, f"the text says: {part[:200]}", "the text")
     advice = Fix(trouble.advice, (Command.from_template(trouble.command),) if trouble.command else (), trouble.risk)
-    return assessment.finding(trouble.text, title=trouble.title, objects=[case.label], advice=advice)
+    return assessment.finding(trouble.text, advice, title=trouble.title)
 
 
 def _subject(evidence: Evidence) -> Obj | None:

@@ -4,8 +4,8 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.case import Case, clause
+from quorate.diagnose.causes import NO_ROOM, SCHEDULING, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.nodes.scheduling import (
     AFTER_VOLUMES,
@@ -62,12 +62,7 @@ RESTORED = "velero.io/restore-name"
 REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")
 
 
-@cause(
-    "anti-affinity",
-    "Anti-affinity excludes every node",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("Anti-affinity excludes every node", needs=SCHEDULING, explains=START_STALLS)
 def anti_affinity(case: Case) -> Hypothesis | None:
     """Required pod anti-affinity needs more nodes or zones than the cluster has."""
     blocked_pods = find_unschedulable(case, *REASONS)
@@ -79,8 +74,9 @@ def anti_affinity(case: Case) -> Hypothesis | None:
     if shared is not None:
         sentence = f"{pod.name} cannot be scheduled: {shared.text}, and anti-affinity keeps them apart"
         assessment.supports(0.8, shared.text, f"PersistentVolume/{shared.volume} spec.nodeAffinity")
-        objects = [pod.label, f"PersistentVolumeClaim/{shared.claim}"]
-        return assessment.finding(sentence, objects=objects, advice=_other_volume(case, pod, shared))
+        return assessment.finding(
+            sentence, _other_volume(case, pod, shared), [pod, f"PersistentVolumeClaim/{shared.claim}"]
+        )
     term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.pod_spec}))
     key = str((term or {}).get("topologyKey") or "")
     domain_values = domains(case, key) if key else set()
@@ -103,10 +99,7 @@ def anti_affinity(case: Case) -> Hypothesis | None:
             assessment.supports(0.8, detail, f"{case.label} spec.strategy.rollingUpdate.maxSurge")
         else:
             assessment.contradicts(0.5, f"{detail}: that is enough if all these nodes are available")
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: anti-affinity: "
-        f"{detail or 'every node runs a pod that it must avoid'}"
-    )
+    sentence = blocked_pods.because(f"anti-affinity: {detail or 'every node runs a pod that it must avoid'}")
     commands: list[Step] = [get("nodes", L=key or "kubernetes.io/hostname")]
     remedies: tuple[Remedy, ...] = ()
     if 0 < count < case.desired and gate(case.evidence, [scale(case.ref, count)]):
@@ -119,14 +112,14 @@ def anti_affinity(case: Case) -> Hypothesis | None:
             (Patch(case.ref, patch, "strategic"),),
             "during a rollout one pod fewer serves",
         )
-        return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+        return assessment.finding(sentence, advice)
     advice = Fix(
         "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",
         tuple(commands),
         "before you scale down a quorum system, let the members leave the cluster",
         remedies,
     )
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _excluded(failure: SchedulingFailure) -> int:
@@ -215,12 +208,7 @@ NODE_AFFINITY_UNMATCHED_REASONS = (
 )
 
 
-@cause(
-    "node-affinity-unmatched",
-    "No node matches the node affinity",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("No node matches the node affinity", needs=SCHEDULING, explains=START_STALLS)
 def node_affinity_unmatched(case: Case) -> Hypothesis | None:
     """No node matches the pod's required node affinity."""
     blocked_pods = find_unschedulable(case, *NODE_AFFINITY_UNMATCHED_REASONS)
@@ -236,14 +224,13 @@ def node_affinity_unmatched(case: Case) -> Hypothesis | None:
         )
     elif fitting:
         assessment.contradicts(0.6, f"{name_of(fitting[0])} matches {affinity}: it is rejected for another reason")
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: {'no' if not fitting else 'hardly any'} node matches its "
-        f"required affinity ({affinity})"
+    sentence = blocked_pods.because(
+        f"{'no' if not fitting else 'hardly any'} node matches its required affinity ({affinity})"
     )
     advice = advice_with_rollback(
         case, "Add or label nodes that match, or correct the affinity", get("nodes", show_labels=True)
     )
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 _KIND_INGRESS = lazy_regex(r"provider/kind/|\bkind\b.{0,200}\bingress-ready\b", re.S)
@@ -259,12 +246,7 @@ IDENTITIES = (
 """Labels that say what a node is. To write another value does not make it so."""
 
 
-@cause(
-    "node-selector-unmatched",
-    "No node matches the node selector",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "node-affinity-unmatched", "bootstrap-deadlock"),
-)
+@cause("No node matches the node selector", needs=SCHEDULING, explains=(*START_STALLS, "node-affinity-unmatched"))
 def node_selector_unmatched(case: Case) -> Hypothesis | None:
     """No node has the labels that the pod's nodeSelector requires."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -283,10 +265,7 @@ def node_selector_unmatched(case: Case) -> Hypothesis | None:
         assessment.contradicts(0.6, f"{name_of(fitting[0])} has {labels}: it is rejected for another reason")
     else:
         assessment.missing("the nodes were not read")
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: {'no' if not fitting else 'hardly any'} node has the "
-        f"label(s) {labels}"
-    )
+    sentence = blocked_pods.because(f"{'no' if not fitting else 'hardly any'} node has the label(s) {labels}")
     wanted = pod.spec["nodeSelector"]
     known = [labels_of(n) for n in nodes]
     key, value = next(
@@ -307,7 +286,7 @@ def node_selector_unmatched(case: Case) -> Hypothesis | None:
             set_labels(ObjectRef("Node", "", placeholder("node")), {key: value}),
         )
     advice = advice_with_rollback(case, summary, get("nodes", show_labels=True), command)
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _unread(case: Case, blocked_pods: UnschedulablePods) -> Hypothesis | None:
@@ -336,9 +315,8 @@ def _unread(case: Case, blocked_pods: UnschedulablePods) -> Hypothesis | None:
         )
     share = "no node has" if blocked_pods.share >= 1 else "of the nodes with room none has"
     field = "node affinity" if is_described else "nodeSelector or node affinity"
-    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {share} the labels that its {field} asks for"
-    objects = [p.label for p in blocked_pods.pods]
-    return assessment.finding(sentence, objects=objects, advice=Fix(summary, commands))
+    sentence = blocked_pods.because(f"{share} the labels that its {field} asks for")
+    return assessment.finding(sentence, Fix(summary, commands))
 
 
 def _nodes_for_pods(blocked_pods: UnschedulablePods) -> int:
@@ -358,20 +336,9 @@ NODES_CORDONED_REASON = "were unschedulable"
 
 
 @cause(
-    "nodes-cordoned",
     "Nodes are cordoned",
-    needs=("pods", "nodes", "events"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "bootstrap-deadlock",
-        "anti-affinity",
-        "taints-untolerated",
-        "topology-spread",
-        "volume-zone",
-        "insufficient-cpu",
-        "insufficient-memory",
-        "insufficient-other",
-    ),
+    needs=SCHEDULING,
+    explains=(*START_STALLS, *NO_ROOM, "anti-affinity", "taints-untolerated", "topology-spread", "volume-zone"),
 )
 def nodes_cordoned(case: Case) -> Hypothesis | None:
     """Nodes are cordoned, and the pod fits on no other node."""
@@ -395,10 +362,7 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
     elif case.all_nodes:
         assessment.contradicts(0.6, "no node is cordoned any more")
     node_text = node_names(cordoned) or "some nodes"
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: {node_text} {verb(cordoned, 'is')} cordoned, "
-        "and no other node fits"
-    )
+    sentence = blocked_pods.because(f"{node_text} {verb(cordoned, 'is')} cordoned, and no other node fits")
     usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
     advice = Fix(
         "Uncordon a node when its maintenance is over, or add one"
@@ -407,11 +371,7 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
         "it may have been cordoned because it is broken",
         tuple(Remedy("uncordon", f"Node/{name_of(n)}") for n in usable[:3]),
     )
-    return assessment.finding(
-        sentence,
-        objects=[*(p.label for p in blocked_pods.pods), *(f"Node/{name_of(n)}" for n in cordoned)],
-        advice=advice,
-    )
+    return assessment.finding(sentence, advice, [*blocked_pods.pods, *(f"Node/{name_of(n)}" for n in cordoned)])
 
 
 def _of_node(case: Case) -> Hypothesis | None:
@@ -425,18 +385,13 @@ def _of_node(case: Case) -> Hypothesis | None:
     )
     sentence = f"{case.name} is cordoned, so no new pod is placed there"
     assessment = Assessment().supports(0.8, "it is marked as unschedulable", f"{case.label} spec.unschedulable")
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 POD_AFFINITY_UNMATCHED_REASON = "didn't match pod affinity rules"
 
 
-@cause(
-    "pod-affinity-unmatched",
-    "The pods that it must be near do not run",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("The pods that it must be near do not run", needs=SCHEDULING, explains=START_STALLS)
 def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     """The pod must run near other pods, but these do not run, or run where it cannot."""
     blocked_pods = find_unschedulable(case, POD_AFFINITY_UNMATCHED_REASON)
@@ -460,17 +415,12 @@ def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
                 f"{pod.label} spec.affinity.podAffinity",
             )
             break
-    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: it must be near pods with {detail}, and no node satisfies that"
+    sentence = blocked_pods.because(f"it must be near pods with {detail}, and no node satisfies that")
     advice = advice_with_rollback(case, "Start the pods that it must be near, or make the affinity a preference")
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
-@cause(
-    "scheduling-gated",
-    "Scheduling gates hold the pod back",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("Scheduling gates hold the pod back", explains=START_STALLS)
 def scheduling_gated(case: Case) -> Hypothesis | None:
     """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
     pods = case.in_stage("gated")
@@ -493,7 +443,7 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
         "gate from the template",
         (case.show(case.resource, o="jsonpath={.spec.template.spec.schedulingGates}"),),
     )
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods)
 
 
 TAINTS_UNTOLERATED_REASONS = ("had untolerated taint", "had taint")
@@ -517,12 +467,7 @@ STATES = {
 """What the taints mean that Kubernetes sets itself."""
 
 
-@cause(
-    "taints-untolerated",
-    "The nodes have taints that the pod does not tolerate",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("The nodes have taints that the pod does not tolerate", needs=SCHEDULING, explains=START_STALLS)
 def taints_untolerated(case: Case) -> Hypothesis | None:
     """The nodes have taints that the pod does not tolerate."""
     blocked_pods = find_unschedulable(case, *TAINTS_UNTOLERATED_REASONS)
@@ -558,8 +503,8 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
         )
     elif not unread:
         assessment.contradicts(0.4, "no node has such a taint any more")
-    sentence = (
-        f"{names(blocked_pods.pods)} cannot be scheduled: {'it does' if len(blocked_pods.pods) == 1 else 'they do'} not tolerate the taints of the "
+    sentence = blocked_pods.because(
+        f"{'it does' if len(blocked_pods.pods) == 1 else 'they do'} not tolerate the taints of the "
         f"nodes{f' ({detail})' if detail else ''}"
     )
     first = taint_text(deliberate[0][1]) if deliberate else "the taint"
@@ -585,7 +530,7 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
             (get("daemonsets,deployments", n="kube-system"), advice.steps[0]),
             "do not tolerate this taint or take it away: pods would start without network, volumes or the node's addresses",
         )
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _tolerate(case: Case, taint: Obj) -> tuple[Step, ...]:
@@ -608,8 +553,8 @@ def _sent_to_control_planes(
 ) -> Hypothesis | None:
     """Say that a pod asks for the nodes of the control plane, while the cluster has others."""
     field = "nodeSelector" if blocked.pods[0].spec.get("nodeSelector") else "node affinity"
-    sentence = (
-        f"{names(blocked.pods)} cannot be scheduled: its {field} allows only {node_names(nodes)}, and the taint {key} keeps ordinary "
+    sentence = blocked.because(
+        f"its {field} allows only {node_names(nodes)}, and the taint {key} keeps ordinary "
         "pods away from the control plane"
     )
     advice = advice_with_rollback(
@@ -617,9 +562,8 @@ def _sent_to_control_planes(
         f"Correct the {field}. Add a toleration only if it has to run on the control plane",
         get("nodes", show_labels=True),
     )
-    objects = [*(p.label for p in blocked.pods), case.label]
     return assessment.finding(
-        sentence, title="The pod asks for a node of the control plane", objects=objects, advice=advice
+        sentence, advice, [*blocked.pods, case], title="The pod asks for a node of the control plane"
     )
 
 
@@ -628,39 +572,36 @@ def _only_control_planes(
 ) -> Hypothesis | None:
     """Say that a cluster has no node for ordinary pods, as one that was made with a single machine."""
     which = f"{node_names(list(nodes))}, the only {'node' if len(nodes) == 1 else 'nodes'}," if nodes else "every node"
-    sentence = (
-        f"{names(blocked.pods)} cannot be scheduled: {which} has the taint {' or '.join(keys)}, which keeps ordinary pods away "
-        "from control planes"
+    sentence = blocked.because(
+        f"{which} has the taint {' or '.join(keys)}, which keeps ordinary pods away from control planes"
     )
     advice = Fix(
         "Add a worker node. If this cluster is meant to run everything on its control plane, as one with a single machine does, remove the taint",
         tuple(Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)) for key in keys),
         "pods then share the machine with the API server and etcd, and can take memory from them",
     )
-    objects = [*(p.label for p in blocked.pods), *(f"Node/{name_of(n)}" for n in nodes)]
-    return assessment.finding(sentence, title="The cluster has only control planes", objects=objects, advice=advice)
+    return assessment.finding(
+        sentence,
+        advice,
+        [*blocked.pods, *(f"Node/{name_of(n)}" for n in nodes)],
+        title="The cluster has only control planes",
+    )
 
 
 def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) -> Hypothesis | None:
     """Name the state of the nodes for which Kubernetes has set the taints, where only the scheduler's message was seen."""
-    sentence = f"{names(blocked.pods)} cannot be scheduled: all nodes {state}"
+    sentence = blocked.because(f"all nodes {state}")
     advice = Fix(
         "Look why, at the conditions and events of the nodes. Kubernetes takes the taint away by itself when that is over",
         (describe("nodes"),),
     )
-    objects = [p.label for p in blocked.pods]
-    return assessment.finding(sentence, title="No node takes pods at present", objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, blocked.pods, title="No node takes pods at present")
 
 
 TOPOLOGY_SPREAD_REASON = "didn't match pod topology spread constraints"
 
 
-@cause(
-    "topology-spread",
-    "Topology spread excludes every node",
-    needs=("pods", "nodes", "events"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock"),
-)
+@cause("Topology spread excludes every node", needs=SCHEDULING, explains=START_STALLS)
 def topology_spread(case: Case) -> Hypothesis | None:
     """A topology spread constraint excludes every node: the spread would become too uneven."""
     blocked_pods = find_unschedulable(case, TOPOLOGY_SPREAD_REASON)
@@ -690,13 +631,13 @@ def topology_spread(case: Case) -> Hypothesis | None:
             )
         else:
             assessment.supports(0.2, details[-1], f"{pod.label} spec.topologySpreadConstraints")
-    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
+    sentence = blocked_pods.because(f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})")
     summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
     if not case.all_nodes and (cordoned := blocked_pods.failure.count("were unschedulable")):
         sentence += f", and {cordoned} {'node is' if cordoned == 1 else 'nodes are'} cordoned"
         summary = f"If a node is being drained, wait until it is uncordoned. Otherwise a{summary[1:]}"
     advice = advice_with_rollback(case, summary, get("nodes", L="topology.kubernetes.io/zone"))
-    return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 VOLUME_ZONE_REASONS = (
@@ -707,7 +648,6 @@ VOLUME_ZONE_REASONS = (
 
 
 @cause(
-    "volume-zone",
     "The volume is in a place where the pod cannot run",
     needs=("pods", "nodes", "persistentvolumes", "persistentvolumeclaims", "events"),
     explains=("progress-deadline", "bootstrap-deadlock"),
@@ -724,8 +664,8 @@ def volume_zone(case: Case) -> Hypothesis | None:
         assessment.missing("the volumes were not read, so their location is not known")
         if blocked_pods.failure.count(*AFTER_VOLUMES):
             assessment.contradicts(0.5, "the scheduler names another reason for nodes on which its volume is")
-        sentence = f"{names(blocked_pods.pods)} cannot be scheduled: its volume is not where the pod may run"
-        return assessment.finding(sentence, objects=[p.label for p in blocked_pods.pods], advice=_ADVICE)
+        sentence = blocked_pods.because("its volume is not where the pod may run")
+        return assessment.finding(sentence, _ADVICE)
     volume, place, nodes = name_of(pinned), volume_affinity_text(pinned), volume_nodes(case, pinned)
     claim = (pinned["spec"].get("claimRef") or {}).get("name")
     detail = f"claim {claim} is on volume {volume}, which needs {place}"
@@ -770,9 +710,8 @@ def volume_zone(case: Case) -> Hypothesis | None:
                 (get("nodes", name_of(nodes[0]), show_labels=True),),
                 "elsewhere it would need a new claim, and its data from the peers or a backup",
             )
-    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {detail}, and {where}"
-    objects = [*(p.label for p in blocked_pods.pods), f"PersistentVolume/{volume}"]
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    sentence = blocked_pods.because(f"{detail}, and {where}")
+    return assessment.finding(sentence, advice, [*blocked_pods.pods, f"PersistentVolume/{volume}"])
 
 
 def _label_of_no_node(case: Case, volume: Obj) -> str:

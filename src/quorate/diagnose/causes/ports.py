@@ -8,7 +8,7 @@ from dataclasses import replace
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import APPLICATION_FAILS, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity
 from quorate.diagnose.logs.servers import troubled_clients
 from quorate.diagnose.network.calls import (
@@ -72,7 +72,6 @@ USUAL = (80, 443)
 
 
 @cause(
-    "call-port-wrong",
     "It calls a Service on a port that the Service does not have",
     needs=("services", "configmaps", "pods"),
     explains=(
@@ -119,9 +118,9 @@ def _renumbered(case: Case) -> Hypothesis | None:
     advice = set_port(case, port, "port", called, f"Set the port of the Service to {called}")
     return assessment.finding(
         sentence,
+        advice,
+        [case, *(c.label for c, _ in callers)],
         title="A Service has another port than its callers use",
-        objects=[case.label, *(c.label for c, _ in callers)],
-        advice=advice,
     )
 
 
@@ -225,8 +224,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         if (renumbered := _renumbered_port(case.evidence, call.service)) is not None and renumbered[1] == call.port
         else None
     )
-    objects = [setting.holder, case.label, f"Service/{call.name}"]
-    return assessment.finding(sentence, objects=objects, advice=advice, caused_by=by)
+    return assessment.finding(sentence, advice, [setting.holder, case, f"Service/{call.name}"], caused_by=by)
 
 
 ANOTHER = "The container runs another program than the one that is called"
@@ -249,17 +247,9 @@ is_unknown = searcher(UNKNOWN)
 
 
 @cause(
-    "port-unserved",
     "The container does not serve the port of its Service",
-    needs=("services", "pods", "replicasets.apps"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
-        "startup-probe-wrong",
-        "crash-signal",
-        "requests-fail",
-    ),
+    needs=("services", "pods", "replicasets"),
+    explains=(*PODS_FAIL, "startup-probe-wrong", "crash-signal", "requests-fail"),
 )
 def port_unserved(case: Case) -> Hypothesis | None:
     """The pods behind a Service run, but do not serve its port: they run another program, or listen only for themselves."""
@@ -298,9 +288,7 @@ def _runs_another(case: Case, pod: PodState) -> Hypothesis | None:
             assessment.supports(changed[1].weight, f"it {changed[1].text}", changed[1].where)
         sentence = f"{clause([pod], 'runs')}, but container {container['name']} {mismatch.text}"
         advice = _advice(case, container, mismatch, changed)
-        return assessment.finding(
-            sentence, title=ANOTHER, objects=[case.label, pod.label], since=pod.since, advice=advice
-        )
+        return assessment.finding(sentence, advice, [case, pod], title=ANOTHER, since=pod.since)
     return None
 
 
@@ -314,7 +302,7 @@ def _not_forwarded(case: Case, event: Event) -> Hypothesis | None:
         (case.show_logs(case.resource),) if case.kind == "Pod" else (),
     )
     sentence = f"nothing listens on port {port} in {where}"
-    return assessment.finding(sentence, title="Nothing listens on the port", objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice, title="Nothing listens on the port")
 
 
 def _port_unserved_assess(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Hypothesis | None:
@@ -376,7 +364,7 @@ def _port_unserved_assess(case: Case, pod: PodState, service: Obj, port: Service
             "its pods are replaced",
         )
     title = ANOTHER if is_stranger else ""
-    return assessment.finding(sentence, title=title, objects=[case.label, pod.label], since=pod.since, advice=advice)
+    return assessment.finding(sentence, advice, [case, pod], title=title, since=pod.since)
 
 
 def _refusals(case: Case, pod: PodState, container: Obj) -> Iterator[EvidenceItem]:
@@ -470,18 +458,9 @@ _REFUSED = lazy_regex(
 
 
 @cause(
-    "sidecar-port-wrong",
     "A sidecar expects the application on a port on which it does not listen",
-    needs=("pods", "replicasets.apps"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
-        "startup-probe-wrong",
-        "crash-signal",
-        "localhost-refused",
-        "requests-fail",
-    ),
+    needs=("pods", "replicasets"),
+    explains=(*PODS_FAIL, "startup-probe-wrong", "crash-signal", "localhost-refused", "requests-fail"),
 )
 def sidecar_port_wrong(case: Case) -> Hypothesis | None:
     """A sidecar passes requests on to a port of its own pod on which the application does not listen."""
@@ -518,7 +497,7 @@ def _sidecar_port_wrong_assess(case: Case, pod: PodState, sidecar: Obj, port: in
     assessment.supports(0.7, f"{name} listens on {right}, not on {port}", f"{pod.label} spec.containers[{name}]")
     place, advice = _correct(case, pod, sidecar, port, right if len(listening) == 1 else 0)
     sentence = f"{pod.name}: container {sidecar['name']} expects the application on port {port}{place}, and {name} listens on {right}"
-    return assessment.finding(sentence, objects=[case.label, pod.label], since=pod.since, advice=advice)
+    return assessment.finding(sentence, advice, [case, pod], since=pod.since)
 
 
 def _ports(case: Case, pod: PodState, container: Obj) -> list[int]:
@@ -553,11 +532,7 @@ OF_ITS_OWN = lazy_regex(r"metrics|exporter|prometheus|https|tls|admin")
 """Names of ports for which the only other one is no substitute."""
 
 
-@cause(
-    "target-port-name-missing",
-    "A Service names a port that no container has",
-    needs=("services", "pods", "endpointslices.discovery.k8s.io"),
-)
+@cause("A Service names a port that no container has", needs=("services", "pods", "endpointslices"))
 def target_port_name_missing(case: Case) -> Hypothesis | None:
     """A Service forwards to a port by a name that no container has, so it has addresses but no port, and no connection gets through."""
     ports, declared = forwarding(case)
@@ -600,7 +575,7 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
     # Charts leave the port of an exporter in the Service that nobody switched on.
     spare = METRICS.search(f"{port.name} {port.target}") and any(p.target in {*names, *numbers} for p in ports)
     severity: Severity = "notice" if spare and not complains and not same_number else "problem"
-    return assessment.finding(sentence, objects=[case.label], severity=severity, advice=advice)
+    return assessment.finding(sentence, advice, severity=severity)
 
 
 def _belongs(endpoint_slice: dict[str, object], service: str) -> bool:
@@ -611,7 +586,7 @@ def _belongs(endpoint_slice: dict[str, object], service: str) -> bool:
 TARGET_PORT_UNSERVED_METRICS = lazy_regex(r"metric|prom|exporter|monitor|telemetry")
 
 
-@cause("target-port-unserved", "A Service forwards to a port on which nothing listens", needs=("services", "pods"))
+@cause("A Service forwards to a port on which nothing listens", needs=("services", "pods"))
 def target_port_unserved(case: Case) -> Hypothesis | None:
     """A Service forwards to a port on which its pods do not listen, so connections are refused although all pods are ready."""
     ports, declared = forwarding(case)
@@ -653,9 +628,7 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
             assessment.cites(0.6, complaint)
     sentence = f"Service {case.name} forwards port {port.number} to {port_names([target])}, the port for metrics, not to {port_names([right])}"
     advice = set_port(case, port, "targetPort", right.number, f"Set the target port to {right.number}")
-    return assessment.finding(
-        sentence, title="A Service forwards to the wrong port of its pods", objects=[case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, title="A Service forwards to the wrong port of its pods")
 
 
 def _target_port_unserved_assess(
@@ -726,7 +699,7 @@ def _target_port_unserved_assess(
     else:
         sentence += f": they listen on {number}"
         advice = set_port(case, port, "targetPort", number, f"Set the target port to {number}")
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _is_forgotten(case: Case, port: ContainerPort) -> bool:
@@ -756,7 +729,7 @@ UDP_PORTS = frozenset(
 """Ports of servers that speak UDP: names, time, logs, statistics, traces, calls, tunnels."""
 
 
-@cause("service-protocol-wrong", "A Service forwards another protocol than its pods speak", needs=("services", "pods"))
+@cause("A Service forwards another protocol than its pods speak", needs=("services", "pods"))
 def service_protocol_wrong(case: Case) -> Hypothesis | None:
     """A Service forwards UDP to a port on which the pods speak TCP, or the other way round."""
     ports, declared = forwarding(case)
@@ -779,7 +752,7 @@ def service_protocol_wrong(case: Case) -> Hypothesis | None:
             continue
         sentence = f"Service {case.name} forwards port {port.number} over {port.protocol}; its pods listen on {same[0].number} over {right}"
         advice = set_port(case, port, "protocol", right, f"Set the protocol of the port to {right}")
-        return assessment.finding(sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice)
     if (found := _half(case, ports, declared)) is not None:
         return found
     return next((f for p in ports if not declared and (f := _undeclared(case, p, ports)) is not None), None)
@@ -818,7 +791,7 @@ def _half(case: Case, ports: list[ServicePort], declared: list[ContainerPort]) -
             f"Service {case.name} forwards port {port.number} only over {port.protocol}, and its callers use {protocol}"
         )
         advice = Fix(f"Add the same port for {protocol}", (Patch(case.ref, patch, "json"),))
-        return assessment.finding(sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice)
     return None
 
 
@@ -836,7 +809,7 @@ def _undeclared(case: Case, port: ServicePort, ports: list[ServicePort]) -> Hypo
         f"Service {case.name} forwards port {port.number} over {port.protocol}; its pods and their clients speak TCP"
     )
     advice = set_port(case, port, "protocol", "TCP", "Set the protocol of the port to TCP")
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _is_meant(port: ServicePort, ports: list[ServicePort]) -> bool:

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import NEVER_READY, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import meaning_of, unfinished_work
 from quorate.diagnose.logs.servers import waiting
@@ -36,17 +36,9 @@ from quorate.model.wording import plural, verb
 
 
 @cause(
-    "liveness-probe-wrong",
     "The liveness probe kills the container",
     needs=("pods", "events"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "crash-application",
-        "crash-signal",
-        "crash-out-of-memory",
-        "not-ready",
-        "bootstrap-deadlock",
-    ),
+    explains=(*NEVER_READY, "crash-application", "crash-signal", "crash-out-of-memory"),
 )
 def liveness_probe_wrong(case: Case) -> Hypothesis | None:
     """The liveness probe restarts a container that may be healthy: the probe is wrong, or the application does not answer it."""
@@ -99,11 +91,7 @@ def liveness_probe_wrong(case: Case) -> Hypothesis | None:
         sentence = f"{clause(crash.pods, 'is')} {often}: the liveness probe fails: {meaning.text}: {meaning.line}"
         summary = meaning.advice
     commands = repair_command(case, pod, "liveness", flaw)
-    return assessment.finding(
-        sentence,
-        objects=[p.label for p in crash.pods],
-        advice=advice_with_rollback(case, summary, *commands, log_command(case, pod)),
-    )
+    return assessment.finding(sentence, advice_with_rollback(case, summary, *commands, log_command(case, pod)))
 
 
 RECENT: Duration = 30 * MINUTE
@@ -136,12 +124,7 @@ def _before_it_was_up(lasted: int | None, patience: int) -> bool:
     return lasted is not None and lasted <= patience * 3 // 2
 
 
-@cause(
-    "readiness-probe-wrong",
-    "The readiness probe is misconfigured",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "not-ready", "slow-start", "bootstrap-deadlock"),
-)
+@cause("The readiness probe is misconfigured", needs=("pods", "events"), explains=(*NEVER_READY, "slow-start"))
 def readiness_probe_wrong(case: Case) -> Hypothesis | None:
     """The readiness probe has the wrong port, path, scheme or command. The application may be healthy."""
     for pod in case.in_stage("unready"):
@@ -173,23 +156,14 @@ def readiness_probe_wrong(case: Case) -> Hypothesis | None:
         advice = advice_with_rollback(
             case, repair_summary("readiness", flaw), *(commands or (case.describe("pod", pod.name),))
         )
-        return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+        return assessment.finding(sentence, advice, pods)
     return None
 
 
 @cause(
-    "startup-probe-wrong",
     "The startup probe kills the container",
     needs=("pods", "events"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "crash-application",
-        "crash-signal",
-        "crash-out-of-memory",
-        "init-stuck",
-        "not-ready",
-        "bootstrap-deadlock",
-    ),
+    explains=(*NEVER_READY, "crash-application", "crash-signal", "crash-out-of-memory", "init-stuck"),
 )
 def startup_probe_wrong(case: Case) -> Hypothesis | None:
     """The startup probe asks the wrong port, path or protocol, or gives a wrong password, so the container or sidecar is killed over and over."""
@@ -212,7 +186,7 @@ def startup_probe_wrong(case: Case) -> Hypothesis | None:
         repair_summary("startup", flaw) + (f" of {pod.container}" if flaw.advice is None else ""),
         *(repair_command(case, pod, "startup", flaw) or (log_command(case, pod),)),
     )
-    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
@@ -222,15 +196,10 @@ def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
     sentence = f"{clause(crash.pods, 'is')} killed by the startup probe: {meaning.text}: {meaning.line}"
     assessment = crash.assess(0.5).supports(0.7, meaning.line, f"event on {crash.first.label}")
     advice = Fix(meaning.advice, (log_command(case, crash.first),), "its data is whole: do not delete the claim")
-    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
-@cause(
-    "readiness-gate",
-    "A readiness gate is not met",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock", "readiness-probe-wrong"),
-)
+@cause("A readiness gate is not met", explains=(*NEVER_READY, "readiness-probe-wrong"))
 def readiness_gate(case: Case) -> Hypothesis | None:
     """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
     pods = [p for p in case.in_stage("unready") if _open(p.pod) and case.is_late(p)]
@@ -249,7 +218,7 @@ def readiness_gate(case: Case) -> Hypothesis | None:
         f"Check that the controller that sets {gates[0]} (of a load balancer or service mesh) runs and knows the pod",
         (case.show("pod", pod.name, o="jsonpath={.status.conditions}"),),
     )
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods)
 
 
 def _open(pod: dict[str, object]) -> list[str]:
@@ -317,7 +286,6 @@ _ANSWERS = (
 
 
 @cause(
-    "not-ready",
     "A pod runs but does not become ready",
     needs=("pods", "events"),
     explains=(*ROLLOUT_STALLS, "budget-blocks"),
@@ -396,11 +364,9 @@ def not_ready(case: Case) -> Hypothesis | None:
     if server is not None:
         command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
         advice = advice_with_rollback(case, server.advice, command)
-        return assessment.finding(
-            f"{sentence}: {server.why}", title=server.title, objects=[p.label for p in pods], advice=advice
-        )
+        return assessment.finding(f"{sentence}: {server.why}", advice, pods, title=server.title)
     title = title if meaning is None else f"{meaning.text[0].upper()}{meaning.text[1:]}"
-    return assessment.finding(sentence, title=title, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods, title=title)
 
 
 OFTEN, LONG = 100, 1 * HOUR
@@ -429,9 +395,7 @@ def _now_and_then(case: Case) -> Hypothesis | None:
             "answers became slower, look at the CPU limit. Keep the probe",
             (case.describe("pod", pod.name),),
         )
-        return assessment.finding(
-            sentence, title="The readiness probe fails now and then", objects=[pod.label], advice=advice
-        )
+        return assessment.finding(sentence, advice, [pod], title="The readiness probe fails now and then")
     return None
 
 

@@ -1,60 +1,48 @@
 """Causes for which no volume is provisioned."""
 
+import re
 from collections import Counter
-from quorate.checks.mistakes import is_made_by_hand
-from quorate.checks.mistakes import mark_as_default
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
+
+from quorate.checks.mistakes import is_made_by_hand, mark_as_default
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.messages import last_error
-from quorate.diagnose.logs.messages import meaning_of
+from quorate.diagnose.logs.messages import last_error, meaning_of
 from quorate.diagnose.nodes.scheduling import find_unschedulable
 from quorate.diagnose.nodes.states import format_quantity
-from quorate.diagnose.storage import CLASSES
-from quorate.diagnose.storage import LIST_CLASSES
-from quorate.diagnose.storage import NO_PROVISIONER
-from quorate.diagnose.storage import PendingClaim
-from quorate.diagnose.storage import change_class
-from quorate.diagnose.storage import concerned_objects
-from quorate.diagnose.storage import has_class_name
-from quorate.diagnose.storage import list_names
-from quorate.diagnose.storage import pending_claims
-from quorate.diagnose.storage import repeated_provisioning
-from quorate.diagnose.storage import waits_for_node
+from quorate.diagnose.storage import (
+    CLASSES,
+    LIST_CLASSES,
+    NO_PROVISIONER,
+    PendingClaim,
+    change_class,
+    concerned_objects,
+    has_class_name,
+    list_names,
+    pending_claims,
+    repeated_provisioning,
+    waits_for_node,
+)
 from quorate.kube import Obj
-from quorate.kube.claims import default_class
-from quorate.kube.claims import has_class
-from quorate.kube.claims import storage_class_name
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
+from quorate.kube.claims import default_class, has_class, storage_class_name
+from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import logs
-from quorate.model.components import find_component
-from quorate.model.components import words_of
+from quorate.model.command import get, grep, logs
+from quorate.model.components import find_component, words_of
 from quorate.model.fix import Fix
-from quorate.model.objects import annotations_of
-from quorate.model.objects import name_of
-from quorate.model.objects import resources_of
-from quorate.model.objects import status_of
-from quorate.model.wording import plural
-from quorate.model.wording import verb
-import re
+from quorate.model.objects import annotations_of, name_of, resources_of, status_of
+from quorate.model.wording import plural, verb
 
 _EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
 
 
 @cause(
-    "provisioner-silent",
     "The storage provisioner does nothing",
-    needs=("persistentvolumeclaims", "storageclasses.storage.k8s.io", "events", "csidrivers.storage.k8s.io"),
+    needs=("persistentvolumeclaims", "storageclasses", "events", "csidrivers"),
     explains=("claim-pending", "start-silent", "progress-deadline", "bootstrap-deadlock"),
 )
 def provisioner_silent(case: Case) -> Hypothesis | None:
@@ -127,10 +115,7 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
         command = logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True)
         advice = Fix(f"{error.remedy}: it then creates the volume", (command,))
     return assessment.finding(
-        sentence,
-        objects=objects,
-        advice=advice,
-        suspect=component.subject if component is not None and component.is_down else None,
+        sentence, advice, objects, suspect=component.subject if component is not None and component.is_down else None
     )
 
 
@@ -166,10 +151,9 @@ _MODES = lazy_regex(
 
 
 @cause(
-    "provisioning-failed",
     "The volume cannot be created",
-    needs=("persistentvolumeclaims", "storageclasses.storage.k8s.io", "events"),
-    explains=("claim-pending", "start-silent", "provisioner-silent", "progress-deadline", "bootstrap-deadlock"),
+    needs=("persistentvolumeclaims", "storageclasses", "events"),
+    explains=(*CLAIM_WAITS, "start-silent", "progress-deadline"),
 )
 def provisioning_failed(case: Case) -> Hypothesis | None:
     """The provisioner tries to create the volume and fails."""
@@ -230,9 +214,9 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
         )
     return assessment.finding(
         sentence,
+        advice,
+        [*concerned_objects(case, waiting), f"StorageClass/{claim.class_name}"],
         title=meaning.title() if meaning is not None else "",
-        objects=[*concerned_objects(case, waiting), f"StorageClass/{claim.class_name}"],
-        advice=advice,
     )
 
 
@@ -241,9 +225,8 @@ _REASON = "did not have enough free storage"
 
 
 @cause(
-    "storage-capacity",
     "No node has enough free storage",
-    needs=("pods", "events", "csistoragecapacities.storage.k8s.io", "storageclasses.storage.k8s.io"),
+    needs=("pods", "events", "csistoragecapacities", "storageclasses"),
     explains=(*ROLLOUT_STALLS, "claim-pending", "provisioner-silent"),
 )
 def storage_capacity(case: Case) -> Hypothesis | None:
@@ -276,7 +259,7 @@ def storage_capacity(case: Case) -> Hypothesis | None:
             0.5, f"{driver} reports at most {format_quantity('memory', largest)}", "CSIStorageCapacities"
         )
         return assessment.finding(
-            sentence, objects=objects, advice=Fix("Free storage on a node, add some, or claim less", tuple(commands))
+            sentence, Fix("Free storage on a node, add some, or claim less", tuple(commands)), objects
         )
     summary = f"Let {driver} tell the scheduler how much is free: its controller publishes CSIStorageCapacities"
     if case.evidence.was_read(CAPACITIES):
@@ -292,8 +275,8 @@ def storage_capacity(case: Case) -> Hypothesis | None:
         summary = error.remedy
     return assessment.finding(
         sentence,
-        objects=objects,
-        advice=Fix(summary, tuple(commands)),
+        Fix(summary, tuple(commands)),
+        objects,
         suspect=component.subject if component is not None and component.is_down else None,
     )
 
@@ -303,18 +286,15 @@ def _size(claim: PendingClaim) -> str:
 
 
 @cause(
-    "storage-class-missing",
     "The storage class does not exist",
-    needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "events"),
+    needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
     explains=(
-        "claim-pending",
+        *CLAIM_WAITS,
         "start-silent",
-        "provisioner-silent",
         "provisioning-failed",
         "no-matching-volume",
         "claim-missing",
         "progress-deadline",
-        "bootstrap-deadlock",
     ),
 )
 def storage_class_missing(case: Case) -> Hypothesis | None:
@@ -362,7 +342,7 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     sentence = (
         f"claim {list_names(waiting)} cannot be bound: storage class {claim.class_name} does not exist{alternatives}"
     )
-    return assessment.finding(sentence, objects=concerned_objects(case, waiting), advice=advice)
+    return assessment.finding(sentence, advice, concerned_objects(case, waiting))
 
 
 def _has_volume(case: Case, claim: PendingClaim) -> bool:
@@ -390,10 +370,9 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
 
 
 @cause(
-    "storage-class-unset",
     "The claim has no storage class, so no volume is created",
-    needs=("persistentvolumeclaims", "storageclasses.storage.k8s.io", "events"),
-    explains=("claim-pending", "provisioner-silent", "progress-deadline", "bootstrap-deadlock"),
+    needs=("persistentvolumeclaims", "storageclasses", "events"),
+    explains=(*CLAIM_WAITS, "progress-deadline"),
 )
 def storage_class_unset(case: Case) -> Hypothesis | None:
     """The claim has no storage class, so no provisioner creates a volume for it, and no existing volume fits it."""
@@ -444,7 +423,7 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
             + hint,
             (LIST_CLASSES, *([mark] if likely else [])),
         )
-    return assessment.finding(sentence, objects=concerned_objects(case, claims), advice=advice)
+    return assessment.finding(sentence, advice, concerned_objects(case, claims))
 
 
 def _is_free(volume: Obj) -> bool:

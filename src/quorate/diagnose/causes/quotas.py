@@ -1,54 +1,36 @@
 """Causes in ResourceQuotas and LimitRanges."""
 
+import re
 from collections.abc import Iterator
+
 from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.admission import StatusError
-from quorate.diagnose.cluster.admission import claim_limit_violations
-from quorate.diagnose.cluster.admission import find_creation_failure
-from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.cluster.admission import limit_violations
-from quorate.diagnose.cluster.admission import missing_pods
-from quorate.diagnose.cluster.admission import retried_soon
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.network.calls import calls_of
-from quorate.diagnose.network.calls import declared_ports
-from quorate.diagnose.network.names import LIMITS
-from quorate.diagnose.network.names import full_quota
-from quorate.diagnose.network.names import is_unserved
-from quorate.diagnose.network.names import unserved_workload
+from quorate.diagnose.causes import CREATION_FAILS, ROLLOUT_STALLS, cause
+from quorate.diagnose.cluster.admission import (
+    StatusError,
+    claim_limit_violations,
+    find_creation_failure,
+    full_count,
+    limit_violations,
+    missing_pods,
+    retried_soon,
+)
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.network.calls import calls_of, declared_ports
+from quorate.diagnose.network.names import LIMITS, full_quota, is_unserved, unserved_workload
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
-from quorate.kube.claims import default_class
-from quorate.kube.claims import has_class
+from quorate.kube.claims import default_class, has_class
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import totals
-from quorate.kube.quantity import add
-from quorate.kube.quantity import compare
-from quorate.kube.quantity import parse
-from quorate.kube.quantity import subtract
-from quorate.kube.quota import matches_scopes
-from quorate.kube.quota import scopes_of
-from quorate.kube.quota import unspecified_resources
-from quorate.kube.quota import usage
+from quorate.kube.pod import claim_names, totals
+from quorate.kube.quantity import add, compare, parse, subtract
+from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
-from quorate.model.fix import set_resources
-from quorate.model.objects import containers_in
-from quorate.model.objects import name_of
-from quorate.model.objects import resources_of
-from quorate.model.objects import status_of
+from quorate.model.fix import Fix, Patch, Remedy, set_resources
+from quorate.model.objects import containers_in, name_of, resources_of, status_of
 from quorate.model.unseen import UNNAMED_CONTAINER
-from quorate.model.wording import plural
-from quorate.model.wording import verb
-import re
+from quorate.model.wording import plural, verb
 
 _MESSAGE = lazy_regex(
     r"(minimum|maximum) \S+ (?:usage|limit to request ratio|storage usage) per (?:Container|Pod|PersistentVolumeClaim)|max limit to request ratio"
@@ -58,12 +40,7 @@ _MESSAGE = lazy_regex(
 _LIMIT = lazy_regex(r"spec\.containers\[(\d+)\]\.resources\.requests: .*must be less than or equal to (\S+) limit of")
 
 
-@cause(
-    "limit-range-refused",
-    "A LimitRange refuses the pods",
-    needs=("limitranges", "events", "pods"),
-    explains=(*ROLLOUT_STALLS, "controller-backlogged", "creation-refused"),
-)
+@cause("A LimitRange refuses the pods", needs=("limitranges", "events", "pods"), explains=CREATION_FAILS)
 def limit_range_refused(case: Case) -> Hypothesis | None:
     """A LimitRange refuses the pods: they request more or less than it allows."""
     failure = find_creation_failure(case, _MESSAGE) or _lowered(case)
@@ -95,7 +72,7 @@ def limit_range_refused(case: Case) -> Hypothesis | None:
         "a change of the template restarts all pods. If the application needs more than the LimitRange allows, its owner decides",
         (Remedy("resources", case.label, to_set=as_settings(changes[0]) if len(changes) == 1 else None),),
     )
-    return assessment.finding(sentence, objects=missing_pods(case), advice=advice)
+    return assessment.finding(sentence, advice, missing_pods(case))
 
 
 def _within_bounds(case: Case) -> Iterator[Patch]:
@@ -133,7 +110,6 @@ _MUST = lazy_regex(r"failed quota: (\S+): must specify (.+)", re.S)
 
 
 @cause(
-    "quota-exceeded",
     "A resource quota is used up",
     needs=("resourcequotas", "events", "pods"),
     explains=(*ROLLOUT_STALLS, "claim-missing", "cronjob-not-started"),
@@ -280,7 +256,6 @@ def _claims(case: Case) -> list[Obj]:
 
 
 def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missing: str) -> Hypothesis | None:
-    objects = [f"ResourceQuota/{quota}", *(f"Pod/{n}" for n in case.missing)]
     obj = case.find("resourcequotas", quota)
     limits = _raised(case, obj, missing) if obj is not None else {}
     resources = {n.rpartition(".")[2] for n in (*limits, *_amounts(missing))} & {"cpu", "memory"}
@@ -308,7 +283,7 @@ def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missin
         "the quota may be there to protect other tenants: ask its owner",
         (Remedy("quota", f"ResourceQuota/{quota}", (("namespace", case.namespace), ("missing", missing))),),
     )
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, [f"ResourceQuota/{quota}", *(f"Pod/{n}" for n in case.missing)])
 
 
 def _raised(case: Case, quota: Obj, missing: str) -> dict[str, str]:
@@ -348,8 +323,9 @@ def _unspecified(case: Case, assessment: Assessment, sentence: str, quota: str, 
         ),
         "a container that uses more memory than its limit is killed",
     )
-    objects = [f"ResourceQuota/{quota}", *(f"Pod/{n}" for n in case.missing)]
-    return assessment.finding(sentence, title=TITLE_UNSET, objects=objects, advice=advice)
+    return assessment.finding(
+        sentence, advice, [f"ResourceQuota/{quota}", *(f"Pod/{n}" for n in case.missing)], title=TITLE_UNSET
+    )
 
 
 def _exceeds(used: str, more: str, hard: str) -> bool:
@@ -404,11 +380,7 @@ def _amounts(text: str) -> dict[str, str]:
 TYPES = {"services.loadbalancers": "LoadBalancer", "services.nodeports": "NodePort"}
 
 
-@cause(
-    "service-quota-full",
-    "A quota refused a Service that others call",
-    needs=("resourcequotas", "services", "deployments.apps"),
-)
+@cause("A quota refused a Service that others call", needs=("resourcequotas", "services", "deployments"))
 def service_quota_full(case: Case) -> Hypothesis | None:
     """A quota has no room for a Service that workloads call: the API server refused it when it was applied, which leaves no event."""
     evidence = case.evidence
@@ -438,9 +410,7 @@ def service_quota_full(case: Case) -> Hypothesis | None:
     if (kind := TYPES.get(_limit(case)[0])) is not None:
         sentence = f"Service {name}, which {callers_of_first[0]} calls, does not exist, and quota {case.name} has no room for it with the type {kind}"
         assessment.missing(f"whether Service {name} was to have the type {kind}")
-    return assessment.finding(
-        sentence, objects=[case.label, *(f"Service/{n}" for n in callers)], advice=_advice(case, list(callers))
-    )
+    return assessment.finding(sentence, _advice(case, list(callers)), [case, *(f"Service/{n}" for n in callers)])
 
 
 def _silent(case: Case) -> Hypothesis | None:
@@ -455,9 +425,8 @@ def _silent(case: Case) -> Hypothesis | None:
     sentence = (
         f"quota {case.name} has no room for another Service, and {', '.join(names[:3])} {verb(len(names), 'has')} none"
     )
-    objects = [case.label, *(f"Deployment/{n}" for n in names)]
     return _service_quota_full_full(case).finding(
-        sentence, objects=objects, advice=_advice(case, names), severity="notice"
+        sentence, _advice(case, names), [case, *(f"Deployment/{n}" for n in names)], severity="notice"
     )
 
 

@@ -1,77 +1,49 @@
 """Causes in replication, leader election and bootstrap."""
 
+import re
 from collections.abc import Iterator
-from quorate.checks.mistakes import PARALLEL
-from quorate.checks.mistakes import PUBLISH
+
+from quorate.checks.mistakes import PARALLEL, PUBLISH
 from quorate.diagnose.advice.settings import correct_setting
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.controllers import MANAGER
-from quorate.diagnose.cluster.controllers import OBSERVE_LIMIT
-from quorate.diagnose.cluster.controllers import last_controller_event
-from quorate.diagnose.cluster.controllers import leader_of
-from quorate.diagnose.cluster.controllers import peers
-from quorate.diagnose.cluster.controllers import unobserved_for
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import OF_MEMBERS
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.problems import logged_problems
-from quorate.diagnose.logs.servers import called_server
-from quorate.diagnose.logs.servers import possible_servers
-from quorate.diagnose.network.calls import Call
-from quorate.diagnose.network.calls import ready_behind
-from quorate.diagnose.network.calls import service_named
-from quorate.diagnose.network.complaints import Complaint
-from quorate.diagnose.network.complaints import complaints_of
-from quorate.diagnose.network.complaints import repeated_error
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import settings_of
-from quorate.diagnose.network.settings import words_of
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, START_FAILS, cause
+from quorate.diagnose.cluster.controllers import (
+    MANAGER,
+    OBSERVE_LIMIT,
+    last_controller_event,
+    leader_of,
+    peers,
+    unobserved_for,
+)
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.problems import OF_MEMBERS, LoggedProblem, logged, logged_problems
+from quorate.diagnose.logs.servers import called_server, possible_servers
+from quorate.diagnose.network.calls import Call, ready_behind, service_named
+from quorate.diagnose.network.complaints import Complaint, complaints_of, repeated_error
+from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import alert_about
-from quorate.diagnose.workload import REVISION_RESOURCES
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.diagnose.workload import pods_of
+from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import restart
-from quorate.model.fix import set_env
+from quorate.model.command import get, grep, kubectl
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import may_say
-from quorate.model.logs.messages import messages_of
-from quorate.model.objects import command_words
-from quorate.model.objects import containers_in
-from quorate.model.objects import label_of
-from quorate.model.objects import labels_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.logs.messages import may_say, messages_of
+from quorate.model.objects import command_words, containers_in, label_of, labels_of, name_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import verb
 from quorate.software.configuration import says
 from quorate.software.entry import catalogue
 from quorate.software.servers import runs_one_of
-import re
 
 
 @cause(
-    "bootstrap-deadlock",
     "The first pod waits for peers that are created only after it is ready",
-    needs=("pods", "services", "controllerrevisions.apps"),
+    needs=("pods", "services", "controllerrevisions"),
     explains=("not-ready", "name-unresolved"),
 )
 def bootstrap_deadlock(case: Case) -> Hypothesis | None:
@@ -134,7 +106,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         ),
         "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay",
     )
-    return assessment.finding(sentence, objects=[first.label, case.label], advice=advice)
+    return assessment.finding(sentence, advice, [first, case])
 
 
 def _peers_named(case: Case) -> list[str]:
@@ -148,18 +120,9 @@ def _peers_named(case: Case) -> list[str]:
 
 
 @cause(
-    "group-needs-bootstrap",
     "No member may start the group again by itself",
     needs=("pods", "persistentvolumeclaims"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "slow-start",
-        "liveness-probe-wrong",
-        "startup-probe-wrong",
-        "bootstrap-deadlock",
-        "name-unresolved",
-    ),
+    explains=(*START_FAILS, "slow-start", "liveness-probe-wrong", "startup-probe-wrong", "name-unresolved"),
 )
 def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     """All members of a group were stopped, and each refuses to start the group again: the one with the newest data has to be chosen."""
@@ -173,7 +136,7 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     entry = next((e for e in entries if e.members.bootstrap is not None), None)
     if entry is None or (bootstrap := entry.members.bootstrap) is None:
         sentence = f"{problem.state}: no member may start the group by itself: {problem.text}"
-        return problem.assess().finding(sentence, objects=[*problem.labels, case.label], advice=_start_newest(case))
+        return problem.assess().finding(sentence, _start_newest(case))
     assessment = problem.assess()
     if case.ready:
         ports = ", ".join(map(str, entry.server.peer_ports))
@@ -182,9 +145,7 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
             f"Let it reach the others on all ports of the group ({ports}), by the names in its configuration. Found no new group",
             (problem.log_command,),
         )
-        return assessment.finding(
-            sentence, title="A member does not reach its group", objects=[*problem.labels, case.label], advice=advice
-        )
+        return assessment.finding(sentence, advice, title="A member does not reach its group")
     positions = _positions(case, bootstrap.position)
     newest = max(positions, key=lambda name: positions[name], default="")
     if newest:
@@ -207,7 +168,7 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
         # The others may as well run and only not be reached.
         stopped = "it reaches no member that is at work. If all were stopped, none may start the group by itself"
     sentence = f"{problem.state}: {stopped}: {problem.text}"
-    return assessment.finding(sentence, objects=[*problem.labels, case.label, *claims], advice=advice)
+    return assessment.finding(sentence, advice, [*problem.pods, case, *claims])
 
 
 def _each_waits(case: Case) -> Hypothesis | None:
@@ -225,8 +186,7 @@ def _each_waits(case: Case) -> Hypothesis | None:
     sentence = (
         f"no member of {case.label} serves, and each waits for another one to start first: {waiting[0].message.text}"
     )
-    objects = [*(p.label for p in case.pods), case.label]
-    return assessment.finding(sentence, objects=objects, advice=_start_newest(case))
+    return assessment.finding(sentence, _start_newest(case), [*case.pods, case])
 
 
 def _start_newest(case: Case) -> Fix:
@@ -251,7 +211,7 @@ def _positions(case: Case, pattern: str) -> dict[str, int]:
     return out
 
 
-@cause("leader-churn", "Its leader changes again and again", needs=("pods",), tells_why=False)
+@cause("Its leader changes again and again", tells_why=False)
 def leader_churn(case: Case) -> Hypothesis | None:
     """An alert says that the members elect a new leader again and again. They may all be ready meanwhile."""
     sign = alert_about(case, "leader-churn")
@@ -263,7 +223,7 @@ def leader_churn(case: Case) -> Hypothesis | None:
     )
     assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
     sentence = f"{case.label}: {sign.text}; writes stall at each election"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 COPIES = frozenset(
@@ -305,9 +265,8 @@ LEADS = lazy_regex(
 
 
 @cause(
-    "read-only-endpoint",
     "It writes to a database that takes no writes there",
-    needs=("pods", "services", "configmaps"),
+    needs=CALLERS,
     explains=(*APPLICATION_FAILS, "progress-deadline"),
 )
 def read_only_endpoint(case: Case) -> Hypothesis | None:
@@ -330,7 +289,7 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
             )
             sentence = f"{case.label} writes to Service {call.name}, a read-only copy; writes belong to {writer}"
             advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, writer, 1))
-            return assessment.finding(sentence, objects=[case.label, f"Service/{call.name}"], advice=advice)
+            return assessment.finding(sentence, advice, [case, f"Service/{call.name}"])
     for call in calls:
         if call.service is not None and (roles := _roles_of(ready_behind(case.evidence, call.service))) is not None:
             return _both_selected(case, call, call.service, *roles, assessment)
@@ -352,7 +311,7 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
                     tuple(_turn_off(case.other(server), setting)),
                     "its pods have to be restarted to read it",
                 )
-                return assessment.finding(sentence, objects=[label, setting.holder, case.label], advice=advice)
+                return assessment.finding(sentence, advice, [label, setting.holder, case])
     return None
 
 
@@ -380,14 +339,14 @@ def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis |
     right = next((name_of(s) for s in services if (s["spec"].get("selector") or {}).get(key) == writer), "")
     if right:
         advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, right, 1))
-        return assessment.finding(sentence, objects=[call.address.setting.holder, case.label], advice=advice)
+        return assessment.finding(sentence, advice, [call.address.setting.holder, case])
     selector = {**{k: None for k in service["spec"]["selector"] if k in OF_CONTROLLERS}, key: writer}
     advice = Fix(
         f"If Service {call.name} is meant for writes, let it select the primary, by {key}={writer}. Leave the copies read-only",
         (Patch(ObjectRef("Service", call.namespace, call.name), {"spec": {"selector": selector}}),),
         "all its clients then call the primary",
     )
-    return assessment.finding(sentence, objects=[f"Service/{call.name}", case.label], advice=advice)
+    return assessment.finding(sentence, advice, [f"Service/{call.name}", case])
 
 
 def _roles_of(pods: list[Obj]) -> tuple[str, str, str] | None:
@@ -411,9 +370,7 @@ def _both_selected(
     assessment.supports(0.85, f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
     return assessment.finding(
         f"Service {call.name}, to which {case.label} writes, selects the primary and its read-only copies alike: its selector lacks {key}={writer}",
-        title="A Service sends writes to the read-only copies, too",
-        objects=[f"Service/{call.name}", case.label],
-        advice=Fix(
+        Fix(
             f"Let Service {call.name} select only the primary, by {key}={writer}. Leave the copies read-only",
             (
                 Patch(
@@ -422,6 +379,8 @@ def _both_selected(
             ),
             "what only reads there loses the copies: give it a Service of theirs",
         ),
+        [f"Service/{call.name}", case],
+        title="A Service sends writes to the read-only copies, too",
     )
 
 
@@ -470,11 +429,9 @@ def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | 
         commands = correct_setting(client, call.address.setting, call.host, of).steps
     return assessment.finding(
         f"{server.label} has become a read-only copy{f' of {of}' if of else ''} and takes no more writes, with which {client.label} fails",
+        Fix(summary, commands, "if both take writes, their data part; a restart empties a server without a volume"),
+        [server, pod, client],
         title="A server has become a read-only copy of another one",
-        objects=[server.label, pod.label, client.label],
-        advice=Fix(
-            summary, commands, "if both take writes, their data part; a restart empties a server without a volume"
-        ),
         caused_by=by,
     )
 
@@ -515,9 +472,7 @@ def _is_on(setting: Setting) -> bool:
 
 
 @cause(
-    "replication-stopped",
     "A copy no longer follows its primary",
-    needs=("pods",),
     explains=(*APPLICATION_FAILS, "slow-start", "progress-deadline", "login-refused"),
 )
 def replication_stopped(case: Case) -> Hypothesis | None:
@@ -533,13 +488,12 @@ def replication_stopped(case: Case) -> Hypothesis | None:
         problem.log_command,
         risk="make sure that the primary has all data that counts",
     )
-    return problem.assess().finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+    return problem.assess().finding(sentence, advice)
 
 
 @cause(
-    "writes-rejected",
     "The controller's own writes are refused",
-    needs=("resourcequotas", "controllerrevisions.apps", "replicasets.apps", "events", "leases.coordination.k8s.io"),
+    needs=("resourcequotas", "controllerrevisions", "replicasets", "events", "leases"),
     explains=("controller-backlogged", "controller-down", "progress-deadline"),
 )
 def writes_rejected(case: Case) -> Hypothesis | None:
@@ -612,6 +566,4 @@ def _found(case: Case, assessment: Assessment, message: str) -> Hypothesis | Non
             kubectl("logs", n="kube-system", l="component=kube-controller-manager", tail=200) | grep(case.name),
         ),
     )
-    return assessment.finding(
-        f"the newest spec of {case.label} cannot be processed: {message}", objects=[case.label], advice=advice
-    )
+    return assessment.finding(f"the newest spec of {case.label} cannot be processed: {message}", advice, [case])

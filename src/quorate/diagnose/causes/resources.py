@@ -1,65 +1,53 @@
 """Causes in the CPU, memory and other limits of a container."""
 
+import re
 from dataclasses import replace
 from fractions import Fraction
+from typing import Any
+
 from quorate.diagnose.advice.settings import correct_setting
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.causes import (
+    APPLICATION_FAILS,
+    NEVER_READY,
+    PODS_FAIL,
+    PROBES_FAIL,
+    ROLLOUT_STALLS,
+    SCHEDULING,
+    START_STALLS,
+    cause,
+)
 from quorate.diagnose.cluster.admission import has_default_limit
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.network.complaints import complaint_about
 from quorate.diagnose.nodes.states import format_quantity
-from quorate.diagnose.pods.containers import SHARE
-from quorate.diagnose.pods.containers import leaves_too_little
-from quorate.diagnose.pods.containers import runtime_limit
-from quorate.diagnose.pods.crashes import largest_crash
-from quorate.diagnose.pods.crashes import log_command
+from quorate.diagnose.pods.containers import SHARE, leaves_too_little, runtime_limit
+from quorate.diagnose.pods.crashes import largest_crash, log_command
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.telemetry import DEGRADED
-from quorate.diagnose.telemetry import signs_about
-from quorate.diagnose.telemetry import troubled_callers
+from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import WORKLOADS
 from quorate.kube.pod import condition
-from quorate.kube.quantity import add
-from quorate.kube.quantity import compare
-from quorate.kube.quantity import parse
+from quorate.kube.quantity import add, compare, parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe
-from quorate.model.command import kubectl
-from quorate.model.command import placeholder
-from quorate.model.fix import Fix
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
-from quorate.model.fix import Step
-from quorate.model.fix import patch_pod_spec
-from quorate.model.fix import set_env
-from quorate.model.fix import set_resources
+from quorate.model.command import describe, kubectl, placeholder
+from quorate.model.fix import Fix, Patch, Remedy, Step, patch_pod_spec, set_env, set_resources
 from quorate.model.measurements import Sign
-from quorate.model.objects import all_containers_in
-from quorate.model.objects import annotations_of
-from quorate.model.objects import containers_in
-from quorate.model.objects import name_of
-from quorate.model.objects import resources_of
-from quorate.model.objects import status_of
-from quorate.model.objects import transition_at
+from quorate.model.objects import (
+    all_containers_in,
+    annotations_of,
+    containers_in,
+    name_of,
+    resources_of,
+    status_of,
+    transition_at,
+)
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import UNSEEN_EXIT_CODE
-from quorate.model.unseen import is_from_text
+from quorate.model.unseen import UNSEEN_EXIT_CODE, is_from_text
 from quorate.software.log_phrases import GENERAL
-from typing import Any
-import re
 
 LOW = "100m"
 """Runtimes such as Java need about a whole cpu for some seconds to start; with a tenth they take ten times as long."""
@@ -73,7 +61,6 @@ UNCONNECTED = lazy_regex(
 
 
 @cause(
-    "cpu-limit-low",
     "The cpu limit is so low that it answers too late",
     needs=("pods", "events", "services"),
     explains=(*PROBES_FAIL, *ROLLOUT_STALLS, "not-ready", "startup-probe-wrong", "crash-signal"),
@@ -113,7 +100,7 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
                 set_resources(case.obj, name, limits={"cpu": "500m"}),
             )
             sentence = f"{pod.name} answers too late: container {name} is throttled at {limit} of a cpu"
-            return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
+            return assessment.finding(sentence, advice, [pod, case])
     return None
 
 
@@ -122,18 +109,9 @@ def _is_late(text: str) -> bool:
 
 
 @cause(
-    "crash-out-of-memory",
     "The container runs out of memory",
     needs=("pods", "events"),
-    explains=(
-        *ROLLOUT_STALLS,
-        "heap-exhausted",
-        "init-stuck",
-        "crash-signal",
-        "crash-application",
-        "not-ready",
-        "bootstrap-deadlock",
-    ),
+    explains=(*NEVER_READY, "heap-exhausted", "init-stuck", "crash-signal", "crash-application"),
 )
 def crash_out_of_memory(case: Case) -> Hypothesis | None:
     """A container is killed repeatedly because it runs out of memory."""
@@ -205,7 +183,7 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
         if pod.init
         else (Remedy("resources", case.label, (("resource", "memory"), ("container", pod.container)), to_set),),
     )
-    return assessment.finding(sentence, objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, objects)
 
 
 def _told(case: Case) -> Hypothesis | None:
@@ -282,17 +260,10 @@ def _beside_the_heap(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         return None
     commands = (problem.log_command,)
     sentence = f"{problem.state}: {what}: {text}"
-    return assessment.finding(
-        sentence, title=title, objects=[*problem.labels, case.label], advice=Fix(summary, commands)
-    )
+    return assessment.finding(sentence, Fix(summary, commands), title=title)
 
 
-@cause(
-    "heap-exhausted",
-    "The runtime of the application is out of memory",
-    needs=("pods",),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "crash-signal"),
-)
+@cause("The runtime of the application is out of memory", explains=(*PODS_FAIL, "crash-signal"))
 def heap_exhausted(case: Case) -> Hypothesis | None:
     """The runtime of an application has no memory left, below the container's limit: the kernel does not kill it."""
     problem = logged(case, "out-of-memory")
@@ -326,7 +297,7 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
         doubled = 2 * _bytes(set_to[0])
         commands = [change, *([resources] if limit and doubled * 5 > parse(limit) * 4 else [])]
     advice = Fix(summary, tuple(commands), "the change restarts all pods, one after the other")
-    return assessment.finding(sentence, objects=[*problem.labels, case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 RESOURCES = {"cpu-throttled": "cpu", "memory-nearly-full": "memory"}
@@ -334,7 +305,6 @@ RESOURCES = {"cpu-throttled": "cpu", "memory-nearly-full": "memory"}
 
 
 @cause(
-    "limit-reached",
     "It has reached a limit",
     needs=("services", "pods", "persistentvolumeclaims"),
     explains=(*APPLICATION_FAILS, "service-degraded"),
@@ -358,9 +328,7 @@ def limit_reached(case: Case) -> Hypothesis | None:
     sentence = (
         f"{case.label}: {sign.text}{f'; the {RESOURCES[sign.kind]} limit of {container} is {limit}' if limit else ''}"
     )
-    return assessment.finding(
-        sentence, objects=[case.label], advice=_advice(case, sign), severity="notice" if harmless else "problem"
-    )
+    return assessment.finding(sentence, _advice(case, sign), severity="notice" if harmless else "problem")
 
 
 def _advice(case: Case, sign: Sign) -> Fix:
@@ -414,11 +382,10 @@ OF_RUNTIME = lazy_regex(
 
 
 @cause(
-    "memory-limit-too-low",
     "The memory limit is too low to start the container",
     needs=("pods", "events"),
     explains=(
-        *ROLLOUT_STALLS,
+        *START_STALLS,
         "sandbox-failed",
         "crash-command",
         "crash-out-of-memory",
@@ -426,7 +393,6 @@ OF_RUNTIME = lazy_regex(
         "config-error",
         "start-silent",
         "init-stuck",
-        "bootstrap-deadlock",
     ),
 )
 def memory_limit_too_low(case: Case) -> Hypothesis | None:
@@ -464,7 +430,7 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
             "the change restarts all pods",
             (Remedy("resources", case.label, (("resource", "memory"), ("container", container)), to_set),),
         )
-        return assessment.finding(sentence, objects=[case.label, pod.label], advice=advice)
+        return assessment.finding(sentence, advice, [case, pod])
     return None
 
 
@@ -488,7 +454,7 @@ def _smallest(pod: PodState) -> tuple[str, str]:
 _ROOM = lazy_regex(r"enough (?:resource|capacity): (\w+), requested: (\d+)(?:, used: (\d+))?, capacity: (\d+)")
 
 
-@cause("resize-pending", "A pod cannot be resized in place", needs=("pods", "nodes", "events"))
+@cause("A pod cannot be resized in place", needs=SCHEDULING)
 def resize_pending(case: Case) -> Hypothesis | None:
     """A running pod was to get other resources in place, and its node cannot give them now, or never."""
     for pod in case.pods:
@@ -551,13 +517,7 @@ def _finding(
     )
     is_new = reason == "Deferred" and since is not None and case.now - since < MINUTE
     sentence = f"{pod.name} was to get {wanted} in place, and {problem}"
-    return assessment.finding(
-        sentence,
-        objects=[pod.label, case.label],
-        since=since,
-        severity="notice" if is_new else "problem",
-        advice=advice,
-    )
+    return assessment.finding(sentence, advice, [pod, case], since=since, severity="notice" if is_new else "problem")
 
 
 def _changes(pod: Obj) -> dict[str, dict[str, Obj]]:

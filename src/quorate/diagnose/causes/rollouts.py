@@ -3,7 +3,7 @@
 from quorate.checks.mistakes import NO_PARTITION, next_to_replace
 from quorate.diagnose.advice.source import change_above, field_above
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, cause
+from quorate.diagnose.causes import APPLICATION_FAILS, NO_ROOM, PROBES_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.pods.crashes import find_churn
 from quorate.diagnose.rollouts import advice_with_rollback, last_healthy
@@ -23,12 +23,12 @@ from quorate.model.wording import plural, verb
 
 
 @cause(
-    "broken-rollback",
     "A pod of a bad revision blocks the rollback",
-    needs=("pods", "controllerrevisions.apps"),
+    needs=("pods", "controllerrevisions"),
     explains=(
         *APPLICATION_FAILS,
         *PROBES_FAIL,
+        *NO_ROOM,
         "crash-command",
         "crash-out-of-memory",
         "crash-signal",
@@ -41,10 +41,7 @@ from quorate.model.wording import plural, verb
         "secret-missing",
         "config-key-missing",
         "init-stuck",
-        "insufficient-cpu",
-        "insufficient-memory",
         "node-selector-unmatched",
-        "insufficient-other",
         "pull-secret-missing",
         "node-affinity-unmatched",
         "bootstrap-deadlock",
@@ -118,7 +115,7 @@ def broken_rollback(case: Case) -> Hypothesis | None:
         "check first that the template is correct: otherwise the new pod fails too",
         (Remedy("delete-pod", pod.label, (("uid", pod.pod["metadata"].get("uid")), ("revision", revision))),),
     )
-    return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
+    return assessment.finding(sentence, advice, [pod, case])
 
 
 def _never_replaced(case: Case) -> Hypothesis | None:
@@ -141,7 +138,7 @@ def _never_replaced(case: Case) -> Hypothesis | None:
         tuple(case.delete_pod(p.name) for p in stuck),
         "delete no pod that serves",
     )
-    return assessment.finding(sentence, objects=[*(p.label for p in stuck), case.label], advice=advice)
+    return assessment.finding(sentence, advice, [*stuck, case])
 
 
 def _by_image(case: Case) -> Hypothesis | None:
@@ -170,7 +167,7 @@ def _by_image(case: Case) -> Hypothesis | None:
             (case.delete_pod(pod.name),),
             "check first that the template is correct: otherwise the new pod fails too",
         )
-        return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
+        return assessment.finding(sentence, advice, [pod, case])
     return None
 
 
@@ -199,12 +196,7 @@ def _abandoned(case: Case, pod: PodState) -> bool:
     return not any(p.stage == "ready" and case.hash_of(p) == case.hash_of(pod) for p in case.pods)
 
 
-@cause(
-    "deployment-paused",
-    "The Deployment is paused",
-    needs=("deployments.apps", "replicasets.apps"),
-    explains=("progress-deadline",),
-)
+@cause("The Deployment is paused", needs=("deployments", "replicasets"), explains=("progress-deadline",))
 def deployment_paused(case: Case) -> Hypothesis | None:
     """The Deployment is paused, so changes of its template are not rolled out."""
     if case.kind != "Deployment" or not case.spec.get("paused"):
@@ -233,7 +225,7 @@ def deployment_paused(case: Case) -> Hypothesis | None:
         "all changes made while it was paused are rolled out at once",
         (Remedy("resume", case.label),),
     )
-    return assessment.finding(sentence, objects=[case.label], since=since, severity=severity, advice=advice)
+    return assessment.finding(sentence, advice, since=since, severity=severity)
 
 
 def _unmade(case: Case) -> bool:
@@ -243,11 +235,7 @@ def _unmade(case: Case) -> bool:
     return bool(case.pods) and not case.update_hash
 
 
-@cause(
-    "on-delete-drift",
-    "OnDelete: pods are updated only when they are deleted",
-    needs=("pods", "controllerrevisions.apps"),
-)
+@cause("OnDelete: pods are updated only when they are deleted", needs=("pods", "controllerrevisions"))
 def on_delete_drift(case: Case) -> Hypothesis | None:
     """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
     if case.kind not in ("StatefulSet", "DaemonSet") or case.strategy != "OnDelete" or not case.outdated:
@@ -304,19 +292,15 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
         # Operators choose OnDelete to replace the pods themselves, one by one, in an order that is safe for the data.
         advice = Fix(f"Leave the deletions to {owner.name}. If it does not go on, see its log", (watch,))
         is_slow = age is not None and age >= 120 * MINUTE
-        return assessment.finding(
-            sentence, objects=objects, since=since, advice=advice, severity="problem" if is_slow else "progress"
-        )
-    return assessment.finding(sentence, objects=objects, since=since, advice=advice)
+        return assessment.finding(sentence, advice, objects, since=since, severity="problem" if is_slow else "progress")
+    return assessment.finding(sentence, advice, objects, since=since)
 
 
 CANARY = 30 * MINUTE
 """How long a canary usually runs. A partition that stays longer is probably forgotten."""
 
 
-@cause(
-    "partition-forgotten", "A partition holds the update back", needs=("pods", "controllerrevisions.apps", "configmaps")
-)
+@cause("A partition holds the update back", needs=("pods", "controllerrevisions", "configmaps"))
 def partition_forgotten(case: Case) -> Hypothesis | None:
     """A partition has kept the lower ordinals on an older revision for some time."""
     if case.kind != "StatefulSet" or case.strategy != "RollingUpdate" or not case.partition:
@@ -368,7 +352,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
             "lowering it updates the remaining pods, highest ordinal first; budgets do not slow a rollout down",
             (Remedy("partition", case.label, (("to", 0),)),),
         )
-    return assessment.finding(sentence, objects=[case.label, *(p.label for p in held_back)], since=since, advice=advice)
+    return assessment.finding(sentence, advice, [case, *held_back], since=since)
 
 
 def _since(case: Case) -> Instant | None:
@@ -379,12 +363,7 @@ def _since(case: Case) -> Instant | None:
     return created_at(newest.obj) if newest is not None else None
 
 
-@cause(
-    "progress-deadline",
-    "The rollout has exceeded its progress deadline",
-    needs=("deployments.apps", "replicasets.apps", "pods"),
-    tells_why=False,
-)
+@cause("The rollout has exceeded its progress deadline", needs=("deployments", "replicasets", "pods"), tells_why=False)
 def progress_deadline(case: Case) -> Hypothesis | None:
     """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
     if case.kind != "Deployment":
@@ -411,18 +390,14 @@ def progress_deadline(case: Case) -> Hypothesis | None:
         "Find out why its new pods are not available",
         kubectl("rollout", "status", case.resource, n=case.namespace, watch="false"),
     )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 CREATION = 10 * SECOND
 """So long at most it takes until the first pod of a new ReplicaSet exists."""
 
 
-@cause(
-    "rollout-in-progress",
-    "Nothing is wrong: a change is in progress",
-    needs=("pods", "events", "controllerrevisions.apps", "replicasets.apps"),
-)
+@cause("Nothing is wrong: a change is in progress", needs=("pods", "events", "controllerrevisions", "replicasets"))
 def rollout_in_progress(case: Case) -> Hypothesis | None:
     """Nothing is wrong: a change is in progress. The finding estimates how long it still takes."""
     if case.server_fixed:
@@ -493,7 +468,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
         + (f", one every {human_duration(pod_time)}" if pod_time else "")
         + time_left
     )
-    return assessment.finding(sentence, objects=[case.label], severity="progress", advice=advice)
+    return assessment.finding(sentence, advice, severity="progress")
 
 
 def _next_start(case: Case) -> Hypothesis | None:
@@ -502,13 +477,12 @@ def _next_start(case: Case) -> Hypothesis | None:
     sentence = f"{names(pods)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"
     advice = Fix("Wait: the kubelet starts a container again within five minutes. Then diagnose it again")
     title = "It waits for its next start"
-    return assessment.finding(sentence, title=title, objects=[case.label], severity="progress", advice=advice)
+    return assessment.finding(sentence, advice, title=title, severity="progress")
 
 
 @cause(
-    "unhealthy-surge",
     "The new pods do not become available, so the old ones stay",
-    needs=("deployments.apps", "replicasets.apps", "pods"),
+    needs=("deployments", "replicasets", "pods"),
     explains=("progress-deadline",),
     tells_why=False,
 )
@@ -542,4 +516,4 @@ def unhealthy_surge(case: Case) -> Hypothesis | None:
     advice = advice_with_rollback(
         case, "Find out why the new pods are not available", case.describe("pod", unhealthy[0].name)
     )
-    return assessment.finding(sentence, objects=[case.label, *(p.label for p in unhealthy)], advice=advice)
+    return assessment.finding(sentence, advice, [case, *unhealthy])

@@ -1,91 +1,50 @@
 """Causes at a server that the workload calls."""
 
+import re
 from collections import Counter
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import lru_cache
+
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import MANY
-from quorate.diagnose.logs.problems import STILL
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.problems import logged_problems
-from quorate.diagnose.logs.servers import possible_servers
-from quorate.diagnose.logs.servers import runs
-from quorate.diagnose.logs.servers import server_of
-from quorate.diagnose.logs.servers import stopped_consumer
-from quorate.diagnose.network.calls import Call
-from quorate.diagnose.network.calls import all_callers_of
-from quorate.diagnose.network.calls import is_awaited
-from quorate.diagnose.network.calls import is_outside
-from quorate.diagnose.network.calls import pod_serving
-from quorate.diagnose.network.calls import ready_behind
-from quorate.diagnose.network.calls import servers_called
-from quorate.diagnose.network.calls import uses_host_network
-from quorate.diagnose.network.complaints import complaint_about
-from quorate.diagnose.network.complaints import hint_about
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PROBES_FAIL, REQUESTS_FAIL, cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
+from quorate.diagnose.logs.servers import possible_servers, runs, server_of, stopped_consumer
+from quorate.diagnose.network.calls import (
+    Call,
+    all_callers_of,
+    is_awaited,
+    is_outside,
+    pod_serving,
+    ready_behind,
+    servers_called,
+    uses_host_network,
+)
+from quorate.diagnose.network.complaints import complaint_about, hint_about
+from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.pods.containers import volatile_place
-from quorate.diagnose.rollouts import TemplateChange
-from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.rollouts import newest
-from quorate.diagnose.rollouts import undo_patch
+from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.diagnose.workload import pods_of
+from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.names import repository
 from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import is_ready
-from quorate.kube.quantity import add
-from quorate.kube.quantity import parse
+from quorate.kube.pod import claim_names, is_ready
+from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
+from quorate.model.command import get, grep, kubectl
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import patch_container
-from quorate.model.fix import set_resources
-from quorate.model.logs.lines import LogLine
-from quorate.model.logs.lines import searcher
-from quorate.model.logs.messages import ASIDE
-from quorate.model.logs.messages import is_probed
-from quorate.model.logs.messages import is_request
-from quorate.model.logs.messages import log_of
-from quorate.model.logs.messages import message_in
-from quorate.model.logs.messages import messages_of
-from quorate.model.logs.messages import phrases_for
-from quorate.model.objects import containers_in
-from quorate.model.objects import created_at
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import resources_of
-from quorate.model.objects import status_of
-from quorate.model.objects import uid_of
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
+from quorate.model.logs.lines import LogLine, searcher
+from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, messages_of, phrases_for
+from quorate.model.objects import containers_in, created_at, name_of, own_namespace, resources_of, status_of, uid_of
 from quorate.software.log_phrases import built_in_files
 from quorate.software.servers import runs_one_of
-import re
 
 _LOGIN = lazy_regex(r"auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b", re.I)
 _DATA = lazy_regex(r"\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create", re.I)
@@ -143,22 +102,17 @@ class Change:
 
 
 @cause(
-    "server-changed",
     "A server was changed, and its clients no longer fit it",
-    needs=("pods", "services", "replicasets.apps", "controllerrevisions.apps"),
+    needs=("pods", "services", "replicasets", "controllerrevisions"),
     explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *ROLLOUT_STALLS,
+        *CALLS_FAIL,
+        *REQUESTS_FAIL,
         "login-refused",
         "data-lost",
         "migration-pending",
         "data-name-wrong",
         "client-version-wrong",
-        "requests-fail",
-        "server-unavailable",
         "init-stuck",
-        "service-degraded",
     ),
 )
 def server_changed(case: Case) -> Hypothesis | None:
@@ -209,7 +163,7 @@ def _refusals(server: Case) -> Iterator[tuple[None, LoggedProblem]]:
             for message in messages_of(server.evidence, pod.pod, container["name"]):
                 is_of_client = message.kind == "login-denied" and runs_one_of(container, message.phrase.servers)
                 if is_of_client and message.count >= MANY and message.lines_after <= STILL:
-                    yield None, LoggedProblem(case, [pod], container["name"], message, True)
+                    yield None, LoggedProblem(server, [pod], container["name"], message, True)
 
 
 def _change(server: Case, kind: str) -> Change | None:
@@ -276,9 +230,9 @@ def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_se
     labels = [server.label, *(p.label for p in server.pods), *problem.labels]
     return assessment.finding(
         f"{sentence}: {problem.text[:300]}",
-        objects=[*labels, *([name] if client is not None else [])],
+        advice,
+        [*labels, *([name] if client is not None else [])],
         since=change.since,
-        advice=advice,
         caused_by=None if is_server else ObjectRef.of(server.obj),
     )
 
@@ -322,12 +276,7 @@ SIZE = lazy_regex(r"(\d+)([kmgt]?i?b?)", re.I)
 DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
 
 
-@cause(
-    "server-full",
-    "A server is full and takes no further data",
-    needs=("pods", "services", "configmaps"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "server-unavailable"),
-)
+@cause("A server is full and takes no further data", needs=CALLERS, explains=CALLS_FAIL)
 def server_full(case: Case) -> Hypothesis | None:
     """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
     if case.kind not in WORKLOADS and case.kind != "Pod":
@@ -351,7 +300,7 @@ def server_full(case: Case) -> Hypothesis | None:
     if "shared memory" in text:
         complaint = problem or complaints[0][1]
         sentence = f"{case.label} fails at queries: {complaint.message.meaning}: {text}"
-        return assessment.finding(sentence, title=complaint.title(), objects=[case.label], advice=complaint.advice(""))
+        return assessment.finding(sentence, complaint.advice(""), [case], title=complaint.title())
     limit = _limit(case)
     objects, size = [case.label], ""
     if limit is not None:
@@ -368,8 +317,8 @@ def server_full(case: Case) -> Hypothesis | None:
     consumer = stopped_consumer(case)
     return assessment.finding(
         f"{case.label} is full{size} and refuses writes: {text}",
-        objects=objects,
-        advice=advice,
+        advice,
+        objects,
         suspect=ObjectRef.of(consumer) if consumer is not None else None,
     )
 
@@ -420,7 +369,6 @@ def _server_full_complaints(case: Case) -> list[tuple[Case, LoggedProblem]]:
 
 
 @cause(
-    "server-unavailable",
     "A server that it calls is not available",
     needs=("services", "pods", "configmaps"),
     explains=(
@@ -507,10 +455,9 @@ def _on_node(case: Case) -> Hypothesis | None:
 
 
 @cause(
-    "outside-service-fails",
     "A service outside of the cluster fails",
     needs=("pods", "services"),
-    explains=("logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong"),
+    explains=(*REQUESTS_FAIL, "logged-error", "not-ready", "readiness-probe-wrong"),
 )
 def outside_service_fails(case: Case) -> Hypothesis | None:
     """A service outside of the cluster fails or does not answer, and an application that needs it fails with it."""
@@ -546,8 +493,8 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
         summary = f"Look whether {hosts[0]} answers elsewhere. If it does, look at the way out of the cluster: proxy, firewall, NAT gateway"
     return assessment.finding(
         f"{hosts[0]}, outside of the cluster, {what}, and {case.label} needs it",
-        objects=[case.label, *problem.labels],
-        advice=Fix(f"{summary}. {case.name} itself needs no change", (problem.log_command,)),
+        Fix(f"{summary}. {case.name} itself needs no change", (problem.log_command,)),
+        [case, *problem.pods],
     )
 
 
@@ -590,7 +537,7 @@ PARTS = lazy_regex(r"[0-9a-f]{6,}|\d+|\"[^\"]*\"|'[^']*'", re.I)
 is_thrown, is_wrapped, is_answered = searcher(THROWN), searcher(WRAPPED), searcher(ANSWERED)
 
 
-@cause("requests-fail", "The application answers with errors of its own", needs=("pods", "services"))
+@cause("The application answers with errors of its own", needs=("pods", "services"))
 def requests_fail(case: Case) -> Hypothesis | None:
     """An application answers requests with errors of its own: its pods are ready, and only logs tell."""
     if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:
@@ -663,9 +610,7 @@ def _requests_fail_assess(
         (case.show_logs(pod, container, tail=100), kubectl("rollout", "history", case.resource, n=case.namespace)),
     )
     return assessment.finding(
-        f"{case.label} is ready, but requests fail in it: {error.text[:300]}",
-        objects=[case.label, f"Pod/{pod}"],
-        advice=advice,
+        f"{case.label} is ready, but requests fail in it: {error.text[:300]}", advice, [case, f"Pod/{pod}"]
     )
 
 

@@ -38,7 +38,6 @@ from quorate.software.servers import has_data
 
 
 @cause(
-    "endpoints-unfit",
     "The ports of a Service and of its endpoints have different names",
     needs=("services", "endpoints"),
     explains=("logged-error",),
@@ -64,11 +63,11 @@ def endpoints_unfit(case: Case) -> Hypothesis | None:
             else "Leave out the name of the port in the endpoints",
             (Patch(case.ref, patch, "json"),),
         )
-        return assessment.finding(sentence, objects=[case.label, f"Endpoints/{case.name}"], advice=advice)
+        return assessment.finding(sentence, advice, [case, f"Endpoints/{case.name}"])
     return None
 
 
-@cause("service-degraded", "It is slow, fails or loses packets", needs=("services", "pods"), tells_why=False)
+@cause("It is slow, fails or loses packets", needs=("services", "pods"), tells_why=False)
 def service_degraded(case: Case) -> Hypothesis | None:
     """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
     # Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect.
@@ -91,7 +90,7 @@ def service_degraded(case: Case) -> Hypothesis | None:
         if case.kind in ROLLED_OUT
         else (recent,),
     )
-    return assessment.finding(f"{case.label}: {signs[0].text}", objects=[case.label], advice=advice, suspect=server)
+    return assessment.finding(f"{case.label}: {signs[0].text}", advice, suspect=server)
 
 
 KINDS = ("StatefulSet", "Deployment", "DaemonSet")
@@ -100,9 +99,8 @@ ROLE = lazy_regex(r"(?:role|Role|active|leader|primary|master)$")
 
 
 @cause(
-    "service-selector-mismatch",
     "A Service does not select the pods",
-    needs=("services", "pods", "endpointslices.discovery.k8s.io"),
+    needs=("services", "pods", "endpointslices"),
     explains=(
         "dns-not-ready",
         "not-ready",
@@ -156,7 +154,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
         "clients of the Service then reach these pods",
     )
     subject = None if case.kind == "Service" else ObjectRef("Service", case.namespace, name)
-    return assessment.finding(sentence, objects=[f"Service/{name}", label], advice=advice, caused_by=subject)
+    return assessment.finding(sentence, advice, [f"Service/{name}", label], caused_by=subject)
 
 
 def _without_selector(case: Case) -> Hypothesis | None:
@@ -196,7 +194,7 @@ def _without_selector(case: Case) -> Hypothesis | None:
             f"Let it select the pods of {workload['kind']}/{case.name}, unless an operator writes its endpoints",
             (command,),
         )
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _nothing_behind(case: Case) -> Hypothesis | None:
@@ -247,13 +245,7 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
             "set neither the label nor another selector by hand: clients would write to a member that does not lead",
         )
         title = "No member has the role that a Service selects"
-        return assessment.finding(
-            sentence,
-            title=title,
-            objects=[label_of(workload), case.label],
-            advice=advice,
-            suspect=ObjectRef.of(workload),
-        )
+        return assessment.finding(sentence, advice, [workload, case], title=title, suspect=ObjectRef.of(workload))
     if ingress is not None:
         assessment.supports(0.3, f"Ingress {ingress} sends requests to it", f"Ingress/{ingress}")
         sentence += f". Ingress {ingress} sends requests to it"
@@ -262,9 +254,7 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
     if (full := full_count(evidence, case.namespace, "deployments.apps", "count/statefulsets.apps")) is not None:
         sentence += f", and {full.text}"
         advice, objects = full.before(advice), [full.label, *objects]
-    return assessment.finding(
-        sentence, title="Nothing runs behind a Service that others need", objects=objects, advice=advice
-    )
+    return assessment.finding(sentence, advice, objects, title="Nothing runs behind a Service that others need")
 
 
 def _without_role(case: Case) -> tuple[Obj, str] | None:
@@ -356,12 +346,7 @@ _VERSION = lazy_regex(r"-(?:v?\d+|blue|green|stable|canary|primary)$")
 COMPONENT = "app.kubernetes.io/component"
 
 
-@cause(
-    "service-selector-too-wide",
-    "A Service selects the pods of another application, too",
-    needs=("services", "pods"),
-    explains=("logged-error",),
-)
+@cause("A Service selects the pods of another application, too", needs=("services", "pods"), explains=("logged-error",))
 def service_selector_too_wide(case: Case) -> Hypothesis | None:
     """A Service selects the pods of another application, too, so some of its requests go to the wrong one."""
     # Compare images: versions, shards and roles of one application may well share a Service.
@@ -409,7 +394,7 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
             (case.show(resource, o="yaml"),),
         )
     sentence = f"Service {case.name} sends a part of its requests to {other}: it selects {selected}, which both have"
-    return assessment.finding(sentence, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 def _is_related(workload: Obj, own: Obj) -> bool:

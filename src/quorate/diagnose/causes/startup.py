@@ -1,7 +1,7 @@
 """Causes for which a pod does not finish starting."""
 
 from quorate.diagnose.case import Case, clause
-from quorate.diagnose.causes import ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import NEVER_READY, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import unfinished_work
 from quorate.diagnose.network.settings import addresses_in
@@ -36,12 +36,7 @@ PREPARES = lazy_regex(r"init|wait|check|setup|migrat|install|copy|restore|bootst
 """Words in the names of init containers that are meant to end, also with the image of a server."""
 
 
-@cause(
-    "init-never-ends",
-    "An init container is a server, which never ends",
-    needs=("pods",),
-    explains=(*ROLLOUT_STALLS, "init-stuck", "not-ready", "bootstrap-deadlock"),
-)
+@cause("An init container is a server, which never ends", explains=(*NEVER_READY, "init-stuck"))
 def init_never_ends(case: Case) -> Hypothesis | None:
     """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
     pods = [p for p in case.in_stage("init") if p.running_since is not None and case.is_late(p)]
@@ -64,7 +59,7 @@ def init_never_ends(case: Case) -> Hypothesis | None:
         (Patch(case.ref, patch, "json"),) if is_own else (),
     )
     sentence = f"{clause(pods, 'waits')} for the end of init container {pod.container}, which serves and never ends"
-    return assessment.finding(sentence, objects=[case.label, *(p.label for p in pods)], advice=advice)
+    return assessment.finding(sentence, advice, [case, *pods])
 
 
 def _serves(case: Case, pod: PodState) -> str:
@@ -78,11 +73,7 @@ TIMED_OUT = 124
 
 
 @cause(
-    "init-stuck",
-    "An init container is stuck",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "not-ready", "bootstrap-deadlock", "budget-blocks"),
-    tells_why=False,
+    "An init container is stuck", needs=("pods", "events"), explains=(*NEVER_READY, "budget-blocks"), tells_why=False
 )
 def init_stuck(case: Case) -> Hypothesis | None:
     """An init container fails or does not finish, so the application is not started."""
@@ -142,7 +133,7 @@ def init_stuck(case: Case) -> Hypothesis | None:
         case.show_logs(pod.name, pod.container),
     )
     suspect = ObjectRef("Job", case.namespace, name_of(job)) if job is not None else None
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice, suspect=suspect)
+    return assessment.finding(sentence, advice, pods, suspect=suspect)
 
 
 LOW_CPU = parse("500m")
@@ -169,19 +160,16 @@ def _add_startup_probe(case: Case, pod: PodState, probe: Probe) -> tuple[Step, .
 
 
 @cause(
-    "slow-start",
     "The container is killed before it has started",
     needs=("pods", "events"),
     explains=(
-        *ROLLOUT_STALLS,
+        *NEVER_READY,
         "liveness-probe-wrong",
         "crash-application",
         "crash-signal",
         "crash-out-of-memory",
-        "not-ready",
         "limit-reached",
         "init-stuck",
-        "bootstrap-deadlock",
     ),
 )
 def slow_start(case: Case) -> Hypothesis | None:
@@ -242,7 +230,7 @@ def slow_start(case: Case) -> Hypothesis | None:
         summary += f", and raise the cpu limit ({limit}): most programs need more while they start"
     commands = (*_add_startup_probe(case, pod, probe), log_command(case, pod))
     advice = advice_with_rollback(case, summary, *commands)
-    return assessment.finding(sentence, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice)
 
 
 _KILLED = lazy_regex(r"failed (liveness|startup) probe")
@@ -266,7 +254,7 @@ def _amid_its_work(case: Case) -> Hypothesis | None:
             "its data is probably whole: do not delete the claim. Each kill amid such work can damage it",
         )
         sentence = f"{pod.name} is killed by its {killing[1]} probe before the start is done: {work}"
-        return assessment.finding(sentence, objects=[pod.label], advice=advice)
+        return assessment.finding(sentence, advice, [pod])
     return None
 
 
@@ -276,10 +264,9 @@ TELLING = ("FailedMount", "FailedAttachVolume", "FailedMapVolume", "FailedCreate
 
 
 @cause(
-    "start-silent",
     "The node does not start the pod",
     needs=("pods", "events", "nodes"),
-    explains=(*ROLLOUT_STALLS, "bootstrap-deadlock", "budget-blocks"),
+    explains=(*START_STALLS, "budget-blocks"),
     tells_why=False,
 )
 def start_silent(case: Case) -> Hypothesis | None:
@@ -320,4 +307,4 @@ def start_silent(case: Case) -> Hypothesis | None:
             get(raw=f"/api/v1/nodes/{pod.node}/proxy/healthz"),
         ),
     )
-    return assessment.finding(sentence, objects=[p.label for p in pods], advice=advice)
+    return assessment.finding(sentence, advice, pods)

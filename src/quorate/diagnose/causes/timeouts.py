@@ -1,46 +1,32 @@
 """Causes for which an application waits too long, or for ever."""
 
+import re
 from collections.abc import Iterator
+
 from quorate.checks.mistakes import RECREATE
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import ROLLOUT_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.causes import APPLICATION_FAILS, PODS_FAIL, REQUESTS_FAIL, cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import own_frame
-from quorate.diagnose.logs.problems import LoggedProblem
-from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.logs.servers import server_of
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import words_of
+from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.nodes.scheduling import volumes_of
 from quorate.diagnose.pods.crashes import restarted_by_probe
 from quorate.diagnose.pods.states import waits_to_lead
 from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.diagnose.workload import pods_of
-from quorate.diagnose.workload import workload_of
+from quorate.diagnose.workload import ROLLED_OUT, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
-from quorate.model.fix import Fix
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import restart
-from quorate.model.fix import scale
+from quorate.model.fix import Fix, Patch, Step, restart, scale
 from quorate.model.logs.lines import lasting_lines
-from quorate.model.objects import containers_in
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
+from quorate.model.objects import containers_in, label_of, name_of, status_of
 from quorate.model.pod_state import state_of
 from quorate.software.servers import entries_of
-import re
 
 SHORT = 20
 """Milliseconds. Few servers answer each request so soon."""
@@ -53,7 +39,6 @@ _OF_OTHER = frozenset({"poll", "idle", "flush", "batch", "shutdown", "linger", "
 
 
 @cause(
-    "timeout-too-short",
     "It does not wait long enough for an answer",
     needs=("pods", "configmaps"),
     explains=(*APPLICATION_FAILS, "requests-fail", "setting-changed"),
@@ -87,20 +72,17 @@ def _finding(case: Case, setting: Setting, where: str, line: str) -> Hypothesis 
     old = next((c.old for c in latest_changes(case) if c.what == f"variable {setting.key}"), "")
     advice = correct_setting(case, setting, setting.value, old if _DURATION.fullmatch(old) else "")
     sentence = f"{case.label} gives up before its servers can answer, as {text}: {line[:300]}"
-    return assessment.finding(sentence, objects=[setting.holder, case.label], advice=advice)
+    return assessment.finding(sentence, advice, [setting.holder, case])
 
 
 HELD = lazy_regex(r'which is held by "([^"]+)"')
 
 
 @cause(
-    "threads-deadlocked",
     "Its threads wait for each other",
-    needs=("pods",),
     explains=(
         *APPLICATION_FAILS,
-        "requests-fail",
-        "service-degraded",
+        *REQUESTS_FAIL,
         "readiness-probe-wrong",
         "liveness-probe-wrong",
         "crash-signal",
@@ -129,17 +111,16 @@ def threads_deadlocked(case: Case) -> Hypothesis | None:
         "keep the thread dump in its log before the restart",
     )
     sentence = f"{problem.state}: {who} wait for each other for ever{at}"
-    return assessment.finding(sentence, objects=[case.label, *problem.labels], advice=advice)
+    return assessment.finding(sentence, advice, [case, *problem.pods])
 
 
 _OF_A_FILE = lazy_regex(r"(?i)temporarily unavailable|director|file")
 
 
 @cause(
-    "lock-held",
     "It waits for a lock that another process holds",
-    needs=("pods", "jobs.batch"),
-    explains=(*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS, "init-stuck", "migration-pending"),
+    needs=("pods", "jobs"),
+    explains=(*PODS_FAIL, "init-stuck", "migration-pending"),
 )
 def lock_held(case: Case) -> Hypothesis | None:
     """An application waits for a lock that another process holds: of a migration, a data directory, a table.
@@ -204,8 +185,8 @@ def lock_held(case: Case) -> Hypothesis | None:
     if holder is None and problem.phrase.meaning:
         sentence = f"{problem.state}: {problem.message.meaning}: {problem.text}"
         advice = problem.advice(summary, problem.log_command, risk=risk)
-        return assessment.finding(sentence, title=problem.title(), objects=objects, advice=advice)
-    return assessment.finding(sentence, objects=objects, advice=Fix(summary, (command,), risk))
+        return assessment.finding(sentence, advice, objects, title=problem.title())
+    return assessment.finding(sentence, Fix(summary, (command,), risk), objects)
 
 
 def _on_file_server(case: Case, problem: LoggedProblem) -> str:
@@ -240,7 +221,7 @@ def _behind_old_leader(case: Case) -> Hypothesis | None:
             (_recreate_strategy(case),),
             f"{case.name} does not serve while its pod is replaced",
         )
-        return assessment.finding(sentence, objects=[pod.label, case.label], advice=advice)
+        return assessment.finding(sentence, advice, [pod, case])
     return None
 
 
@@ -287,8 +268,9 @@ def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Hyp
     command = scale(case.ref, 1)
     risk = "a volume that several nodes can mount (ReadWriteMany) does not help: two servers on one directory damage the data"
     advice = Fix(summary, (command,), risk)
-    objects = [case.label, f"PersistentVolumeClaim/{claim}"]
-    return assessment.finding(sentence, title="Its replicas share one data directory", objects=objects, advice=advice)
+    return assessment.finding(
+        sentence, advice, [case, f"PersistentVolumeClaim/{claim}"], title="Its replicas share one data directory"
+    )
 
 
 HOLDS = lazy_regex(

@@ -75,7 +75,7 @@ def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) ->
     sentence = f"{case.label} waits for the next try of its controller: {gone}"
     advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
     title = "What refused its pods is fixed"
-    return assessment.finding(sentence, title=title, objects=[case.label], severity="progress", advice=advice)
+    return assessment.finding(sentence, advice, [case], title=title, severity="progress")
 
 
 # Check pods and claims against a LimitRange, as the API server does.

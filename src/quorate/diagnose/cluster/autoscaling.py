@@ -1,24 +1,24 @@
 """Horizontal and vertical autoscalers, and when a workload was scaled."""
 
+import json
+
 from quorate.diagnose.case import Case
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS
-from quorate.kube.objects import controller_of
-from quorate.kube.objects import find_condition
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import WORKLOADS, controller_of, find_condition
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
-from quorate.model.objects import annotations_of
-from quorate.model.objects import created_at
-from quorate.model.objects import labels_of
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import status_of
-from quorate.model.objects import transition_at
-import json
+from quorate.model.objects import (
+    annotations_of,
+    created_at,
+    labels_of,
+    name_of,
+    own_namespace,
+    status_of,
+    transition_at,
+)
 
 # HorizontalPodAutoscalers: their targets and conditions.
 

@@ -1,50 +1,31 @@
 """Experiments of chaos tools and feature flags that disturb pods on purpose."""
 
-from collections.abc import Iterator
-from collections.abc import Sequence
+import json
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import Any
+
 from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.advice.steps import edit_by_hand
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.network.calls import pods_behind
-from quorate.diagnose.network.calls import service_named
+from quorate.diagnose.network.calls import pods_behind, service_named
 from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import pods_of
-from quorate.diagnose.workload import workload_of
+from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.objects import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
-from quorate.model.command import command
-from quorate.model.command import get
-from quorate.model.command import kubectl
-from quorate.model.command import logs
+from quorate.model.command import command, get, kubectl, logs
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Delete
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Step
-from quorate.model.fix import scale
-from quorate.model.fix import set_annotations
+from quorate.model.fix import Delete, Manual, ObjectRef, Patch, Step, scale, set_annotations
 from quorate.model.logs.lines import parse_lines
-from quorate.model.objects import containers_in
-from quorate.model.objects import created_at
-from quorate.model.objects import is_true
-from quorate.model.objects import name_of
-from quorate.model.objects import own_namespace
-from quorate.model.objects import spec_of
-from quorate.model.objects import status_of
+from quorate.model.objects import containers_in, created_at, is_true, name_of, own_namespace, spec_of, status_of
 from quorate.model.redaction import redact
 from quorate.software.configuration import image_name
-from typing import Any
-import json
-import re
 
 # An experiment of a chaos tool that disturbs pods.
 

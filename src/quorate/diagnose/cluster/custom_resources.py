@@ -158,7 +158,7 @@ def _other_scope(case: Case) -> Hypothesis | None:
         if field.startswith("spec."):
             commands.append(Patch(case.ref, {"spec": {field[5:]: {"kind": f"Cluster{kind}"}}}))
         advice = Fix(f"Write {right}", tuple(commands))
-        return assessment.finding(sentence, title=TITLE, objects=[case.label, label], advice=advice)
+        return assessment.finding(sentence, advice, [case, label], title=TITLE)
     return None
 
 
@@ -171,9 +171,7 @@ def _other_name(case: Case, field: str, kind: str, name: str) -> Hypothesis | No
     assessment = Assessment().supports(0.85, f"{field} means {kind} {name}", f"{case.label} {field}")
     sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
     advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (case.show(resources[0]),))
-    return assessment.finding(
-        sentence, title="A custom resource refers to one that does not exist", objects=[case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, [case], title="A custom resource refers to one that does not exist")
 
 
 def _own_pod(case: Case) -> Hypothesis | None:
@@ -190,7 +188,7 @@ def _own_pod(case: Case) -> Hypothesis | None:
                 assessment = Assessment().supports(0.88, f"{place} is {value}", f"{case.label} spec.triggers")
                 sentence = f"{case.label} cannot measure the load: {place} is {value}, which is the pod of KEDA itself"
                 advice = Fix(f"Give it the address of the server in the cluster: {right}", (get("svc", A=True),))
-                return assessment.finding(sentence, title=TITLE, objects=[case.label], advice=advice)
+                return assessment.finding(sentence, advice, [case], title=TITLE)
     return None
 
 
@@ -229,7 +227,7 @@ def _not_taken(case: Case) -> Hypothesis | None:
         f"Give it the labels that {server} asks for, in the values of its chart if Helm made it. To have kube-prometheus-stack take every one, set {field}NilUsesHelmValues: false",
         (set_labels(case.ref, missing),) if missing else (),
     )
-    return assessment.finding(sentence, title=MONITOR_TITLE, objects=[case.label, server], advice=advice)
+    return assessment.finding(sentence, advice, [case, server], title=MONITOR_TITLE)
 
 
 def _no_service(case: Case) -> Hypothesis | None:
@@ -282,7 +280,7 @@ def _other_labels(case: Case, service: Obj, wanted: str) -> Hypothesis | None:
         f"Give {label} itself these labels (metadata.labels, not spec.selector, which is about its pods), or select by the labels that it has",
         (get("service", n=service["metadata"].get("namespace", case.namespace), show_labels=True),),
     )
-    return assessment.finding(sentence, title=MONITOR_TITLE, objects=[case.label, label], advice=advice)
+    return assessment.finding(sentence, advice, [case, label], title=MONITOR_TITLE)
 
 
 def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
@@ -297,7 +295,7 @@ def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
         f"{right}: a monitor knows ports by the name that the Service gives them, not by number",
         (case.show("service", name_of(service), o="jsonpath={.spec.ports}"),),
     )
-    return assessment.finding(sentence, title=MONITOR_TITLE, objects=[case.label, label], advice=advice)
+    return assessment.finding(sentence, advice, [case, label], title=MONITOR_TITLE)
 
 
 def _ports(service: Obj) -> list[str]:

@@ -297,9 +297,9 @@ class LoggedProblem:
             return None
         return self.assess().finding(
             f"{self.state}: {message.meaning}{f' ({server})' if server else ''}: {message.text}",
+            self.advice("", self.log_command, risk=risk),
+            [*self.pods, self.case, *([server] if server else [])],
             title=self.title(),
-            objects=[*self.labels, self.case.label, *([server] if server else [])],
-            advice=self.advice("", self.log_command, risk=risk),
         )
 
 

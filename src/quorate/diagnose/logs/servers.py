@@ -230,8 +230,7 @@ def refusing_server(case: Case, kinds: tuple[str, ...]) -> Hypothesis | None:
     assessment = problem.assess()
     assessment.contradicts(0.15, "a client that calls the pod by its own address may be the one that is refused")
     advice = Fix(summary, (problem.log_command,), risk)
-    objects = [*problem.labels, case.label]
-    return assessment.finding(sentence, title=problem.title(title), objects=objects, advice=advice)
+    return assessment.finding(sentence, advice, title=problem.title(title))
 
 
 def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:

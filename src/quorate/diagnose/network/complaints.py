@@ -1,19 +1,22 @@
 """What the logs of callers say about the servers that they call."""
 
-from collections.abc import Callable
-from collections.abc import Iterable
+import re
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from quorate.diagnose.network.calls import Call
-from quorate.diagnose.network.calls import MAX_PODS
-from quorate.diagnose.network.calls import STILL
-from quorate.diagnose.network.calls import all_callers_of
-from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.network.calls import calls_of
-from quorate.diagnose.network.calls import configured_calls
-from quorate.diagnose.network.calls import service_at
-from quorate.diagnose.network.calls import service_of_host
-from quorate.diagnose.network.calls import specs_behind
-from quorate.diagnose.network.calls import workloads_that_call
+
+from quorate.diagnose.network.calls import (
+    MAX_PODS,
+    STILL,
+    Call,
+    all_callers_of,
+    callers_of,
+    calls_of,
+    configured_calls,
+    service_at,
+    service_of_host,
+    specs_behind,
+    workloads_that_call,
+)
 from quorate.diagnose.network.settings import containers_at_work
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
@@ -22,18 +25,10 @@ from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import LogMessage
-from quorate.model.logs.messages import log_of
-from quorate.model.logs.messages import messages_of
-from quorate.model.objects import containers_in
-from quorate.model.objects import name_of
-from quorate.model.objects import uid_of
-from quorate.software.log_phrases import GENERAL
-from quorate.software.log_phrases import Phrase
-from quorate.software.servers import by_name
-from quorate.software.servers import runs_one_of
-from quorate.software.servers import usual_ports
-import re
+from quorate.model.logs.messages import LogMessage, log_of, messages_of
+from quorate.model.objects import containers_in, name_of, uid_of
+from quorate.software.log_phrases import GENERAL, Phrase
+from quorate.software.servers import by_name, runs_one_of, usual_ports
 
 UNREACHABLE = ("refused", "unresolved")
 """Kinds of messages of a caller that does not reach a server."""

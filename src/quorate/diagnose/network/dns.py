@@ -326,9 +326,9 @@ def one_node_only(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(0.6 if is_unheard else 0.8, event.message, "the lookups in the text", event.last)
     if is_unheard:
         sentence = f"{event.message}: what pods send to those on other nodes gets lost, or kube-proxy does not run on the node of the client"
-        return assessment.finding(sentence, title=UNREACHED, objects=[case.label], advice=ADVICE)
+        return assessment.finding(sentence, ADVICE, [case], title=UNREACHED)
     sentence = f"{event.message}: it works, but the network between the nodes does not carry what pods send to those on other nodes"
-    return assessment.finding(sentence, title=TITLE, objects=[case.label], advice=ADVICE)
+    return assessment.finding(sentence, ADVICE, [case], title=TITLE)
 
 
 def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
@@ -343,10 +343,10 @@ def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     )
     if all(p.named("port") == "53" and p.message.phrase.software == "CoreDNS" for p in found):
         sentence = f"neither {' nor '.join(hosts[:3])} answers the DNS of the cluster: pods seem to reach nothing outside of the cluster"
-        return assessment.finding(sentence, title=CLOSED, objects=[case.label], advice=WAY_OUT)
+        return assessment.finding(sentence, WAY_OUT, [case], title=CLOSED)
     assessment.missing("on which nodes their pods run")
     sentence = f"{' and '.join(hosts[:3])} give no answer at all: mostly not the servers are at fault, but the network in between"
-    return assessment.finding(sentence, title=LOST, objects=[case.label], advice=ADVICE)
+    return assessment.finding(sentence, ADVICE, [case], title=LOST)
 
 
 def _is_private(host: str) -> bool:

@@ -524,7 +524,7 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
                 Patch(case.ref, [{"op": "add", "path": f"{place}/namespaceSelector", "value": value}], "json"),
             ),
         )
-        return assessment.finding(sentence, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice, [case])
     return None
 
 
@@ -553,9 +553,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
         (Patch(case.ref, [{"op": "add", "path": path, "value": value}], "json"),),
     )
     sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
-    return assessment.finding(
-        sentence, title="A NetworkPolicy keeps pods from the DNS", objects=[case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, [case], title="A NetworkPolicy keeps pods from the DNS")
 
 
 def _without_ingress_controller(case: Case) -> Hypothesis | None:
@@ -589,9 +587,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
         ),
     )
     sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
-    return assessment.finding(
-        sentence, title="A NetworkPolicy keeps out the ingress controller", objects=[case.label], advice=advice
-    )
+    return assessment.finding(sentence, advice, [case], title="A NetworkPolicy keeps out the ingress controller")
 
 
 def _unlabelled_namespace(case: Case) -> Hypothesis | None:
@@ -620,7 +616,7 @@ def _unlabelled_namespace(case: Case) -> Hypothesis | None:
             (set_labels(ObjectRef("Namespace", "", case.namespace), {key: value}),),
         )
         title = "A NetworkPolicy asks for a label of namespaces that only pods have"
-        return assessment.finding(sentence, title=title, objects=[case.label], advice=advice)
+        return assessment.finding(sentence, advice, [case], title=title)
     return None
 
 

@@ -139,7 +139,7 @@ def dead_address(case: Case) -> Hypothesis | None:
             f"{event.message}: between pods of one node the answer comes back over the bridge, past the rules that give it the address of the Service, "
             "as br_netfilter is not on"
         )
-        return assessment.finding(sentence, title=BRIDGED, objects=[case.label], advice=FILTER)
+        return assessment.finding(sentence, FILTER, [case], title=BRIDGED)
     sentence = (
         f"{event.message}: the DNS itself works. The node of the client does not pass on the address of the Service"
     )
@@ -153,4 +153,4 @@ def dead_address(case: Case) -> Hypothesis | None:
         ),
         "a restart of the DNS does not help",
     )
-    return assessment.finding(sentence, title=TITLE, objects=[case.label], advice=advice)
+    return assessment.finding(sentence, advice, [case], title=TITLE)

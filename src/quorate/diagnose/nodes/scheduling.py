@@ -1,31 +1,27 @@
 """Why the scheduler found no node for a pod, from its messages and the nodes."""
 
+import re
 from collections.abc import Iterable
-from dataclasses import dataclass
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
+
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import condition
+from quorate.kube.pod import claim_names, condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import matches_affinity
-from quorate.kube.selectors import matches_selector
-from quorate.kube.selectors import node_selector_matches
-from quorate.kube.selectors import required_affinity
-from quorate.kube.selectors import selector
+from quorate.kube.selectors import (
+    matches_affinity,
+    matches_selector,
+    node_selector_matches,
+    required_affinity,
+    selector,
+)
 from quorate.kube.taints import untolerated
-from quorate.model.objects import labels_of
-from quorate.model.objects import name_of
-from quorate.model.objects import status_of
-from quorate.model.objects import transition_at
-from quorate.model.objects import uid_of
+from quorate.model.objects import labels_of, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
-import re
 
 # Messages of the scheduler, also of older versions, with their reasons in the words of the newest.
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from quorate.diagnose.advice.steps import as_settings
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case
 from quorate.diagnose.cluster.autoscaling import vertical_autoscaler
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.nodes.scheduling import find_unschedulable, node_names, volumes_of
@@ -185,7 +185,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     )
     if not nodes_were_read and (cordoned := blocked_pods.failure.count("were unschedulable")):
         problem += f"; {plural(cordoned, 'further node')} {verb(cordoned, 'is')} cordoned"
-    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {problem}"
+    sentence = blocked_pods.because(f"{problem}")
     objects = [p.label for p in blocked_pods.pods]
     if node is not None and request <= node.allocatable and (other := _largest_other(case, pod, resource, node)):
         sentence += f"; {other}"
@@ -237,10 +237,10 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     known = case.all_nodes
     if is_device(resource) and known and not any(offers(n, resource) for n in known):
         plugin = plugin_of(case.evidence, resource)
-        sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node offers {resource}"
+        sentence = blocked_pods.because(f"no node offers {resource}")
         advice = _advice_for_devices(resource, plugin)
         down = down if plugin is None else ObjectRef.of(plugin)
-    return assessment.finding(sentence, title=title, objects=objects, advice=advice, suspect=down)
+    return assessment.finding(sentence, advice, objects, title=title, suspect=down)
 
 
 def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity) -> str:

@@ -1,38 +1,27 @@
 """Missing ConfigMaps, Secrets and keys, and the custom resources from which operators make them."""
 
-from collections.abc import Iterator
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
+from typing import Any, Literal
+
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE
-from quorate.model.command import kubectl
-from quorate.model.command import placeholder
+from quorate.model.command import VALUE, kubectl, placeholder
 from quorate.model.components import operator_down
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.objects import all_containers_in
-from quorate.model.objects import label_of
-from quorate.model.objects import name_of
-from quorate.model.objects import spec_of
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch
+from quorate.model.objects import all_containers_in, label_of, name_of, spec_of
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from typing import Any
-from typing import Literal
-import re
 
 # Custom resources from which an operator makes a Secret or ConfigMap: certificates, external and sealed secrets.
 
@@ -257,9 +246,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
             ),
             [*objects, source],
         )
-    return assessment.finding(
-        sentence, objects=objects, advice=remedy, suspect=by or operator_down(case.evidence, case.obj)
-    )
+    return assessment.finding(sentence, remedy, objects, suspect=by or operator_down(case.evidence, case.obj))
 
 
 def find_missing_key(case: Case) -> Hypothesis | None:
@@ -296,7 +283,7 @@ def find_missing_key(case: Case) -> Hypothesis | None:
                 case.ref_to(holder, name), {"stringData" if holder == "Secret" else "data": {key: VALUE}}, "strategic"
             ),
         )
-        return assessment.finding(sentence, objects=[*(p.label for p in pods), f"{holder}/{name}"], advice=remedy)
+        return assessment.finding(sentence, remedy, [*pods, f"{holder}/{name}"])
     return None
 
 

@@ -1,32 +1,24 @@
 """Crashing containers and failing pods: their exit codes and the last lines of their logs."""
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from typing import Any
+
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.pods.probes import concerns
-from quorate.kube.clock import Duration
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import grace_period
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command
-from quorate.model.command import describe
+from quorate.model.command import Command, describe
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import messages_of
-from quorate.model.objects import created_at
-from quorate.model.objects import status_of
-from quorate.model.pod_state import Exit
-from quorate.model.pod_state import PodState
+from quorate.model.objects import created_at, status_of
+from quorate.model.pod_state import Exit, PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
-from typing import Any
-import re
 
 # Crashing containers: their exit codes and the last lines of their logs.
 
@@ -227,7 +219,7 @@ def denied_huge_pages(case: Case, crash: Crash) -> Hypothesis | None:
         (log_command(case, pod), describe("node", pod.node)),
     )
     title = "It may not use the huge pages of its node"
-    return assessment.finding(sentence, title=title, objects=[p.label for p in crash.pods], advice=advice)
+    return assessment.finding(sentence, advice, title=title)
 
 
 # Pods that fail and are re-created repeatedly, so that a failed one is rarely among the evidence.

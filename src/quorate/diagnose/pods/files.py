@@ -2,18 +2,15 @@
 
 from collections import Counter
 from dataclasses import dataclass
-from posixpath import basename
-from posixpath import join
+from posixpath import basename, join
+
 from quorate.diagnose.case import Case
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
-from quorate.model.objects import all_containers_in
-from quorate.model.objects import command_words
-from quorate.model.objects import containers_in
-from quorate.model.objects import label_of
+from quorate.model.objects import all_containers_in, command_words, containers_in, label_of
 
 # Files of an image that a volume hides, because it is mounted on the folder in which they are.
 
