@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Literal
 
-from quorate.diagnose.network.calls import Call, calls_of, servers_of, service_of_host
+from quorate.diagnose.logs.messages import Meaning, meaning_of
+from quorate.diagnose.network.calls import Call, callers_of, calls_of, ready_behind, servers_of, service_of_host
 from quorate.diagnose.network.settings import Setting, settings_of
 from quorate.diagnose.nodes.states import node_states
 from quorate.diagnose.pods.states import (
@@ -25,29 +26,29 @@ from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import WORKLOADS, hash_label
+from quorate.kube.objects import (
+    WORKLOADS,
+    field_at,
+    hash_label,
+    labels_of,
+    name_of,
+    namespace_of,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.application import Application
 from quorate.model.command import Command, Option, describe, get, logs
 from quorate.model.discovery import application_of
-from quorate.model.events import Event
+from quorate.model.events import Event, created_at, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Delete, ObjectRef
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
-from quorate.model.objects import (
-    created_at,
-    labels_of,
-    name_of,
-    own_namespace,
-    spec_of,
-    status_of,
-    transition_at,
-    uid_of,
-)
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import verb
@@ -65,7 +66,7 @@ class DiagnosedObject:
         self.evidence, self.obj, self.now = evidence, obj, evidence.now
         self.kind: str = obj["kind"]
         self.name: str = name_of(obj)
-        self.namespace: str = own_namespace(obj)
+        self.namespace: str = namespace_of(obj)
         self.spec: Obj = spec_of(obj)
         self.status: Obj = status_of(obj)
 
@@ -230,7 +231,7 @@ class DiagnosedObject:
 
     @cached_property
     def partition(self) -> int:
-        rolling = (self.spec.get("updateStrategy") or {}).get("rollingUpdate") or {}
+        rolling = field_at(self.spec, "updateStrategy", "rollingUpdate")
         return int(rolling.get("partition") or 0)
 
     def held_back(self, pod: PodState) -> bool:
@@ -660,6 +661,18 @@ class Case(DiagnosedObject):
         """Return the Service that its pods reach by this name or address."""
         return service_of_host(self.evidence, host, self.namespace)
 
+    def callers_of(self, service: Obj) -> list[tuple[Obj, Call]]:
+        """Return the workloads whose configuration names a Service."""
+        return callers_of(self.evidence, service)
+
+    def ready_behind(self, service: Obj) -> list[Obj]:
+        """Return the ready pods of a Service."""
+        return ready_behind(self.evidence, service)
+
+    def meaning_of(self, message: str) -> Meaning | None:
+        """Return what a message means that a kubelet, a driver or a probe passes on; None if it is not known."""
+        return meaning_of(self.evidence, message)
+
     def servers_of(self, service: Obj) -> list[Obj]:
         """Return the workloads behind a Service."""
         return servers_of(self.evidence, service)
@@ -683,7 +696,7 @@ class Case(DiagnosedObject):
 
     @cached_property
     def pod_labels(self) -> dict[str, str]:
-        return dict((self.template.get("metadata") or {}).get("labels") or {})
+        return dict(labels_of(self.template))
 
     @cached_property
     def services(self) -> list[Obj]:

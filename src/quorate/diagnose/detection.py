@@ -13,10 +13,10 @@ from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis, cali
 from quorate.diagnose.kind_names import built_in_resource, find_custom
 from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj
+from quorate.kube.objects import uid_of
 from quorate.kube.pod import is_terminating
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
-from quorate.model.objects import uid_of
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
 """Errors that malformed objects (a dump edited by hand) raise in a cause."""

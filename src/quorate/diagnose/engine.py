@@ -22,9 +22,9 @@ from quorate.diagnose.symptoms import (
 )
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
+from quorate.kube.objects import field_at, name_of
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
-from quorate.model.objects import name_of
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
 from quorate.model.unseen import is_from_text, is_unnamed, without_unseen
 
@@ -163,7 +163,7 @@ def _lately(case: Case) -> str:
     """Return that a ready pod has crashed again and again until a few minutes ago; "" if none has."""
     for pod in case.in_stage("ready"):
         for status in pod.pod["status"].get("containerStatuses") or ():
-            started = instant(((status.get("state") or {}).get("running") or {}).get("startedAt"))
+            started = instant(field_at(status, "state", "running").get("startedAt"))
             restarts = int(status.get("restartCount") or 0)
             if restarts >= FEW_RESTARTS and started is not None and 0 <= case.now - started < SETTLED:
                 return f"; {pod.name} is recovering: the last of {restarts} restarts was {case.age(started)} ago"

@@ -6,10 +6,10 @@ from typing import Literal, Protocol
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import label_of
 from quorate.kube.times import time_text
 from quorate.model.events import Event
 from quorate.model.fix import Fix, ObjectRef
-from quorate.model.objects import label_of
 from quorate.model.replication import quorum_word
 from quorate.model.unseen import readable
 

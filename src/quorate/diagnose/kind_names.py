@@ -4,7 +4,7 @@ from functools import lru_cache
 
 from quorate.kube import Obj, api_resources
 from quorate.kube.suggestions import nearest
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 
@@ -52,13 +52,12 @@ def custom_resources(evidence: Evidence) -> list[str]:
     return sorted(r for r in found if evidence.list(r))
 
 
+@remembered
 def kinds_of_custom_resources(evidence: Evidence) -> dict[str, list[str]]:
     """Return the custom resources of which objects were read, by kind in lower case: different groups may have one of a name."""
-    found: dict[str, list[str]] | None = evidence.cache.get("kinds of custom resources")
-    if found is None:
-        found = evidence.cache["kinds of custom resources"] = {}
-        for resource in custom_resources(evidence):
-            found.setdefault(str(evidence.list(resource)[0]["kind"]).lower(), []).append(resource)
+    found: dict[str, list[str]] = {}
+    for resource in custom_resources(evidence):
+        found.setdefault(str(evidence.list(resource)[0]["kind"]).lower(), []).append(resource)
     return found
 
 

@@ -14,14 +14,14 @@ from quorate.diagnose.storage import pending_claims, pods_waiting_for_volumes, w
 from quorate.diagnose.symptoms import STAGE_WORDS, overdue, quorum_lost_at
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.objects import field_at, finalizers_of, labels_of, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_ready, is_terminating, phase
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import time_text
-from quorate.model.events import Event, instant
+from quorate.model.events import Event, created_at, deleted_at, instant, transition_at
 from quorate.model.external_owners import owner_of_object
 from quorate.model.managed_fields import SYSTEM_MANAGERS
-from quorate.model.objects import created_at, deleted_at, labels_of, name_of, status_of, transition_at
 from quorate.model.replication import quorum_word
 from quorate.model.wording import plural, verb
 
@@ -186,7 +186,7 @@ def _control_plane(case: Case) -> Observation:
         if not ready or restarts:
             lines.append(f"its log: kubectl logs -n kube-system {name} --tail=100")
         for status in restarts:
-            terminated = (status.get("lastState") or {}).get("terminated") or {}
+            terminated = field_at(status, "lastState", "terminated")
             at = instant(terminated.get("finishedAt"))
             if at is not None:
                 signals.append(Signal(at, f"{name} ended with code {terminated.get('exitCode')}"))
@@ -299,7 +299,7 @@ def _finalizers(case: Case) -> Observation:
     read = (f"pods and claims of {case.resource}: deletionTimestamp, finalizers",)
     lines, signals = [], []
     for pod in case.in_stage("terminating"):
-        finalizers = pod.pod["metadata"].get("finalizers") or []
+        finalizers = finalizers_of(pod.pod)
         late = "past its grace period" if overdue(case, pod) else f"within its {grace_period(pod.pod) // 1_000_000} s"
         lines.append(f"{pod.name} is Terminating, {late}; finalizers: {', '.join(finalizers) or 'none'}")
         if pod.since is not None:
@@ -308,10 +308,7 @@ def _finalizers(case: Case) -> Observation:
         at = deleted_at(claim)
         if at is not None:
             name = name_of(claim)
-            lines.append(
-                f"claim {name} is Terminating; finalizers: "
-                f"{', '.join(claim['metadata'].get('finalizers') or ()) or 'none'}"
-            )
+            lines.append(f"claim {name} is Terminating; finalizers: {', '.join(finalizers_of(claim)) or 'none'}")
             signals.append(Signal(at, f"claim {name} was deleted", case.now))
     return Observation(read, tuple(lines) or ("nothing is being deleted",), tuple(signals))
 

@@ -21,12 +21,11 @@ from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of, labels_of, namespace_of, uid_of
 from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating
 from quorate.model.components import matches
 from quorate.model.events import about_of
 from quorate.model.evidence import Evidence, ListRequest, LogKey
-from quorate.model.objects import labels_of, uid_of
 from quorate.model.pod_state import PodState
 
 # Which lists to request: first those that every diagnosis needs, then those that the first results call for.
@@ -76,7 +75,7 @@ def _selects_nothing(evidence: Evidence) -> bool:
     served = {
         uid_of(s)
         for pod in evidence.list("pods")
-        for s in services_selecting(evidence, pod["metadata"]["namespace"], labels_of(pod))
+        for s in services_selecting(evidence, namespace_of(pod), labels_of(pod))
     }
     return any(s["spec"].get("selector") and uid_of(s) not in served for s in evidence.list("services"))
 

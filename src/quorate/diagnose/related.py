@@ -4,11 +4,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from quorate.diagnose.workload import claim_owner, workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, labels_of, name_of, namespace_of, spec_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Selector, SelectorIndex, of_labels, selector
 from quorate.model.evidence import Evidence
-from quorate.model.objects import name_of, own_namespace, spec_of, uid_of
 
 # Pods and workloads by their labels, and Services by those that they select: found by index, because large namespaces have
 # thousands.
@@ -19,7 +18,7 @@ Index = dict[tuple[str, str], list[Obj]]
 def labels_of_pods(obj: Obj) -> Mapping[str, str]:
     """Return the labels of a pod, or those that a workload gives its pods."""
     holder = obj if obj["kind"] == "Pod" else obj["spec"].get("template") or {}
-    return (holder.get("metadata") or {}).get("labels") or {}
+    return labels_of(holder)
 
 
 def with_labels(evidence: Evidence, resource: str, namespace: str, wanted: Selector) -> Sequence[Obj]:
@@ -74,7 +73,7 @@ def concerned_objects(evidence: Evidence, obj: Obj) -> list[Obj]:
 
 
 def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
-    spec, namespace = spec_of(obj), own_namespace(obj)
+    spec, namespace = spec_of(obj), namespace_of(obj)
     match obj["kind"]:
         case "Service":
             return selected_workloads(evidence, namespace, of_labels(spec.get("selector")))

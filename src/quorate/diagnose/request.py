@@ -7,7 +7,6 @@ from quorate.diagnose.case import ASKED_FOR, Case
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, target_of
 from quorate.diagnose.diagnosis import Diagnosis, as_findings, worst
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.network.complaints import complaints_of
 from quorate.diagnose.nodes.states import NodeSummary, summarize_node
 from quorate.diagnose.playbook import Playbook
@@ -24,11 +23,10 @@ from quorate.diagnose.target import (
     resolve,
 )
 from quorate.diagnose.workload import ALONE, KINDS
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, name_of, uid_of
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
-from quorate.model.objects import name_of, uid_of
 from quorate.software.log_phrases import Phrase
 
 # The objects beside a workload that can be wrong while its pods are well: its Services and autoscalers, and the Services that it
@@ -49,7 +47,7 @@ def neighbours_of(case: Case) -> list[Case]:
 
 def complaining_callers_of(case: Case) -> list[Case]:
     """Return the callers whose logs tell of trouble: that a server is full or has an old certificate shows only there."""
-    callers = unique(w for service in case.services for w, _ in callers_of(case.evidence, service) if w is not case.obj)
+    callers = unique(w for service in case.services for w, _ in case.callers_of(service) if w is not case.obj)
     return [case.other(w) for w in callers[:MAX_CALLERS] if complaints_of(case.evidence, w)]
 
 

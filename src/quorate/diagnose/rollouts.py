@@ -15,12 +15,13 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
+from quorate.kube.objects import containers_in, spec_of, uid_of
 from quorate.kube.times import human_duration
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
+from quorate.model.events import created_at
 from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
 from quorate.model.managed_fields import managed_fields_of
-from quorate.model.objects import containers_in, created_at, spec_of, uid_of
 from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs

@@ -8,12 +8,12 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import annotations_of, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get, grep, placeholder
-from quorate.model.events import Event
+from quorate.model.events import Event, created_at, deleted_at
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
-from quorate.model.objects import annotations_of, created_at, deleted_at, name_of, status_of
 from quorate.model.pod_state import PodState
 
 # Claims that are not bound, with their storage classes and events.

@@ -7,14 +7,13 @@ from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_ready, is_terminating
 from quorate.model.command import Command, get
-from quorate.model.events import PINGED
+from quorate.model.events import PINGED, created_at, deleted_at, transition_at
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
-from quorate.model.objects import created_at, deleted_at, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import (
     AT_LEAST,

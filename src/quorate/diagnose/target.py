@@ -16,11 +16,10 @@ from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.errors import QuorateError
 from quorate.kube import Obj, api_resources
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
-from quorate.model.objects import name_of, own_namespace, status_of, uid_of
 
 
 class TargetError(QuorateError):
@@ -157,7 +156,7 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
     where = f" in namespace {target.namespace}" if target.namespace is not None else ""
     kind = built_in_names().get(target.name.lower())
     if kind is not None:
-        names = sorted({o["metadata"]["name"] for o in evidence.list(Target(kind, "").resource, target.namespace)})
+        names = sorted({name_of(o) for o in evidence.list(Target(kind, "").resource, target.namespace)})
         example = names[0] if names else "NAME"
         return TargetError(f"say which {kind}, e.g. {target.name}/{example}")
     known = [o for resource in KINDS.values() for o in evidence.list(resource)]
@@ -187,7 +186,7 @@ def check_namespace(evidence: Evidence, name: str | None) -> None:
 
 def _offer(objects: Iterable[Obj]) -> str:
     """Say where objects of the wanted name are."""
-    found = [f"{o['kind'].lower()}/{name_of(o)} -n {own_namespace(o)}" for o in objects]
+    found = [f"{o['kind'].lower()}/{name_of(o)} -n {namespace_of(o)}" for o in objects]
     return f"there is {' and '.join(found[:3])}"
 
 
@@ -203,7 +202,7 @@ def _find(evidence: Evidence, target: Target) -> Obj:
     if len(named) == 1:
         return named[0]
     if len(named) > 1:
-        spaces = ", ".join(sorted(own_namespace(o) for o in named))
+        spaces = ", ".join(sorted(namespace_of(o) for o in named))
         raise TargetError(f"there are several {target.kind.lower()}s {target.name}: say which with -n ({spaces})")
     return _missing(evidence, target, everywhere, named)
 

@@ -8,12 +8,11 @@ from pathlib import Path
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.target import workloads
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import name_of, uid_of
 from quorate.model.fix import ObjectRef
 from quorate.model.measurements import Sign
-from quorate.model.objects import name_of, uid_of
 
 # What alerts and metrics say about workloads: slow or failing answers, loss, and limits that are reached.
 #
@@ -225,7 +224,7 @@ def _complains_of(case: Case, name: str) -> bool:
 
 def troubled_callers(case: Case) -> list[str]:
     """Return the names of callers that are slow or fail."""
-    callers = {uid_of(w): w for s in case.services for w, _ in callers_of(case.evidence, s)}
+    callers = {uid_of(w): w for s in case.services for w, _ in case.callers_of(s)}
     cases = (case.other(w) for w in callers.values() if w is not case.obj)
     found = [c.name for c in cases if any(s.kind in DEGRADED for s in signs_about(c))]
     if found or not case.evidence.signs:

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Duration, Instant
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import condition
-from quorate.model.events import Event, instant
+from quorate.model.events import Event, created_at, instant, transition_at
 from quorate.model.managed_fields import SYSTEM_MANAGERS
-from quorate.model.objects import created_at, name_of, spec_of, status_of, transition_at
 from quorate.model.pod_state import PodState
 
 # A timeline of events, conditions, container states, spec writes, revisions and Leases.

@@ -4,20 +4,21 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, controller_of
-from quorate.kube.pod import is_finished, is_terminating
-from quorate.kube.selectors import selector
-from quorate.model.evidence import Evidence
-from quorate.model.objects import (
+from quorate.kube.objects import (
+    WORKLOADS,
     annotations_of,
     containers_in,
+    controller_of,
     labels_of,
     name_of,
-    own_namespace,
+    namespace_of,
     spec_of,
     status_of,
     uid_of,
 )
+from quorate.kube.pod import is_finished, is_terminating
+from quorate.kube.selectors import selector
+from quorate.model.evidence import Evidence
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""
@@ -119,7 +120,7 @@ def _pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     owners: Sequence[Obj] = [obj]
     if obj["kind"] == "Deployment":
         owners = evidence.owned("replicasets.apps", obj)
-        if not owners and not evidence.was_read("replicasets.apps", own_namespace(obj)):
+        if not owners and not evidence.was_read("replicasets.apps", namespace_of(obj)):
             return sorted(_by_name(evidence, obj), key=lambda p: name_of(p))
     found = [pod for owner in owners for pod in evidence.owned("pods", owner)]
     return sorted(found, key=lambda p: name_of(p))
@@ -192,7 +193,7 @@ def workload_of(evidence: Evidence, obj: Obj) -> Obj:
         ref = controller_of(obj)
         if ref is None or ref.get("kind") not in WORKLOADS:
             return obj
-        owner = evidence.get(WORKLOADS[ref["kind"]], own_namespace(obj), ref.get("name") or "")
+        owner = evidence.get(WORKLOADS[ref["kind"]], namespace_of(obj), ref.get("name") or "")
         if owner is None and ref["kind"] == "ReplicaSet":
             return _deployment_by_name(evidence, obj, str(ref.get("name") or "")) or obj
         if owner is None or (ref.get("uid") and uid_of(owner) != ref["uid"]):
@@ -206,7 +207,7 @@ def _deployment_by_name(evidence: Evidence, pod: Obj, replica_set: str) -> Obj |
     hashed = labels_of(pod).get("pod-template-hash")
     if not hashed or not replica_set.endswith(f"-{hashed}"):
         return None
-    space = own_namespace(pod)
+    space = namespace_of(pod)
     if evidence.was_read("replicasets.apps", space):
         return None
     return evidence.get("deployments.apps", space, replica_set.removesuffix(f"-{hashed}"))

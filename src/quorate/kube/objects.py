@@ -181,3 +181,28 @@ def updated_pod_condition(pod: Obj, type: str, status: str, reason: str, message
         new["observedGeneration"] = pod["metadata"]["generation"]
     fields = ("status", "reason", "message", "observedGeneration")
     return None if old is not None and all(old.get(field) == new.get(field) for field in fields) else new
+
+
+def label_of(obj: Obj) -> str:
+    """Return how sentences name it: "StatefulSet/db"."""
+    return f"{obj['kind']}/{name_of(obj)}"
+
+
+def containers_in(pod_spec: Obj) -> Sequence[Obj]:
+    """Return the containers, without the init containers."""
+    return pod_spec.get("containers") or ()
+
+
+def all_containers_in(pod_spec: Obj) -> Sequence[Obj]:
+    """Return the init containers, and then the others."""
+    return (*(pod_spec.get("initContainers") or ()), *containers_in(pod_spec))
+
+
+def command_words(container: Obj) -> Sequence[str]:
+    """Return its command, followed by its args."""
+    return (*(container.get("command") or ()), *(container.get("args") or ()))
+
+
+def resources_of(container: Obj, field: str) -> Obj:
+    """Return its "requests" or its "limits", by resource."""
+    return (container.get("resources") or {}).get(field) or {}

@@ -98,3 +98,17 @@ def parse_event(event: Obj) -> Event | None:
         field_path=str(about.get("fieldPath") or ""),
         source=str(event.get("reportingComponent") or source.get("component") or ""),
     )
+
+
+def created_at(obj: Obj) -> Instant | None:
+    return instant(obj["metadata"].get("creationTimestamp"))
+
+
+def deleted_at(obj: Obj) -> Instant | None:
+    """Return its deletionTimestamp, which for a pod is the end of its grace period; None if it is not being deleted."""
+    return instant(obj["metadata"].get("deletionTimestamp"))
+
+
+def transition_at(found: Obj | None) -> Instant | None:
+    """Return when the status of a condition last changed; None without a condition."""
+    return instant((found or {}).get("lastTransitionTime"))

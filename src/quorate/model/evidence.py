@@ -5,13 +5,14 @@ It has the same form for manifests, a dump, a live cluster and a simulated one. 
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
-from functools import cached_property
-from typing import Any, Literal, Protocol
+from functools import cached_property, wraps
+from typing import Any, Literal, ParamSpec, Protocol, TypeVar, cast
 
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
+from quorate.kube.objects import uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import type_of
 from quorate.model.events import Event, about_of, parse_event
@@ -21,6 +22,8 @@ from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.model.redaction import redact
 from quorate.software.log_phrases import Phrase
 
+Arguments = ParamSpec("Arguments")
+Result = TypeVar("Result")
 Events = list[Event]
 """Oldest first."""
 LogKey = tuple[str, str, str, bool]
@@ -217,6 +220,22 @@ class Evidence:
         """Return the lines as they were read: a live cluster puts the time before each."""
         meta = pod["metadata"]
         return self.logs.get((meta.get("namespace", ""), meta["name"], container, previous), ())
+
+
+def remembered(function: Callable[Arguments, Result]) -> Callable[Arguments, Result]:
+    """Keep the results of a function in the cache of the Evidence that is its first argument.
+
+    The other arguments are positional. Objects count by their uid, and all else must be hashable.
+    """
+
+    @wraps(function)
+    def from_cache(evidence: Evidence, *arguments: Any) -> Result:
+        key = (function, *(uid_of(a) if isinstance(a, dict) else a for a in arguments))
+        if key not in evidence.cache:
+            evidence.cache[key] = cast(Any, function)(evidence, *arguments)
+        return evidence.cache[key]
+
+    return cast(Any, from_cache)
 
 
 def _named(event: Obj) -> About:

@@ -10,13 +10,12 @@ from quorate.diagnose.advice.steps import changed_container, corrects_template, 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.rollouts import blocking_pods
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, status_of
 from quorate.kube.pod import grace_period
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, has_placeholder, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ALL_CONTAINERS, Delete, Fix, Manual, ObjectRef, Patch, Step, changes_template, is_restart
-from quorate.model.objects import status_of
 from quorate.model.unseen import UNNAMED, is_unnamed, without_unseen
 
 # Names for the placeholders of commands, from the commands and messages in a text that somebody pasted.

@@ -13,7 +13,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.network.settings import pod_spec
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import containers_in, controller_of, label_of, name_of, resources_of
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, command, get, has_placeholder
@@ -31,7 +31,6 @@ from quorate.model.fix import (
     replace_field,
     value_at,
 )
-from quorate.model.objects import containers_in, label_of, name_of, resources_of
 from quorate.model.unseen import readable
 
 # Which field of a custom resource gave a workload the setting that a cause is about: operators pass such fields on.

@@ -37,12 +37,11 @@ from quorate.diagnose.pods.variables import Unexpanded, correction, may_refer, u
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, command_words, containers_in, label_of, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, remove_field, set_env
 from quorate.model.logs.lines import lasting_lines
-from quorate.model.objects import command_words, containers_in, label_of, name_of, status_of
 from quorate.software.configuration import says
 from quorate.software.entry import Server, catalogue
 from quorate.software.servers import WITHOUT_DATA, at_port, runs_one_of
@@ -266,7 +265,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     if call is not None:
         assessment.supports(0.4, place, call.address.setting.holder)
     sentence = f"{problem.state}: {place}, its own pod, where nothing listens{right}"
-    misnamed = _misnamed(case, problem, service) if call is None and service and case.kind in ROLLED_OUT else None
+    misnamed = _misnamed(problem, service) if call is None and service and case.kind in ROLLED_OUT else None
     if call is not None:
         advice = correct_setting(case, call.address.setting, call.host, service)
     elif absent := _absent_source(case, problem):
@@ -303,7 +302,7 @@ def _absent_source(case: Case, problem: LoggedProblem) -> str:
     return next((name for name in optional if case.config_map_named(name) is None), "")
 
 
-def _misnamed(case: Case, problem: LoggedProblem, service: str) -> tuple[str, str, str] | None:
+def _misnamed(problem: LoggedProblem, service: str) -> tuple[str, str, str] | None:
     """Return the variable of which the log speaks and that is not set, the similar one that has the address, and its value."""
     given = {str(v["name"]): str(v.get("value") or "") for v in problem.spec.get("env") or ()}
     lines = problem.log
@@ -526,7 +525,7 @@ def variable_unexpanded(case: Case) -> Hypothesis | None:
     """A variable, command or argument refers to a variable that is not set before it: Kubernetes then leaves the text $(NAME) as it is."""
     for problem in logged_problems(case):
         for found in unexpanded(case.evidence, case.namespace, problem.spec):
-            if _explains(case, problem, found):
+            if _explains(problem, found):
                 return _own(case, problem, found)
         if (finding := _of_a_shell(case, problem)) is not None:
             return finding
@@ -559,7 +558,7 @@ def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     return None
 
 
-def _explains(case: Case, problem: LoggedProblem, found: Unexpanded) -> bool:
+def _explains(problem: LoggedProblem, found: Unexpanded) -> bool:
     """Whether the log shows the text, or a server refuses a login that is made of it."""
     if problem.kind == "login-denied" and _LOGIN.search(found.name):
         return True
@@ -571,7 +570,7 @@ def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Hypothesis | 
     where = f"{problem.first.label} spec.containers[{problem.container}].{found.field}"
     assessment = problem.assess().supports(0.9, found.sentence, where)
     sentence = f"{problem.state}: {found.sentence}: {problem.text}"
-    return assessment.finding(sentence, _variable_unexpanded_advice(case, found), [case, *problem.pods])
+    return assessment.finding(sentence, _set_before(case, found), [case, *problem.pods])
 
 
 def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client: bool) -> Hypothesis | None:
@@ -586,13 +585,13 @@ def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client:
     sentence = f"{server.label} refuses the login of {client.label}: {found.sentence}: {problem.text[:300]}"
     return assessment.finding(
         sentence,
-        _variable_unexpanded_advice(server, found),
+        _set_before(server, found),
         [server, *server.pods, client, *problem.pods],
         caused_by=ObjectRef.of(server.obj) if at_client else None,
     )
 
 
-def _variable_unexpanded_advice(case: Case, found: Unexpanded) -> Fix:
+def _set_before(case: Case, found: Unexpanded) -> Fix:
     holder = found.variable or f"the {found.field} of container {found.container}"
     if found.later:
         summary = f"Set {found.name} above {found.variable} in env of container {found.container}"

@@ -13,18 +13,17 @@ from quorate.diagnose.cluster.admission import (
     retried_soon,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.network.calls import declared_ports, ready_behind
+from quorate.diagnose.network.calls import declared_ports
 from quorate.diagnose.network.policies import closed_from_outside
 from quorate.diagnose.network.ports import ports_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
+from quorate.kube.objects import all_containers_in, label_of, labels_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, command, get, grep, placeholder
 from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED
 from quorate.model.fix import Create, Delete, Fix, Manual, ObjectRef, Patch, Step
-from quorate.model.objects import all_containers_in, label_of, labels_of, name_of
 
 KNOWN_MESSAGES = (
     "quota",
@@ -91,7 +90,7 @@ def change_refused(case: Case) -> Hypothesis | None:
         return _of_controller(case)
     if EVICTION in event.message:
         return None  # The budget is a cause of its own.
-    meaning = meaning_of(case.evidence, event.message)
+    meaning = case.meaning_of(event.message)
     assessment = Assessment().supports(0.88, event.message, "the output of the command", event.last)
     why = f"{meaning.text}: " if meaning is not None else ""
     commands: tuple[Step, ...] = (case.show_yaml(),)
@@ -192,15 +191,13 @@ def violations(spec: Obj, level: str) -> list[str]:
     return out
 
 
-_POLICY_REFUSED_MESSAGE = lazy_regex(
-    r"ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request: (.*)", re.S
-)
+_POLICY_DENIAL = lazy_regex(r"ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request: (.*)", re.S)
 
 
 @cause("An admission policy refuses the pods", needs=("events",), explains=CREATION_FAILS)
 def policy_refused(case: Case) -> Hypothesis | None:
     """A ValidatingAdmissionPolicy refuses what the controller tries to create."""
-    failure = find_creation_failure(case, _POLICY_REFUSED_MESSAGE)
+    failure = find_creation_failure(case, _POLICY_DENIAL)
     if failure is None:
         return None
     sentence = f"policy {failure.match[1]} refuses {failure.subject}: {failure.match[3].strip()}"
@@ -212,13 +209,13 @@ def policy_refused(case: Case) -> Hypothesis | None:
 
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
-_PRIORITY_CLASS_MISSING_MESSAGE = lazy_regex(r"no PriorityClass with name (\S+) was found")
+_NO_PRIORITY_CLASS = lazy_regex(r"no PriorityClass with name (\S+) was found")
 
 
 @cause("The priority class does not exist", needs=("events", "priorityclasses"), explains=CREATION_FAILS)
 def priority_class_missing(case: Case) -> Hypothesis | None:
     """The pods name a PriorityClass that does not exist."""
-    failure = find_creation_failure(case, _PRIORITY_CLASS_MISSING_MESSAGE)
+    failure = find_creation_failure(case, _NO_PRIORITY_CLASS)
     name = failure.match[1] if failure is not None else str(case.pod_spec.get("priorityClassName") or "")
     is_missing = bool(name) and case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", name) is None
     if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
@@ -246,15 +243,13 @@ def priority_class_missing(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, missing_pods(case))
 
 
-_SERVICE_ACCOUNT_MISSING_MESSAGE = lazy_regex(
-    r'error looking up service account \S+?/(\S+): serviceaccount "?([^" ]+)"? not found'
-)
+_NO_ACCOUNT = lazy_regex(r'error looking up service account \S+?/(\S+): serviceaccount "?([^" ]+)"? not found')
 
 
 @cause("The service account does not exist", needs=("events", "serviceaccounts"), explains=CREATION_FAILS)
 def service_account_missing(case: Case) -> Hypothesis | None:
     """The pods run as a ServiceAccount that does not exist."""
-    failure = find_creation_failure(case, _SERVICE_ACCOUNT_MISSING_MESSAGE)
+    failure = find_creation_failure(case, _NO_ACCOUNT)
     spec = case.pod_spec
     name = failure.match[2] if failure is not None else str(spec.get("serviceAccountName") or "default")
     accounts_read = case.was_read("serviceaccounts")
@@ -289,9 +284,7 @@ def service_account_missing(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [*missing_pods(case), f"ServiceAccount/{name}"])
 
 
-_WEBHOOK_REFUSED_MESSAGE = lazy_regex(
-    r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)', re.S
-)
+_WEBHOOK_DENIAL = lazy_regex(r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)', re.S)
 
 
 @cause(
@@ -301,7 +294,7 @@ _WEBHOOK_REFUSED_MESSAGE = lazy_regex(
 )
 def webhook_refused(case: Case) -> Hypothesis | None:
     """An admission webhook refuses what the controller tries to create."""
-    failure = find_creation_failure(case, _WEBHOOK_REFUSED_MESSAGE)
+    failure = find_creation_failure(case, _WEBHOOK_DENIAL)
     if failure is None:
         return None
     webhook, message = failure.match[1], failure.match[2].strip()
@@ -313,7 +306,7 @@ def webhook_refused(case: Case) -> Hypothesis | None:
     return failure.assess(case).finding(sentence, advice)
 
 
-_WEBHOOK_UNREACHABLE_MESSAGE = lazy_regex(r'failed calling webhook "([^"]+)": (.*)', re.S)
+_FAILED_CALL = lazy_regex(r'failed calling webhook "([^"]+)": (.*)', re.S)
 _CALL = lazy_regex(r'()(Post "?https://.*)', re.S)
 """The same without its beginning, which Helm and some logs leave out."""
 _SERVICE = lazy_regex(r"https://([a-z0-9-]+)\.([a-z0-9-]+)\.svc")
@@ -384,16 +377,12 @@ CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurati
 )
 def webhook_unreachable(case: Case) -> Hypothesis | None:
     """An admission webhook cannot be called, and nothing is created without its answer."""
-    failure = find_creation_failure(case, _WEBHOOK_UNREACHABLE_MESSAGE)
+    failure = find_creation_failure(case, _FAILED_CALL)
     if failure is not None:
         assessment, match, subject = failure.assess(case), failure.match, f"{failure.subject} cannot be created"
     else:
         event = next(reversed(case.events_of(case.obj, WEBHOOK_FAILED)), None)
-        found_message = (
-            _WEBHOOK_UNREACHABLE_MESSAGE.search(event.message) or _CALL.search(event.message)
-            if event is not None
-            else None
-        )
+        found_message = _FAILED_CALL.search(event.message) or _CALL.search(event.message) if event is not None else None
         if event is None or found_message is None:
             return None
         match = found_message
@@ -408,7 +397,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
         ("does not answer", "Bring {where} back"),
     )
     called = case.evidence.get("services", service[2], service[1]) if service else None
-    if problem == "has no ready pod" and called is not None and ready_behind(case.evidence, called):
+    if problem == "has no ready pod" and called is not None and case.ready_behind(called):
         problem, summary = (
             "refuses the connection, although its pods are ready",
             "Let {where} forward to the port on which they listen",
@@ -447,7 +436,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
         and (closed := _closed_by(case, called)) is not None
     ):
         label, port = f"NetworkPolicy/{name_of(closed[0])}", closed[1]
-        title, namespace = "A NetworkPolicy keeps the API server from a webhook", called["metadata"]["namespace"]
+        title, namespace = "A NetworkPolicy keeps the API server from a webhook", namespace_of(called)
         sentence = f"{label} in {namespace} does not let the API server reach webhook {name} on port {port}, so {subject}: {message}"
         advice = replace(
             advice,
@@ -460,7 +449,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
 
 def _closed_by(case: Case, service: Obj) -> tuple[Obj, int] | None:
     """Return the policy that admits no address outside of the pods to the port of a webhook, and that port."""
-    for pod in ready_behind(case.evidence, service)[:1]:
+    for pod in case.ready_behind(service)[:1]:
         for port in ports_of(service)[:1]:
             named = (p.number for p in declared_ports(pod["spec"]) if p.name == port.target)
             number = port.target if isinstance(port.target, int) else next(named, None)
@@ -475,7 +464,7 @@ def _server(case: Case, namespace: str, name: str) -> ObjectRef | None:
     if service is None:
         return None
     # If its pods are ready, the Service may lead to the wrong port.
-    server = service if ready_behind(case.evidence, service) else next(iter(case.servers_of(service)), service)
+    server = service if case.ready_behind(service) else next(iter(case.servers_of(service)), service)
     return ObjectRef(server["kind"], namespace, name_of(server))
 
 
@@ -492,7 +481,7 @@ def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessmen
     return assessment.finding(sentence, advice, [case, *found])
 
 
-_NAME_TOO_LONG_MESSAGE = lazy_regex(r'Invalid value: "([^"]+)": must be no more than (\d+) (?:bytes|characters)')
+_TOO_LONG = lazy_regex(r'Invalid value: "([^"]+)": must be no more than (\d+) (?:bytes|characters)')
 _HOST_NAME = lazy_regex(r'spec\.hostname: Invalid value: "([^".]+\.[^"]+)"')
 HASH = 11
 """Length of the hash, with its hyphen, that the StatefulSet controller appends for the label controller-revision-hash."""
@@ -505,7 +494,7 @@ HASH = 11
 )
 def name_too_long(case: Case) -> Hypothesis | None:
     """The name of the workload is too long: the API server refuses the labels or names that its controller makes from it."""
-    failure = find_creation_failure(case, _NAME_TOO_LONG_MESSAGE, pods_only=False)
+    failure = find_creation_failure(case, _TOO_LONG, pods_only=False)
     if failure is None or not failure.match[1].startswith(case.name[:40]):
         return _with_dot(case)
     value, max_ = failure.match[1], int(failure.match[2])

@@ -8,7 +8,7 @@ from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import ROLLOUT_STALLS, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import last_error, meaning_of
+from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.nodes.daemons import missing_driver
 from quorate.diagnose.nodes.scheduling import find_unschedulable
 from quorate.diagnose.storage import (
@@ -21,13 +21,13 @@ from quorate.diagnose.storage import (
     unregistered_driver,
 )
 from quorate.diagnose.workload import workload_of
+from quorate.kube.objects import label_of, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.command import get, grep, kubectl, logs, placeholder
 from quorate.model.components import find_component, pod_down_on, words_of
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
-from quorate.model.objects import label_of, name_of, status_of, uid_of
 from quorate.model.pod_state import PodState, state_of
 
 _FULL = lazy_regex(
@@ -64,7 +64,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
         driver = unregistered_driver(event.message)
         reason = event.message
         missing = missing_driver(case.evidence, node, driver) if driver and node else None
-        meaning = None if driver or _FULL.search(reason) or _GONE.search(reason) else meaning_of(case.evidence, reason)
+        meaning = None if driver or _FULL.search(reason) or _GONE.search(reason) else case.meaning_of(reason)
         if missing is not None:
             reason = f"driver {driver} does not run there: {missing.text}"
             assessment.supports(0.6, missing.text, missing.where)

@@ -50,7 +50,16 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import (
+    WORKLOADS,
+    annotations_of,
+    containers_in,
+    field_at,
+    label_of,
+    name_of,
+    namespace_of,
+    status_of,
+)
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.command import VALUE, Command, get, grep, kubectl, placeholder
@@ -58,7 +67,6 @@ from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_annotations
-from quorate.model.objects import annotations_of, containers_in, label_of, name_of, own_namespace, status_of
 from quorate.model.operator_status import complaints
 from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import at_port, by_name, has_data
@@ -189,7 +197,7 @@ def certificate_refused(case: Case) -> Hypothesis | None:
         sentence += f"; it belongs to {label_of(server)}{f', which reads it from Secret {secret}' if secret else ''}"
     if server is not None and secret:
         objects.insert(0, f"Secret/{secret}")
-        namespace = server["metadata"]["namespace"]
+        namespace = namespace_of(server)
         command = (
             get("secret", secret, n=namespace, o="jsonpath={.data.tls\\.crt}")
             | Command(("base64", "-d"))
@@ -200,7 +208,7 @@ def certificate_refused(case: Case) -> Hypothesis | None:
     if source is not None:
         label, until = (f"Certificate/{name_of(source)}", instant(status_of(source).get("notAfter")))
         if complaints(source):
-            suspect = ObjectRef("Certificate", source["metadata"]["namespace"], name_of(source))
+            suspect = ObjectRef("Certificate", namespace_of(source), name_of(source))
             sentence += f"; {label}, from which it is made, is not ready"
         elif reason == "has expired" and until is not None and until > case.now and server is not None:
             sentence += (
@@ -214,7 +222,7 @@ def certificate_refused(case: Case) -> Hypothesis | None:
 
 def _source(evidence: Evidence, server: Obj, secret: str) -> Obj | None:
     """Return the Certificate of cert-manager from which the Secret is made."""
-    found = maker_of(evidence, server["metadata"]["namespace"], secret)
+    found = maker_of(evidence, namespace_of(server), secret)
     return found if found is not None and found["kind"] == "Certificate" else None
 
 
@@ -431,7 +439,7 @@ def _started(case: Case) -> Instant | None:
 
 def _starts(pod: Obj) -> Iterable[Instant]:
     for status in status_of(pod).get("containerStatuses") or ():
-        at = instant(((status.get("state") or {}).get("running") or {}).get("startedAt"))
+        at = instant(field_at(status, "state", "running").get("startedAt"))
         if at is not None:
             yield at
 
@@ -641,7 +649,7 @@ KEPT = (
 def _readable(case: Case, server: Obj, user: str) -> tuple[GivenPassword | None, GivenPassword | None]:
     """Return the passwords that a client and its server take from settings that can be read."""
     labels = labels_of_pods(server)
-    services = services_selecting(case.evidence, own_namespace(server), labels)
+    services = services_selecting(case.evidence, namespace_of(server), labels)
     hosts = {name_of(server), *(name_of(s) for s in services)}
     return given_to(case.evidence, case.obj, user, hosts), set_at(case.evidence, server, user)
 
@@ -709,7 +717,7 @@ def _credentials(containers: list[Obj]) -> dict[tuple[str, str], str]:
     out: dict[tuple[str, str], str] = {}
     for container in containers:
         for variable in container.get("env") or ():
-            ref = (variable.get("valueFrom") or {}).get("secretKeyRef") or {}
+            ref = field_at(variable, "valueFrom", "secretKeyRef")
             if ref and CREDENTIAL.search(f"{variable['name']} {ref.get('key')}"):
                 out.setdefault((str(ref.get("name")), str(ref.get("key"))), variable["name"])
         for source in container.get("envFrom") or ():
@@ -754,7 +762,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: O
     command = client.show_logs(problem.first.name, problem.container)
     pods = pods_of(client.evidence, server) if server is not None else []
     if pods and show and (user or "{user}" not in show):
-        namespace, pod = pods[0]["metadata"]["namespace"], name_of(pods[0])
+        namespace, pod = namespace_of(pods[0]), name_of(pods[0])
         # The name comes from a log, and a shell in the pod reads it.
         script = show.replace("{user}", user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user"))
         command = kubectl("exec", pod, n=namespace).running("sh", "-c", script)

@@ -22,7 +22,6 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.logs.servers import full_broker
-from quorate.diagnose.network.calls import callers_of, ready_behind
 from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.settings import Setting, pod_spec
@@ -31,13 +30,24 @@ from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import (
+    WORKLOADS,
+    containers_in,
+    field_at,
+    has_condition,
+    label_of,
+    name_of,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import condition, is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
+from quorate.model.events import transition_at
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import (
     ALL_CONTAINERS,
@@ -54,7 +64,6 @@ from quorate.model.fix import (
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import may_say, messages_of
 from quorate.model.managed_fields import spec_writes
-from quorate.model.objects import containers_in, is_true, label_of, name_of, spec_of, status_of, transition_at, uid_of
 from quorate.model.pod_state import PodState
 from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unseen import AT_LEAST
@@ -616,7 +625,7 @@ def _advice(case: Case, setting: Setting, place: str) -> Fix:
     if setting.container or setting.key == setting.place:
         return replace(set_value(case, setting, new), title=summary)
     name = setting.holder.partition("/")[2]
-    text = str(((case.config_map_named(name) or {}).get("data") or {}).get(setting.place) or "")
+    text = str(field_at(case.config_map_named(name), "data").get(setting.place) or "")
     written = re.findall(
         rf"\b{re.escape(setting.key.rpartition('.')[2])}\b[\"']? ?[:=] ?{re.escape(setting.value)}\b", text
     )
@@ -648,7 +657,7 @@ def _is_about(key: str, about: frozenset[str]) -> bool:
     return bool(_stems(key) & about) or any(len(stem) >= LONG and stem in key.lower() for stem in about)
 
 
-_CALLED_WORKLOAD_AT_ZERO_SCALED = lazy_regex(r"\bto 0 from (\d+)|\bfrom (\d+) to 0\b")
+_TO_ZERO = lazy_regex(r"\bto 0 from (\d+)|\bfrom (\d+) to 0\b")
 _DOWN = lazy_regex(r"\bfrom (\d+) to 0$")
 TRACING = lazy_regex(r"jaeger|zipkin|otel|telemetry|statsd", re.I)
 """Images of servers for traces and statistics."""
@@ -666,16 +675,11 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         return None
     if (broker := full_broker(case)) is not None:
         return _missed(case, broker)
-    services = [s for s in case.services if not ready_behind(case.evidence, s)]
+    services = [s for s in case.services if not case.ready_behind(s)]
     if not services:
         return _stopped(case) if not case.services else None
     service = name_of(services[0])
-    callers = {
-        uid_of(w): w
-        for s in services
-        for w, _ in callers_of(case.evidence, s)
-        if w is not case.obj and _needs_servers(w)
-    }
+    callers = {uid_of(w): w for s in services for w, _ in case.callers_of(s) if w is not case.obj and _needs_servers(w)}
     complaints = [c for s in services for _, c in complaining_callers(case.evidence, s)]
     if not callers:
         running = [w for w in workloads(case.evidence, case.namespace) if desired_pods(w)]
@@ -729,7 +733,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
             ),
             objects[::-1],
         )
-    stopped = [e for e in case.events if _CALLED_WORKLOAD_AT_ZERO_SCALED.search(e.message)]
+    stopped = [e for e in case.events if _TO_ZERO.search(e.message)]
     if stopped:
         assessment.supports(0.3, stopped[-1].message, case.label, stopped[-1].last)
     severity: Severity = "problem" if callers or routes or stopped else "notice"
@@ -741,12 +745,12 @@ def _needs_servers(caller: Obj) -> bool:
     """Whether it runs, will run, or has failed."""
     if caller["kind"] == "CronJob":
         return not caller["spec"].get("suspend")
-    return bool(desired_pods(caller) or is_true(caller, "Failed"))
+    return bool(desired_pods(caller) or has_condition(caller, "Failed"))
 
 
 def _on_no_node(case: Case) -> Hypothesis | None:
     """Assess a DaemonSet that is meant for no node. Many are, for other systems or devices: only a complaint makes it a problem."""
-    services = [s for s in case.services if not ready_behind(case.evidence, s)]
+    services = [s for s in case.services if not case.ready_behind(s)]
     found = next(((s, *c) for s in services for c in complaining_callers(case.evidence, s)), None)
     if found is None:
         return None
@@ -809,7 +813,7 @@ def _missed(case: Case, broker: Case) -> Hypothesis | None:
 
 def _stopped(case: Case) -> Hypothesis | None:
     """Assess a workload that nobody calls, such as a consumer of a queue: only the event of its scaling tells that it ran."""
-    stopped = [e for e in case.events if _CALLED_WORKLOAD_AT_ZERO_SCALED.search(e.message) or _DOWN.search(e.message)]
+    stopped = [e for e in case.events if _TO_ZERO.search(e.message) or _DOWN.search(e.message)]
     if not stopped or _scaler(case):
         return None
     assessment = Assessment().supports(0.55, stopped[-1].message, case.label, stopped[-1].last)
@@ -826,9 +830,7 @@ def _stopped(case: Case) -> Hypothesis | None:
 def _earlier_replicas(case: Case) -> int:
     """Return how many replicas it had, as the event of its scaling says; 0 if it is gone."""
     # An update stops the pods of the old revision one by one, so the largest step is that of the scaling.
-    return max(
-        (int(m[1] or m[2]) for e in case.events if (m := _CALLED_WORKLOAD_AT_ZERO_SCALED.search(e.message))), default=0
-    )
+    return max((int(m[1] or m[2]) for e in case.events if (m := _TO_ZERO.search(e.message))), default=0)
 
 
 def _scaler(case: Case) -> str:

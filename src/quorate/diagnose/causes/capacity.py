@@ -7,7 +7,6 @@ from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NO_ROOM, ROLLOUT_STALLS, SCHEDULING, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.scheduling import (
     find_unschedulable,
     node_names,
@@ -21,6 +20,7 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
+from quorate.kube.objects import containers_in, label_of, name_of, namespace_of, status_of
 from quorate.kube.pod import condition, is_finished, totals
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
@@ -28,7 +28,6 @@ from quorate.model.command import describe, get, grep
 from quorate.model.components import component_down
 from quorate.model.events import Event
 from quorate.model.fix import Fix, Step, patch_pod_spec, remove_field
-from quorate.model.objects import containers_in, label_of, name_of, status_of
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural
@@ -253,7 +252,7 @@ def _explained(case: Case, waiting: list[PodState], event: Event) -> Hypothesis 
     """Explain why Karpenter or Fargate makes no node for a pod. Karpenter says it of each pool: that one has a taint is mostly meant so."""
     who = "Karpenter" if _KARPENTER.search(event.message) else "Fargate" if _FARGATE.search(event.message) else ""
     parts = _POOLS.split(event.message) if who else []
-    known = [m for part in parts if (m := meaning_of(case.evidence, part)) is not None and m.is_exact and m.advice]
+    known = [m for part in parts if (m := case.meaning_of(part)) is not None and m.is_exact and m.advice]
     if not known:
         return None
     best = min(known, key=lambda m: "taint" in m.text)
@@ -395,7 +394,7 @@ def preempted(case: Case) -> Hypothesis | None:
     objects = [p.label for p in (*victims, *waiting)] or [case.label]
     if by is not None:
         workload, spec = workload_of(case.evidence, by), by["spec"]
-        label, space = label_of(workload), by["metadata"]["namespace"]
+        label, space = label_of(workload), namespace_of(by)
         of_class = f" by PriorityClass {spec['priorityClassName']}" if spec.get("priorityClassName") else ""
         need = ", ".join(f"{v} {k}" for k, v in sorted(totals(spec, "requests").items()) if k in ("cpu", "memory"))
         rank = f"priority {spec.get('priority', 0)}{of_class}{f'; each pod requests {need}' if need else ''}"

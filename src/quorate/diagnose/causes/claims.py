@@ -27,6 +27,7 @@ from quorate.kube.claims import (
     volume_mode,
 )
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import annotations_of, finalizers_of, labels_of, name_of, status_of
 from quorate.kube.pod import claim_names, is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
@@ -37,7 +38,6 @@ from quorate.model.components import operator_down
 from quorate.model.events import instant
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, remove_field, set_annotations
-from quorate.model.objects import annotations_of, name_of, status_of
 from quorate.model.unseen import is_from_text
 
 
@@ -356,7 +356,7 @@ def claim_terminating(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(
         0.85, f"claim {name} has a deletionTimestamp{age}", f"PersistentVolumeClaim/{name} metadata", at
     )
-    finalizers = claim["metadata"].get("finalizers") or []
+    finalizers = finalizers_of(claim)
     users = case.pods_using(claim)
     if "kubernetes.io/pvc-protection" in finalizers and users:
         assessment.supports(
@@ -417,7 +417,7 @@ NO_VOLUME = "didn't find available persistent volumes"
 )
 def no_matching_volume(case: Case) -> Hypothesis | None:
     """No volume fits the claim: its size, access modes, class or labels do not match."""
-    return _named(case) or _released(case) or _free(case) or _no_matching_volume_told_alone(case)
+    return _named(case) or _released(case) or _free(case) or _by_scheduler(case)
 
 
 def _named(case: Case) -> Hypothesis | None:
@@ -563,7 +563,7 @@ def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
     return assessment.finding(sentence, advice, concerned_objects(case, claims))
 
 
-def _no_matching_volume_told_alone(case: Case) -> Hypothesis | None:
+def _by_scheduler(case: Case) -> Hypothesis | None:
     """Return what the scheduler says of a claim that was not read: its class makes no volume for it, and none of the existing ones fits."""
     pods = [p for p in case.in_stage("unscheduled") if NO_VOLUME in p.message]
     if not pods or case.was_read("persistentvolumeclaims"):
@@ -613,7 +613,7 @@ def _mismatch(claim: Obj, volume: Obj) -> str:
     if storage_class_name(volume) != storage_class_name(claim):
         return f"class: it has {storage_class_name(volume) or 'none'}, the claim wants {storage_class_name(claim) or 'none'}"
     labels = claim["spec"].get("selector")
-    if labels is not None and not selector(labels).matches(volume["metadata"].get("labels")):
+    if labels is not None and not selector(labels).matches(labels_of(volume)):
         return f"selector: it does not have the labels {text(labels)}"
     if volume_mode(volume) != volume_mode(claim):
         return f"mode: it is a {volume_mode(volume)}, the claim wants a {volume_mode(claim)}"

@@ -9,7 +9,7 @@ from quorate.diagnose.advice.settings import correct_setting, patch_config_map
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, CONFIGURATION_LACKS, NEVER_READY, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import ADVICE, meaning_of
+from quorate.diagnose.logs.messages import ADVICE
 from quorate.diagnose.logs.problems import TOKEN, LoggedProblem, logged, read_without_value, without_token
 from quorate.diagnose.logs.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, pod_spec, setting_in, settings_of
@@ -31,13 +31,13 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt, nearest
 from quorate.kube.times import time_text
+from quorate.model.events import created_at
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_env
 from quorate.model.logs.messages import PEER_KINDS
-from quorate.model.objects import containers_in, created_at, label_of, name_of, spec_of
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import may_be_secret
 from quorate.model.wording import verb
@@ -84,7 +84,7 @@ def config_error(case: Case) -> Hypothesis | None:
     if (unknown := _unknown_container(case, pods, assessment)) is not None:
         return unknown
     sentence = f"{names(pods)} cannot start: container {pod.container} cannot be created ({pod.message or pod.reason})"
-    meaning = meaning_of(case.evidence, pod.message) if pod.message else None
+    meaning = case.meaning_of(pod.message) if pod.message else None
     advice = advice_with_rollback(
         case,
         meaning.advice
@@ -123,7 +123,7 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
         for field in ("initContainers", "containers")
         for i, container in enumerate(case.pod_spec.get(field) or ())
         for j, variable in enumerate(container.get("env") or ())
-        if ((variable.get("valueFrom") or {}).get("resourceFieldRef") or {}).get("containerName") == found[1]
+        if field_at(variable, "valueFrom", "resourceFieldRef").get("containerName") == found[1]
     ]
     is_clear = patch and len(there) == 1 and case.kind in ROLLED_OUT
     advice = advice_with_rollback(
@@ -393,12 +393,12 @@ def _invalid(
         commands += exact.steps or (problem.log_command,)
     advice = advice_with_rollback(case, summary, *commands, risk=exact.risk)
     sentence = problem.sentence(f"{problem.state}: {what}: {text}")
-    if program := _program_with_usage(case, problem):
+    if program := _program_with_usage(problem):
         sentence += f". The program that says so is {program}"
     return assessment.finding(sentence, advice, objects, title=problem.title())
 
 
-def _program_with_usage(case: Case, problem: LoggedProblem) -> str:
+def _program_with_usage(problem: LoggedProblem) -> str:
     """Return the program that prints its usage below an option that it does not know; "" if none does. It may be another one than is meant."""
     lines = [w.text for w in problem.log]
     below = lines[lines.index(problem.text) + 1 :][:3] if problem.text in lines else []
@@ -444,14 +444,14 @@ def _data(source: Obj) -> Obj:
     return {**(source.get("data") or {}), **(source.get("stringData") or {})}
 
 
-CONNECTION_SETTINGS_DIFFER_KINDS = ("tls-mismatch", "auth-method")
+MISMATCHES = ("tls-mismatch", "auth-method")
 DEMANDS = lazy_regex(
     r"no encryption|SSL off|insecure transport|secure_transport|only allow (?:SSL|TLS)|secure connection|HTTP request.{0,20} to (?:an )?HTTPS|"
     r"plaintext (?:http )?traffic|x15|STARTTLS|confidentiality|strong\w* auth|SSL listener|HTTP status 400|Authentication requires",
     re.I,
 )
 """The server wants TLS. Otherwise the client does."""
-CONNECTION_SETTINGS_DIFFER_WORDS = {
+SETTING_NAMES = {
     "tls-mismatch": lazy_regex(r"ssl|tls|secure_transport|encrypt|security[._]protocol|hostssl|hostnossl", re.I),
     "auth-method": lazy_regex(r"auth\w*[._-]?(?:method|plugin|mech)|sasl|password_encryption|scram|mechanism", re.I),
 }
@@ -467,10 +467,10 @@ FILES = lazy_regex(r"(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)
 def connection_settings_differ(case: Case) -> Hypothesis | None:
     """A server and its client are set to different ways to connect: one speaks TLS and the other does not, or they know no common login method."""
     # Blame the side that was changed last. The other one worked with it before.
-    for client, complaint in troubled_clients(case, *CONNECTION_SETTINGS_DIFFER_KINDS):
+    for client, complaint in troubled_clients(case, *MISMATCHES):
         if _server_changed_last(client, case):
             return _assess(client, complaint, case, None)
-    problem = logged(case, *CONNECTION_SETTINGS_DIFFER_KINDS)
+    problem = logged(case, *MISMATCHES)
     if problem is None or _is_of_its_probe(case, problem):
         return None
     obj = server_of(case, problem.message)
@@ -504,7 +504,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
     names = [name_of(x) for x in server.services] if server is not None else []
     scheme = (
         _scheme(client, names, demanded=bool(DEMANDS.search(text)))
-        if blamed is client and kind == CONNECTION_SETTINGS_DIFFER_KINDS[0]
+        if blamed is client and kind == MISMATCHES[0]
         else None
     )
     setting = scheme[0] if scheme is not None else _setting(blamed, kind)
@@ -534,9 +534,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
     if server is not None and not at_server:
         objects.append(server.label)
     advice = (
-        correct_setting(client, *scheme)
-        if scheme is not None
-        else _connection_settings_differ_advice(blamed, setting, at_server, client)
+        correct_setting(client, *scheme) if scheme is not None else _agree_again(blamed, setting, at_server, client)
     )
     if setting is None and problem.phrase.advice:
         advice = problem.advice(advice.title, problem.log_command)
@@ -559,9 +557,7 @@ def _setting(case: Case, kind: str) -> Setting | None:
     found = [
         s
         for s in case.settings
-        if CONNECTION_SETTINGS_DIFFER_WORDS[kind].search(
-            s.key if s.key and "://" not in s.value else f"{s.key} {s.value}"
-        )
+        if SETTING_NAMES[kind].search(s.key if s.key and "://" not in s.value else f"{s.key} {s.value}")
         and not FILES.search(s.key)
         and "/" not in s.value.partition("://")[0]
     ]
@@ -574,7 +570,7 @@ def _texts_before(case: Case) -> str:
     return str(template_of(case.kind, earlier[-1])) if earlier else ""
 
 
-def _connection_settings_differ_advice(blamed: Case, setting: Setting | None, at_server: bool, client: Case) -> Fix:
+def _agree_again(blamed: Case, setting: Setting | None, at_server: bool, client: Case) -> Fix:
     kind, _, name = (setting.holder if setting is not None else blamed.label).partition("/")
     command: Step = blamed.show(f"{kind.lower()}/{name}", o="yaml")
     if not at_server:

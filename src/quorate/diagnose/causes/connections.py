@@ -26,14 +26,14 @@ from quorate.diagnose.rollouts import latest_changes, newest, undo_patch
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, containers_in, controller_of, label_of, name_of, namespace_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import placeholder
-from quorate.model.evidence import Evidence
+from quorate.model.events import created_at
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale, set_annotations, set_env
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import LogMessage, has_ended, log_of, may_say, messages_of
-from quorate.model.objects import annotations_of, containers_in, created_at, label_of, name_of, own_namespace, uid_of
 from quorate.model.wording import plural
 from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import is_named_after
@@ -118,7 +118,7 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
     )
     sentence = f"{problem.state}: {sentence}{f'; {wanted}' if wanted else ''}"
     return assessment.finding(
-        sentence, _advice(case, limit, callers_of(case.evidence, call.service or {})), [who, *problem.pods, case]
+        sentence, _advice(case, limit, case.callers_of(call.service or {})), [who, *problem.pods, case]
     )
 
 
@@ -130,9 +130,7 @@ def _of_server(case: Case) -> Hypothesis | None:
         if c.message.kind == "too-many-connections" and c.message.count >= MANY and c.message.lines_after <= STILL
         if runs(case.obj, c.message.phrase.servers) and not has_ended(c.message, case.now)
     ]
-    callers = (
-        [c for s in case.services for c in callers_of(case.evidence, s) if c[0] is not case.obj] if refusals else []
-    )
+    callers = [c for s in case.services for c in case.callers_of(s) if c[0] is not case.obj] if refusals else []
     if not refusals or any(logged(case.other(w), "too-many-connections") for w, _ in callers):
         return None  # The diagnosis of that client says it.
     assessment = Assessment().supports(
@@ -156,7 +154,7 @@ def _by_numbers(case: Case) -> Hypothesis | None:
         if (error := repeated_error(case.evidence, case.obj, CONNECTIONS.search)) is not None:
             wanted = f"{label_of(server)} takes no more than {limit.value} connections; {', '.join(text for text, _, _ in holders[:3])}"
             assessment = Assessment().supports(0.5, wanted, limit.holder).cites(0.5, error)
-            advice = _advice(case, limit, callers_of(case.evidence, call.service or {}))
+            advice = _advice(case, limit, case.callers_of(call.service or {}))
             return assessment.finding(wanted, advice, [server, case])
     return None
 
@@ -164,7 +162,7 @@ def _by_numbers(case: Case) -> Hypothesis | None:
 def _holders(case: Case, call: Call) -> list[tuple[str, int, str]]:
     """Return who calls the same server, with the size of its pools, the largest first: (text, connections, where)."""
     out = []
-    for workload, _ in callers_of(case.evidence, call.service or {}):
+    for workload, _ in case.callers_of(call.service or {}):
         if call.service is not None and workload in case.servers_of(call.service):
             continue  # Its own settings name its address, too.
         pods, pool = desired_pods(workload), _number(case, workload, POOL)
@@ -179,7 +177,7 @@ def _holders(case: Case, call: Call) -> list[tuple[str, int, str]]:
 
 def _scaled_up(case: Case, workload: Obj) -> tuple[str, str] | None:
     """Say that the number of pods was raised, and where that is seen; None if it was not."""
-    for scaler in case.evidence.list(AUTOSCALERS, own_namespace(workload)):
+    for scaler in case.evidence.list(AUTOSCALERS, namespace_of(workload)):
         pods, least = desired_pods(workload), int(scaler["spec"].get("minReplicas") or 1)
         if target_of(scaler) == (workload["kind"], name_of(workload)) and pods > least:
             name = name_of(scaler)
@@ -341,7 +339,7 @@ def _rise(client: Case) -> Rise | None:
     revision = newest(client)
     since = created_at(revision.obj) if revision is not None else None
     for change in latest_changes(client):
-        old, new = _client_floods_number(change.old), _client_floods_number(change.new)
+        old, new = _amount(change.old), _amount(change.new)
         if revision is not None and since is not None and LOAD.search(change.what) and old and new >= MORE * old:
             undo = undo_patch(client, client.revisions[-2])
             return Rise(since, f"revision {revision.number} {change.text}", f"revisions of {client.label}", undo)
@@ -353,7 +351,7 @@ def _rise(client: Case) -> Rise | None:
     return Rise(at, f"it was scaled up from {few} to {many} pods", client.label, undo)
 
 
-def _client_floods_number(text: str) -> float:
+def _amount(text: str) -> float:
     return float(text) if re.fullmatch(r"\d+(\.\d+)?", text) else 0.0
 
 
@@ -444,16 +442,16 @@ def rate_limited(case: Case) -> Hypothesis | None:
     """A server of the cluster refuses requests, because its own settings allow only so many."""
     # Find it at the server, and at the clients that are refused.
     if (problem := logged(case, KIND)) is not None:
-        for server in _rate_limited_servers(case):
+        for server in _called_servers(case):
             if (limit := _limit(case, server, problem.message)) is not None:
-                return _rate_limited_finding(case, case.other(server), problem, limit, at_client=True)
+                return _throttled(case, case.other(server), problem, limit, at_client=True)
     for client, complaint in troubled_callers(case, KIND):
         if (limit := _limit(case, case.obj, complaint.message)) is not None:
-            return _rate_limited_finding(client, case, complaint, limit, at_client=False)
+            return _throttled(client, case, complaint, limit, at_client=False)
     return None
 
 
-def _rate_limited_servers(client: Case) -> Iterator[Obj]:
+def _called_servers(client: Case) -> Iterator[Obj]:
     for call in client.calls:
         for server in client.servers_of(call.service) if call.service is not None else ():
             if server is not client.obj:
@@ -476,7 +474,7 @@ def _words(text: str) -> frozenset[str]:
     return frozenset(w.lower() for w in _WORDS.findall(text))
 
 
-def _rate_limited_finding(
+def _throttled(
     client: Case, server: Case, problem: LoggedProblem, limit: Setting, *, at_client: bool
 ) -> Hypothesis | None:
     key = re.sub(r"\.value$", "", limit.key)
@@ -553,20 +551,18 @@ def request_too_large(case: Case) -> Hypothesis | None:
     return None
 
 
+@remembered
 def _refused(evidence: Evidence) -> Mapping[tuple[str, str], list[tuple[str, LogLine]]]:
     """Return the lines of all ingress controllers that say so, by message and host, each with its log."""
-    if "too large requests" not in evidence.cache:
-        found: dict[tuple[str, str], list[tuple[str, LogLine]]] = {}
-        for pod in evidence.list("pods"):
-            for container in containers_in(pod["spec"]):
-                is_proxy = "ingress" in f"{name_of(pod)} {container.get('image')}"
-                if not is_proxy or not may_say(evidence, pod, container["name"], LIMITS):
-                    continue
-                where = f"log of Pod/{name_of(pod)} ({container['name']})"
-                for line in log_of(evidence, pod, container["name"]):
-                    message, host = next((m for m in LIMITS if m in line.text), ""), HOST.search(line.text)
-                    if message and host:
-                        found.setdefault((message, host[1] or host[2]), []).append((where, line))
-        evidence.cache["too large requests"] = found
-    refused: dict[tuple[str, str], list[tuple[str, LogLine]]] = evidence.cache["too large requests"]
-    return refused
+    found: dict[tuple[str, str], list[tuple[str, LogLine]]] = {}
+    for pod in evidence.list("pods"):
+        for container in containers_in(pod["spec"]):
+            is_proxy = "ingress" in f"{name_of(pod)} {container.get('image')}"
+            if not is_proxy or not may_say(evidence, pod, container["name"], LIMITS):
+                continue
+            where = f"log of Pod/{name_of(pod)} ({container['name']})"
+            for line in log_of(evidence, pod, container["name"]):
+                message, host = next((m for m in LIMITS if m in line.text), ""), HOST.search(line.text)
+                if message and host:
+                    found.setdefault((message, host[1] or host[2]), []).append((where, line))
+    return found

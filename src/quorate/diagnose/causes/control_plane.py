@@ -22,17 +22,18 @@ from quorate.diagnose.nodes.scheduling import scheduling_failure
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import annotations_of, labels_of, name_of, status_of
 from quorate.kube.pod import condition, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep, kubectl, logs
 from quorate.model.components import component_down, matches
+from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import log_of
-from quorate.model.objects import annotations_of, created_at, name_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -56,7 +57,7 @@ def api_service_down(case: Case) -> Hypothesis | None:
         assessment.supports(0.5, f"there is no Service {name} in {space}", f"{case.label} spec.service")
     elif backend is not None:
         picks = of_labels(backend["spec"].get("selector"))
-        pods = [p for p in case.evidence.list("pods", space) if picks.matches(p["metadata"].get("labels"))]
+        pods = [p for p in case.evidence.list("pods", space) if picks.matches(labels_of(p))]
         if pods:
             workload = workload_of(case.evidence, pods[0])
             by = ObjectRef(workload["kind"], space, name_of(workload))

@@ -5,10 +5,10 @@ import re
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NEVER_READY, PROBES_FAIL, ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import ADVICE, CONTRAST, meaning_of
+from quorate.diagnose.logs.messages import ADVICE, CONTRAST
 from quorate.diagnose.logs.problems import LAST_WORDS, OF_CLIENTS, STILL, LoggedProblem, logged, logged_problems
 from quorate.diagnose.logs.servers import called_server, passes_on, possible_servers, runs, server_of
-from quorate.diagnose.network.calls import ready_behind, service_named
+from quorate.diagnose.network.calls import service_named
 from quorate.diagnose.network.dns import several_unreached
 from quorate.diagnose.network.settings import pod_spec, setting_in
 from quorate.diagnose.nodes.states import lost_node_in
@@ -35,7 +35,7 @@ from quorate.diagnose.rollouts import (
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, labels_of, name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
@@ -43,7 +43,6 @@ from quorate.model.components import network_down_on
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.logs.messages import PEER_KINDS, LogMessage
 from quorate.model.logs.quoted_errors import deciding_error
-from quorate.model.objects import containers_in, label_of, name_of, status_of
 from quorate.model.redaction import redact
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 
@@ -220,13 +219,13 @@ def crash_command(case: Case) -> Hypothesis | None:
         "Correct command and args. Exit code 127: the file is not in the image. 126: it is not executable, or is "
         "built for another architecture"
     )
-    if program and _NO_PROGRAM.search(program[1] or "") and (meaning := meaning_of(case.evidence, stated)) is not None:
+    if program and _NO_PROGRAM.search(program[1] or "") and (meaning := case.meaning_of(stated)) is not None:
         reason, summary = f"{meaning.text}: {program[1]}", meaning.advice
     title = ""
     if not program and (crash.exit is None or crash.exit.code not in (126, 127)) and pod.message:
         # The runtime fails before it comes to the command.
         message = crash.exit.message if crash.exit is not None and pod.reason == "CrashLoopBackOff" else ""
-        meaning = meaning_of(case.evidence, message or pod.message)
+        meaning = case.meaning_of(message or pod.message)
         reason, summary, title = (
             message or pod.message,
             NOT_BEGUN,
@@ -379,7 +378,7 @@ def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Hypothesis
 def _architecture(case: Case, node: str) -> str:
     """Return "amd64" or "arm64"; "" if the node was not read."""
     found = case.node_named(node) or {}
-    labels = (found.get("metadata") or {}).get("labels") or {}
+    labels = labels_of(found)
     return str((status_of(found).get("nodeInfo") or {}).get("architecture") or labels.get("kubernetes.io/arch") or "")
 
 
@@ -407,7 +406,7 @@ def post_start_failed(case: Case) -> Hypothesis | None:
             (events[-1].message, f"event on {pod.label}") if events else (pod.message or pod.reason, pod.status_path)
         )
         assessment = Assessment().supports(0.92, text.strip()[:300], where, pod.since)
-        hook = (pod.container_spec().get("lifecycle") or {}).get("postStart") or {}
+        hook = field_at(pod.container_spec(), "lifecycle", "postStart")
         command = " ".join(map(str, (hook.get("exec") or {}).get("command") or ()))
         pods = [p for p in case.in_stage("crashing") if p.container == pod.container]
         sentence = (
@@ -600,7 +599,7 @@ def _unavailable_server(case: Case, message: LogMessage) -> ObjectRef | None:
     if not services and not message.named("host"):
         words = set(re.findall(r"(?<![\w/.-])[a-z][\w-]*", message.text))
         services = [s for s in case.listed("services") if name_of(s) in words]
-    if len(services) != 1 or ready_behind(case.evidence, services[0]):
+    if len(services) != 1 or case.ready_behind(services[0]):
         return None
     server = next((w for w in case.servers_of(services[0]) if w is not case.obj), None)
     return None if server is None else ObjectRef.of(server)

@@ -26,13 +26,13 @@ from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, label_of, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, placeholder
+from quorate.model.events import created_at
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy, Step, patch_container, restart, scale
-from quorate.model.objects import created_at, label_of, name_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.software.configuration import says
@@ -415,7 +415,7 @@ def _scale_back(case: Case, former: int, holders: list[str], advice: Fix) -> Fix
     return Fix(summary, commands, advice.risk or RISK)
 
 
-MIGRATION_PENDING_MIGRATES = lazy_regex(r"migrat|schema|upgrade|flyway|liquibase|alembic", re.I)
+MIGRATION_JOB = lazy_regex(r"migrat|schema|upgrade|flyway|liquibase|alembic", re.I)
 WAITS = lazy_regex(r"wait|check|dependenc", re.I)
 """Names of init containers that wait until somebody else has migrated."""
 
@@ -427,7 +427,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
     if problem is None or (problem.first.init and not WAITS.search(problem.container)):
         return None  # An init container that says so is the migration itself.
     assessment, lacks = problem.assess(), problem.named("name")
-    jobs = [j for j in case.listed("jobs.batch") if MIGRATION_PENDING_MIGRATES.search(name_of(j))]
+    jobs = [j for j in case.listed("jobs.batch") if MIGRATION_JOB.search(name_of(j))]
     job = next((j for j in jobs if not status_of(j).get("succeeded")), None)
     what = f"{lacks} does not exist in its database" if lacks else problem.text
     sentence = problem.sentence(f"{problem.state}: the migrations of its database have not run: {what}")

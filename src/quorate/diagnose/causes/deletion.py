@@ -11,20 +11,19 @@ from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.states import node_states
 from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import field_at, label_of, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, grep
-from quorate.model.events import REFUSED, Event, instant
+from quorate.model.events import REFUSED, Event, deleted_at, instant
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
-from quorate.model.objects import deleted_at, label_of, name_of, status_of
 from quorate.model.pod_state import state_of
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -376,7 +375,7 @@ def grace_period_running(case: Case) -> Hypothesis | None:
 
 _GROUP_VERSION = lazy_regex(r"(?<![a-z0-9.-])([a-z0-9-]+(?:\.[a-z0-9-]+)+)/(v[0-9a-z]+)")
 _IN_INSTANCES = lazy_regex(r"([^\s,:]+) in \d+ resource instances")
-NAMESPACE_STUCK_RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
+EMPTYING_RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
 
 
 @cause("A namespace is not deleted", needs=("namespaces", "apiservices", "pods"), explains=("finalizer-stuck",))
@@ -401,7 +400,7 @@ def _listed(case: Case) -> Hypothesis | None:
     advice = Fix(
         "Its conditions name what is left in it, or an API group that does not answer. Correct that, and the namespace goes by itself",
         (get("namespace", case.name, o="jsonpath={.status.conditions}"), get("apiservices") | grep("False")),
-        NAMESPACE_STUCK_RISK,
+        EMPTYING_RISK,
     )
     return assessment.finding(f"{case.label} is being deleted, and still there", advice)
 
@@ -446,7 +445,7 @@ def _discovery(case: Case, since: int | None) -> Hypothesis | None:
     advice = Fix(
         "Bring the server of this API group back, or delete its APIService if it is gone for good: the namespace then goes by itself",
         (describe("apiservice", names[0]) if names else get("apiservices"),),
-        NAMESPACE_STUCK_RISK,
+        EMPTYING_RISK,
     )
     sentence = f"{case.label} is not deleted: {what}, so what is left in the namespace cannot be listed"
     by = ObjectRef("APIService", "", names[0]) if names else None
@@ -467,7 +466,7 @@ def _content(case: Case) -> Hypothesis | None:
         advice = Fix(
             "Remove the reason for the failure, such as a webhook whose server is gone",
             (get("namespace", case.name, o="yaml"),),
-            NAMESPACE_STUCK_RISK,
+            EMPTYING_RISK,
         )
         hooks = [
             label_of(c)
@@ -477,7 +476,7 @@ def _content(case: Case) -> Hypothesis | None:
         ]
         if hooks:
             summary = f"Bring the server of {hooks[0]} back. If it was removed for good, its owner deletes that configuration, too"
-            advice = Fix(summary, (get(hooks[0].lower(), o="yaml"),), NAMESPACE_STUCK_RISK)
+            advice = Fix(summary, (get(hooks[0].lower(), o="yaml"),), EMPTYING_RISK)
         return assessment.finding(
             f"{case.label} is not deleted: its content cannot be: {failure}", advice, [*hooks, case]
         )
@@ -514,7 +513,7 @@ def _content(case: Case) -> Hypothesis | None:
     )
     sentence = f"{case.label} is not deleted: finalizer {finalizer} keeps {what}; {state}"
     return assessment.finding(
-        sentence, Fix(summary, (show, *commands), NAMESPACE_STUCK_RISK), [case, *labels], suspect=keeper.down
+        sentence, Fix(summary, (show, *commands), EMPTYING_RISK), [case, *labels], suspect=keeper.down
     )
 
 
@@ -548,7 +547,7 @@ def _own(case: Case, since: int) -> Hypothesis | None:
                 get("lease", "kube-controller-manager", n="kube-system"),
                 get("pods", n="kube-system", l="component=kube-controller-manager"),
             ),
-            NAMESPACE_STUCK_RISK,
+            EMPTYING_RISK,
         )
         return assessment.finding(f"{case.label} is not processed by the controller manager", advice)
     field = "spec.finalizers" if own[0] in (case.spec.get("finalizers") or ()) else "metadata.finalizers"
@@ -560,7 +559,7 @@ def _own(case: Case, since: int) -> Hypothesis | None:
         assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
     assessment.supports(0.1, keeper.text)
     summary, commands = advice_for(own[0], keeper)
-    advice = Fix(summary, (get("namespace", case.name, o="yaml"), *commands), NAMESPACE_STUCK_RISK)
+    advice = Fix(summary, (get("namespace", case.name, o="yaml"), *commands), EMPTYING_RISK)
     sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
     by = keeper.down
     return assessment.finding(sentence, advice, suspect=by)
@@ -619,7 +618,7 @@ def terminating_stuck(case: Case) -> Hypothesis | None:
         sentence += f": {events[-1].message[-400:]}"
         if "destroy network" in events[-1].message:
             summary = f"Get the network plugin on {pod.node} to work: the kubelet tries again to release the address of the pod"
-        meaning = meaning_of(case.evidence, events[-1].message)
+        meaning = case.meaning_of(events[-1].message)
         summary = meaning.advice if meaning is not None and meaning.is_exact and meaning.advice else summary
     advice = Fix(
         summary,
@@ -641,7 +640,7 @@ def _held_by_hook(case: Case) -> Hypothesis | None:
         ):
             continue
         for container in pod.containers:
-            hook = (((container.get("lifecycle") or {}).get("preStop") or {}).get("exec") or {}).get("command") or ()
+            hook = field_at(container.get("lifecycle") or {}, "preStop", "exec").get("command") or ()
             text = " ".join(map(str, hook))
             if not text or re.fullmatch(r"(?:\S*sh -c )?\S*sleep \w+", text):
                 continue

@@ -14,7 +14,6 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.problems import OBSERVERS, LoggedProblem, logged, logged_problems, misses_no_name
 from quorate.diagnose.network.calls import (
     Call,
-    callers_of,
     calls_of,
     declared_ports,
     pods_behind,
@@ -54,14 +53,13 @@ from quorate.diagnose.related import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, labels_of, name_of, namespace_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, describe, get, kubectl, placeholder
 from quorate.model.external_owners import HELM_RELEASE, owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale
 from quorate.model.logs.messages import ASIDE, log_of, may_say
-from quorate.model.objects import containers_in, labels_of, name_of, status_of
 from quorate.model.pod_state import is_placeholder, state_of
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -438,7 +436,7 @@ def _correct(case: Case, host: str, place: tuple[str, str], fitting: Obj | None,
         advice = correct_setting(case, setting, host, right)
         return replace(reason, summary=advice.title, commands=advice.steps)
     server = next(iter(case.servers_of(fitting)), None) if fitting is not None else None
-    if setting is not None or fitting is None or server is None or fitting["metadata"]["namespace"] != place[0]:
+    if setting is not None or fitting is None or server is None or namespace_of(fitting) != place[0]:
         return reason
     ports = fitting["spec"].get("ports") or [{}]
     return replace(
@@ -450,7 +448,7 @@ def _correct(case: Case, host: str, place: tuple[str, str], fitting: Obj | None,
 
 def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
     """Return why a pod of a StatefulSet has no name under a Service that selects it: serviceName is another one."""
-    name, namespace = name_of(service), service["metadata"]["namespace"]
+    name, namespace = name_of(service), namespace_of(service)
     pod = case.evidence.get("pods", namespace, host.split(".")[0]) if "." in host else None
     owner = workload_of(case.evidence, pod) if pod is not None else None
     if (
@@ -499,7 +497,7 @@ def _alias(case: Case, service: Obj) -> Reason:
     subject = ObjectRef.of(service)
     meant = fitting_service(case.evidence, place[0], place[1], None) if place is not None else None
     if meant is not None and meant is not service:
-        right = f"{name_of(meant)}.{meant['metadata']['namespace']}.svc.{DOMAIN}"
+        right = f"{name_of(meant)}.{namespace_of(meant)}.svc.{DOMAIN}"
         summary = f"Correct externalName: {right} exists"
         spec: Obj = {"externalName": right}
     elif service["spec"].get("ports") and (server := next(iter(case.servers_of(service)), None)) is not None:
@@ -606,7 +604,7 @@ def service_not_headless(case: Case) -> Hypothesis | None:
     )
 
     obstacle = why_not_headless(service, case.pod_spec)
-    if obstacle or callers_of(case.evidence, service):
+    if obstacle or case.callers_of(service):
         reason = f"A{obstacle[1:]}, and clients use it" if obstacle else "Clients use it"
         advice = Fix(
             f"{reason}: create another Service with clusterIP: None, and "
@@ -703,12 +701,10 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         name = name_of(fitting)
         assessment.supports(
             0.7 if is_mistyped else 0.6 if is_unused and call.port is not None and not call.address.implied else 0.3,
-            f"there is a Service {name} in {fitting['metadata']['namespace']}{f' with port {call.port}' if call.port else ''}",
+            f"there is a Service {name} in {namespace_of(fitting)}{f' with port {call.port}' if call.port else ''}",
             f"Service/{name}",
         )
-        right = (
-            name if fitting["metadata"]["namespace"] == case.namespace else f"{name}.{fitting['metadata']['namespace']}"
-        )
+        right = name if namespace_of(fitting) == case.namespace else f"{name}.{namespace_of(fitting)}"
         return assessment.finding(
             f"{sentence}; {right} exists",
             correct_setting(case, setting, *_old_and_new(call, fitting, right)),
@@ -744,7 +740,7 @@ def _old_and_new(call: Call, fitting: Obj, right: str) -> tuple[str, str]:
     member, value = call.host.partition(".")[0], call.address.setting.value
     if member == call.name:
         return call.host, right
-    old, new = f".{call.name}.{call.namespace}", f".{name_of(fitting)}.{fitting['metadata']['namespace']}"
+    old, new = f".{call.name}.{call.namespace}", f".{name_of(fitting)}.{namespace_of(fitting)}"
     is_list = old in call.host and re.fullmatch(r"[\w.:,-]+", value) is not None
     return (value, value.replace(old, new)) if is_list else (call.host, f"{member}.{right}")
 

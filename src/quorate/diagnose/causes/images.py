@@ -6,7 +6,6 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import NEVER_READY, cause
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.nodes.scheduling import allowed_nodes
 from quorate.diagnose.pods.images import (
     NEVER_PUSHED,
@@ -23,12 +22,11 @@ from quorate.diagnose.pods.images import (
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.names import registry, registry_host
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, patch_pod_spec
-from quorate.model.objects import name_of, own_namespace, status_of
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 
@@ -96,7 +94,7 @@ def image_not_found(case: Case) -> Hypothesis | None:
         # Where the registry has the image, the runtime says what else is wrong.
         meaning = None
         if kind != "not-found":
-            found = (meaning_of(case.evidence, m) for m in pull.newest_first)
+            found = (case.meaning_of(m) for m in pull.newest_first)
             meaning = next((m for m in found if m is not None and m.is_exact), None)
         advice = advice_with_rollback(
             case,
@@ -329,5 +327,5 @@ def _certificate_for(evidence: Evidence, host: str) -> ObjectRef | None:
     for resource in kinds_of_custom_resources(evidence).get("certificate", ()):
         for found in evidence.list(resource):
             if host in (found["spec"].get("dnsNames") or ()):
-                return ObjectRef("Certificate", own_namespace(found), name_of(found))
+                return ObjectRef("Certificate", namespace_of(found), name_of(found))
     return None

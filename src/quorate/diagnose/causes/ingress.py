@@ -8,8 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.network.calls import is_headless, ready_behind
+from quorate.diagnose.network.calls import is_headless
 from quorate.diagnose.network.complaints import complaining_callers
 from quorate.diagnose.network.names import fitting_service
 from quorate.diagnose.network.ports import ANNOTATIONS as NGINX
@@ -18,14 +17,15 @@ from quorate.diagnose.pods.configuration import maker_of, maker_of_another
 from quorate.diagnose.related import with_labels
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import annotations_of, containers_in, field_at, label_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
+from quorate.model.events import created_at
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, replace_field, set_annotations
 from quorate.model.logs.messages import log_of
-from quorate.model.objects import annotations_of, containers_in, created_at, label_of, name_of, own_namespace
 from quorate.model.operator_status import complaints
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
@@ -40,7 +40,7 @@ def ingress_backend_wrong(case: Case) -> Hypothesis | None:
         name, port = str(backend.get("name") or ""), backend.get("port") or {}
         service = case.service_named(name)
         if service is None and (other := _namesake(case, name)) is not None:
-            return _in_another_namespace(case, name, other["metadata"]["namespace"], field)
+            return _in_another_namespace(case, name, namespace_of(other), field)
         if service is None and not case.was_read("services"):
             continue
         if service is None:
@@ -213,7 +213,7 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
         assessment.supports(0.5, f"{source} writes Secret {other[1]}", f"{source} spec")
         advice = Fix(f"Name the Secret that {source} writes: {other[1]}", (_rename(case, entry, other[1]),))
     else:
-        advice = _ingress_certificate_missing_advice(case, entry, name)
+        advice = _certificate_advice(case, entry, name)
     return assessment.finding(
         sentence,
         advice,
@@ -225,13 +225,13 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
     )
 
 
-def _ingress_certificate_missing_advice(case: Case, entry: int, name: str) -> Fix:
+def _certificate_advice(case: Case, entry: int, name: str) -> Fix:
     """Advise to name the Secret that was meant, to copy it from another namespace, or to create it."""
     certificates: list[Obj] = [s for s in case.evidence.list("secrets") if s.get("type") == "kubernetes.io/tls"]
     here = [name_of(s) for s in certificates if s["metadata"].get("namespace") == case.namespace]
     if right := nearest(name, here, 1):
         return Fix(f"Name the Secret that exists: {right[0]}", (_rename(case, entry, right[0]),))
-    other = next((s["metadata"]["namespace"] for s in certificates if name_of(s) == name), "")
+    other = next((namespace_of(s) for s in certificates if name_of(s) == name), "")
     if other:
         moved = {
             "metadata": {"namespace": case.namespace, **dict.fromkeys(("uid", "resourceVersion", "creationTimestamp"))}
@@ -352,7 +352,7 @@ ALL_BELOW = lazy_regex(r"(/[\w./~-]*?)/?\*")
 VERSION = lazy_regex(r"(?:ingress-nginx\S*|nginx-ingress)[-/]controller\S*:v?(\d+)\.(\d+)")
 STRICT = (1, 12)
 """Since this version ingress-nginx refuses regular expressions in paths of type Prefix and Exact (strict-validate-path-type)."""
-INGRESS_REWRITE_WRONG_NOT_FOUND = lazy_regex(r"\b(?:GET|POST|PUT|PATCH|DELETE) / .{0,20}\b404\b")
+UNKNOWN_PATH = lazy_regex(r"\b(?:GET|POST|PUT|PATCH|DELETE) / .{0,20}\b404\b")
 TIMES = 3
 MAX_PODS = 2
 
@@ -389,7 +389,7 @@ def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
             assessment = Assessment().supports(0.85, what, f"{case.label} {at}")
             if lost:
                 assessment.supports(0.6, f"the application has answered {lost} requests for / with 404", "its log")
-            advice = _ingress_rewrite_wrong_advice(case, at, right, target)
+            advice = _rewrite_advice(case, at, right, target)
             return assessment.finding(sentence, advice)
     return None
 
@@ -420,17 +420,17 @@ def _is_strict(case: Case) -> bool:
 
 def _not_found_at_root(case: Case, path: Obj) -> int:
     """Return how often the application behind a path has answered requests for / with 404; 0 if only now and then."""
-    name = ((path.get("backend") or {}).get("service") or {}).get("name") or ""
+    name = field_at(path, "backend", "service").get("name") or ""
     service = case.service_named(name)
     if service is None or not service["spec"].get("selector"):
         return 0
     pods = with_labels(case.evidence, "pods", case.namespace, of_labels(service["spec"]["selector"]))[:MAX_PODS]
     logs = (log_of(case.evidence, p, c["name"]) for p in pods for c in containers_in(p["spec"]))
-    count = sum(INGRESS_REWRITE_WRONG_NOT_FOUND.search(line.text) is not None for log in logs for line in log)
+    count = sum(UNKNOWN_PATH.search(line.text) is not None for log in logs for line in log)
     return count if count >= TIMES else 0
 
 
-def _ingress_rewrite_wrong_advice(case: Case, at: str, path: str, target: str) -> Fix:
+def _rewrite_advice(case: Case, at: str, path: str, target: str) -> Fix:
     if (below := ALL_BELOW.fullmatch(path)) is not None:
         prefix = [
             {"op": "replace", "path": f"{at}/path", "value": below[1]},
@@ -485,7 +485,7 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
     sentence = f"{case.label} has no address from outside: {last.message}"
     commands = [case.describe(case.resource)]
     summary = f"Correct what {last.source or 'its controller'} reports: it tries again by itself"
-    title, meaning = "", meaning_of(case.evidence, last.message)
+    title, meaning = "", case.meaning_of(last.message)
     if meaning is not None:
         title = meaning.title()
         sentence = f"{case.label} has no address from outside: {meaning.text}: {last.message}"
@@ -566,11 +566,11 @@ def traffic_policy_local(case: Case) -> Hypothesis | None:
     """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
     if case.kind != "Service" or case.spec.get("internalTrafficPolicy") != "Local" or is_headless(case.obj):
         return None
-    nodes = {str(p["spec"].get("nodeName") or "") for p in ready_behind(case.evidence, case.obj)}
+    nodes = {str(p["spec"].get("nodeName") or "") for p in case.ready_behind(case.obj)}
     if not nodes or "" in nodes:
         return None
     for workload, complaint in complaining_callers(case.evidence, case.obj):
-        pod = case.evidence.get("pods", own_namespace(workload), complaint.pod)
+        pod = case.evidence.get("pods", namespace_of(workload), complaint.pod)
         node = pod["spec"].get("nodeName") if pod is not None else None
         if not node or node in nodes or complaint.message.kind != "refused":
             continue

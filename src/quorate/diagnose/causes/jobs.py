@@ -13,15 +13,15 @@ from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import crashes
 from quorate.kube import Obj, cron
 from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND, Duration
+from quorate.kube.objects import annotations_of, labels_of, name_of, status_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import get, kubectl, placeholder
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant, transition_at
 from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch
 from quorate.model.logs.recovery_messages import SERVING
-from quorate.model.objects import annotations_of, created_at, labels_of, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState, containers_done
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb

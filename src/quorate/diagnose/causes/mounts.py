@@ -9,7 +9,6 @@ from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.nodes.daemons import missing_driver
 from quorate.diagnose.pods.crashes import Crash, largest_crash, log_command
@@ -27,14 +26,14 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, command_words, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, grep, kubectl, placeholder
 from quorate.model.components import find_component, pod_down_on, words_of
+from quorate.model.events import transition_at
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step, patch_pod_spec
-from quorate.model.objects import command_words, name_of, status_of, transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
@@ -54,7 +53,7 @@ def mount_failed(case: Case) -> Hypothesis | None:
     for waiting_pod in pods_waiting_for_volumes(case):
         events = [t for t in reversed(waiting_pod.mount) if not MISSING_OBJECT.search(t.message)]
         telling = [t for t in events if not TIMED_OUT.search(t.message)]
-        known = (t for t in telling if (m := meaning_of(case.evidence, t.message)) is not None and m.is_exact)
+        known = (t for t in telling if (m := case.meaning_of(t.message)) is not None and m.is_exact)
         event = next(known, next(iter(telling or events), None))
         if event is None or "is not bound" in event.message:
             continue
@@ -72,7 +71,7 @@ def mount_failed(case: Case) -> Hypothesis | None:
         server = _SERVER.search(event.message) if silent else None
         host = (server[1] or server[2]) if server is not None else "the file server"
         driver, node = unregistered_driver(event.message), waiting_pod.pod.node
-        meaning = None if silent or driver else meaning_of(case.evidence, event.message)
+        meaning = None if silent or driver else case.meaning_of(event.message)
         if meaning is not None and denied and not meaning.is_exact:
             meaning = None
         exact = meaning is not None and meaning.is_exact

@@ -14,15 +14,16 @@ from quorate.diagnose.causes import (
     cause,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import last_error, meaning_of
+from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.network.calls import is_headless, ready_behind
+from quorate.diagnose.network.calls import is_headless
 from quorate.diagnose.network.policies import Blocked, blocked_connections, peer_of, slip_of
 from quorate.diagnose.nodes.daemons import missing_plugin
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
+from quorate.kube.objects import containers_in, field_at, name_of, namespace_of, spec_of, status_of
 from quorate.kube.pod import is_finished
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get
@@ -30,7 +31,6 @@ from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
 from quorate.model.fix import Create, Fix, ObjectRef, Patch, patch_template, restart
 from quorate.model.logs.lines import LogLine, lasting_lines
 from quorate.model.logs.messages import may_say
-from quorate.model.objects import containers_in, name_of, own_namespace, spec_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
 from quorate.model.wording import plural
@@ -73,7 +73,7 @@ def network_policy_blocks(case: Case) -> Hypothesis | None:
 
 def _advice(case: Case, blocked: Blocked) -> Fix:
     """Admit exactly this connection, in a rule of the policy or, if that closes a whole namespace, in a policy of its own."""
-    policy, namespace = blocked.policy, own_namespace(blocked.policy)
+    policy, namespace = blocked.policy, namespace_of(blocked.policy)
     if blocked.slip is not None and blocked.slip.corrected:
         change = [{"op": "replace", "path": blocked.slip.path, "value": dict(blocked.slip.corrected)}]
         return Fix(
@@ -122,13 +122,13 @@ def _advice(case: Case, blocked: Blocked) -> Fix:
 
 
 def _labels(workload: Obj) -> dict[str, str]:
-    return (workload["spec"].get("selector") or {}).get("matchLabels") or {}
+    return field_at(workload["spec"], "selector", "matchLabels")
 
 
 def _selector(case: Case, workload: Obj, namespace: str) -> Obj:
     labels, own = (
         dict(_labels(workload) or peer_of(case.evidence, workload)["metadata"].get("labels") or {}),
-        own_namespace(workload),
+        namespace_of(workload),
     )
     selector: Obj = {"podSelector": {"matchLabels": labels}}
     return (
@@ -204,7 +204,7 @@ def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) ->
         sentence += f"; {SWITCH} of its template is false"
         assessment.supports(0.4, f"{SWITCH} is false", pod.label)
     return assessment.finding(
-        sentence, _mesh_sidecar_missing_advice(case, switched_off), [case, pod, *([policy] if policy else [])]
+        sentence, _injection_advice(case, switched_off), [case, pod, *([policy] if policy else [])]
     )
 
 
@@ -218,7 +218,7 @@ def _strict(case: Case) -> str:
     return ""
 
 
-def _mesh_sidecar_missing_advice(case: Case, switched_off: bool) -> Fix:
+def _injection_advice(case: Case, switched_off: bool) -> Fix:
     risk = "do not set mTLS to PERMISSIVE for all only because of one client"
     if switched_off:
         summary = f"Let it have a sidecar: remove {SWITCH} from its template"
@@ -288,7 +288,7 @@ def service_proxy_missing(case: Case) -> Hypothesis | None:
     """kube-proxy has no pod on the node of a caller, so the addresses of Services lead nowhere there, or to pods that are gone."""
     problem = logged(case, "refused")
     service = case.service_of_host(problem.named("host")) if problem is not None else None
-    if problem is None or service is None or is_headless(service) or not ready_behind(case.evidence, service):
+    if problem is None or service is None or is_headless(service) or not case.ready_behind(service):
         return None
     node = problem.first.node
     missing = missing_plugin(case.evidence, node, ("kube-proxy",))
@@ -351,7 +351,7 @@ def sandbox_failed(case: Case) -> Hypothesis | None:
                 0.2, f"reported {plural(events[-1].count, 'time')}", f"event on {pod.label}", events[-1].last
             )
         affected = [p for p in pods if p.node == pod.node]
-        meaning = meaning_of(case.evidence, events[-1].message)
+        meaning = case.meaning_of(events[-1].message)
         exact = meaning is not None and meaning.is_exact
         problem, summary = next(
             ((text, help_) for pattern, text, help_ in PROBLEMS if not exact and pattern.search(events[-1].message)),

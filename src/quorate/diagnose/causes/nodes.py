@@ -6,7 +6,6 @@ from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, NEVER_READY, ROLLOUT_STALLS, SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.logs.messages import meaning_of
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.nodes.daemons import missing_plugin
 from quorate.diagnose.nodes.states import (
@@ -25,14 +24,14 @@ from quorate.diagnose.pods.images import failing_pulls, pull_error
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.objects import conditions_of, has_condition, name_of, uid_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant, transition_at
 from quorate.model.fix import Delete, Fix, ObjectRef, Step, cordon, patch_pod_spec, remove_field, set_resources
-from quorate.model.objects import created_at, is_true, name_of, status_of, transition_at, uid_of
 from quorate.model.pod_state import PodState, marked_by_node_controller
 from quorate.model.wording import plural, verb
 
@@ -54,7 +53,7 @@ def node_disk_full(case: Case) -> Hypothesis | None:
             continue
         assessment, nodes = pull.assess(0.94), sorted({p.node for p in pull.pods})
         node = case.node_named(nodes[0]) or {}
-        if is_true(node, "DiskPressure"):
+        if has_condition(node, "DiskPressure"):
             assessment.supports(0.3, f"{nodes[0]} has DiskPressure", f"Node/{nodes[0]} status.conditions")
         sentence = f"{names(pull.pods)} cannot start: the disk of {', '.join(nodes) or 'its node'} is full, so image {pull.image} cannot be unpacked"
         advice = _advice(nodes[0])
@@ -141,7 +140,7 @@ def node_faulty(case: Case) -> Hypothesis | None:
 def _fault(case: Case, node: Obj) -> tuple[str, str, Instant | None] | None:
     """Return what a detector of problems or the kernel says about the node, where, and since when."""
     label = f"Node/{name_of(node)}"
-    for entry in status_of(node).get("conditions") or ():
+    for entry in conditions_of(node):
         kind, state = str(entry.get("type")), entry.get("status")
         if kind in STANDARD or _PLANNED.search(kind):
             continue
@@ -349,7 +348,7 @@ def _node_lost_of_node(case: Case) -> Hypothesis | None:
     if not ready or ready.get("status") == "True":
         return None
     message = str(ready.get("message") or "")
-    meaning = meaning_of(case.evidence, message)
+    meaning = case.meaning_of(message)
     why = f": {meaning.text}" if meaning is not None else ""
     assessment = Assessment().supports(
         0.9, f"Ready is {ready.get('status')} {message}".strip(), f"{case.label} condition Ready", transition_at(ready)
@@ -491,7 +490,7 @@ def _pressed(case: Case) -> list[tuple[str, str]]:
     out = []
     for node in case.all_nodes:
         if name_of(node) in own_nodes:
-            out += [(name_of(node), kind) for kind in PRESSURES if is_true(node, kind)]
+            out += [(name_of(node), kind) for kind in PRESSURES if has_condition(node, kind)]
     return out
 
 

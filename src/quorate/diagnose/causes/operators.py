@@ -12,7 +12,7 @@ from quorate.diagnose.cluster.custom_resources import references, without_target
 from quorate.diagnose.cluster.rbac import grant_advice, refused_access
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.logs.messages import OperatorError, meaning_of, operator_error
+from quorate.diagnose.logs.messages import OperatorError, operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.related import concerned_objects
@@ -21,17 +21,17 @@ from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, name_of, namespace_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, command, get, logs
+from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import is_person, owner_of_object
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
-from quorate.model.objects import created_at, name_of, own_namespace, uid_of
 from quorate.model.operator_status import Complaint, complaints, is_custom
 from quorate.model.unseen import UNNAMED, UNSEEN_GROUP, is_from_text
 
@@ -108,7 +108,7 @@ def _reported(case: Case, group: str) -> Hypothesis | None:
         assessment.supports(0.4, f"{troubled.label}, which it depends on, is in trouble")
     # An event says what has just failed, a condition often only that something has.
     messages = (*(e.message for e in events), *(c.message for c in found))
-    meaning = next((m for message in messages if (m := meaning_of(case.evidence, message)) is not None), None)
+    meaning = next((m for message in messages if (m := case.meaning_of(message)) is not None), None)
     commands = (case.describe(_resource(case, group)),)
     summary = "Do what its message says: correct the custom resource, or what it refers to. The operator then tries again by itself"
     advice = Fix(summary, commands)
@@ -150,7 +150,7 @@ def _only_logged(case: Case) -> Hypothesis | None:
 def _advice_for(case: Case, error: OperatorError) -> Fix:
     if (refused := refused_access(error.text)) is not None:
         return grant_advice(refused)
-    meaning = meaning_of(case.evidence, error.text)
+    meaning = case.meaning_of(error.text)
     if meaning is not None and meaning.advice:
         return Fix(meaning.advice, (error.command,), meaning.risk)
     return Fix("Correct what its operator names: it then tries again by itself", (error.command,))
@@ -407,7 +407,7 @@ def experiment_running(case: Case) -> Hypothesis | None:
 def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | None:
     subject = experiment.subject
     pods = [p for p in case.evidence.list("pods") if experiment.disturbs(p)]
-    owners = sorted({f"{own_namespace(p)}/{name_of(p)}" for p in pods})
+    owners = sorted({f"{namespace_of(p)}/{name_of(p)}" for p in pods})
     is_flag = subject.kind == "ConfigMap"
     text = f"{subject.label}: {experiment.effect}" if is_flag else f"{subject.label} runs ({experiment.effect})"
     more = f" and {len(owners) - 2} more" if len(owners) > 2 else ""

@@ -31,7 +31,7 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, name_of, spec_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches_affinity, matches_selector, required_affinity, selector, text
@@ -39,6 +39,7 @@ from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.disruption import gate
+from quorate.model.events import created_at
 from quorate.model.fix import (
     Delete,
     Fix,
@@ -52,7 +53,6 @@ from quorate.model.fix import (
     scale,
     set_labels,
 )
-from quorate.model.objects import created_at, labels_of, name_of, spec_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import verb
@@ -129,7 +129,7 @@ def _excluded(failure: SchedulingFailure) -> int:
 
 def _surges(case: Case) -> bool:
     """Whether a rollout creates a new pod before an old one ends."""
-    surge = ((case.spec.get("strategy") or {}).get("rollingUpdate") or {}).get("maxSurge")
+    surge = field_at(case.spec, "strategy", "rollingUpdate").get("maxSurge")
     return case.kind == "Deployment" and case.strategy == "RollingUpdate" and str(surge) not in ("0", "0%")
 
 
@@ -193,7 +193,7 @@ def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
             f"{shared.claim} may have data: do not delete it before the member has them elsewhere",
         )
     volume = case.volume_named(shared.volume) or {}
-    by_hand = "pv.kubernetes.io/provisioned-by" not in ((volume.get("metadata") or {}).get("annotations") or {})
+    by_hand = "pv.kubernetes.io/provisioned-by" not in annotations_of(volume)
     first = "Make a volume on another node. Then create" if by_hand else "Create"
     return Fix(
         f"{first} the claim {shared.claim} again: no pod has ever used it, so it is empty. {class_hint}",
@@ -202,16 +202,13 @@ def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
     )
 
 
-NODE_AFFINITY_UNMATCHED_REASONS = (
-    "didn't match Pod's node affinity/selector",
-    "didn't satisfy plugin(s) [NodeAffinity]",
-)
+AFFINITY_REASONS = ("didn't match Pod's node affinity/selector", "didn't satisfy plugin(s) [NodeAffinity]")
 
 
 @cause("No node matches the node affinity", needs=SCHEDULING, explains=START_STALLS)
 def node_affinity_unmatched(case: Case) -> Hypothesis | None:
     """No node matches the pod's required node affinity."""
-    blocked_pods = find_unschedulable(case, *NODE_AFFINITY_UNMATCHED_REASONS)
+    blocked_pods = find_unschedulable(case, *AFFINITY_REASONS)
     if blocked_pods is None or required_affinity(blocked_pods.first.pod) is None:
         return None
     pod = blocked_pods.first
@@ -332,7 +329,7 @@ def _select(case: Case, key: str, value: str | None) -> Step:
     return patch_pod_spec(case.ref, nodeSelector={key: value})
 
 
-NODES_CORDONED_REASON = "were unschedulable"
+CORDON_REASON = "were unschedulable"
 
 
 @cause(
@@ -344,11 +341,11 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
     """Nodes are cordoned, and the pod fits on no other node."""
     if case.kind == "Node":
         return _of_node(case)
-    blocked_pods = find_unschedulable(case, NODES_CORDONED_REASON)
+    blocked_pods = find_unschedulable(case, CORDON_REASON)
     if blocked_pods is None:
         return None
-    others = [n for n, reason in blocked_pods.failure.reasons if NODES_CORDONED_REASON not in reason]
-    if not case.all_nodes and max(others, default=0) > blocked_pods.failure.count(NODES_CORDONED_REASON):
+    others = [n for n, reason in blocked_pods.failure.reasons if CORDON_REASON not in reason]
+    if not case.all_nodes and max(others, default=0) > blocked_pods.failure.count(CORDON_REASON):
         return None  # What keeps it from most nodes decides, and tells of these, too.
     assessment = blocked_pods.assess(case)
     nodes = blocked_pods.nodes or case.all_nodes
@@ -388,13 +385,13 @@ def _of_node(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice)
 
 
-POD_AFFINITY_UNMATCHED_REASON = "didn't match pod affinity rules"
+POD_AFFINITY_REASON = "didn't match pod affinity rules"
 
 
 @cause("The pods that it must be near do not run", needs=SCHEDULING, explains=START_STALLS)
 def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     """The pod must run near other pods, but these do not run, or run where it cannot."""
-    blocked_pods = find_unschedulable(case, POD_AFFINITY_UNMATCHED_REASON)
+    blocked_pods = find_unschedulable(case, POD_AFFINITY_REASON)
     if blocked_pods is None:
         return None
     pod = blocked_pods.first
@@ -402,11 +399,7 @@ def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     detail = ""
     for term in affinity_terms(pod.pod):
         pod_selector = selector(term.get("labelSelector"))
-        running = [
-            p
-            for p in case.listed("pods")
-            if pod_selector.matches(p["metadata"].get("labels")) and p["spec"].get("nodeName")
-        ]
+        running = [p for p in case.listed("pods") if pod_selector.matches(labels_of(p)) and p["spec"].get("nodeName")]
         detail = f"{text(term.get('labelSelector'))} in the same {term.get('topologyKey')}"
         if not running:
             assessment.supports(
@@ -446,7 +439,7 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, pods)
 
 
-TAINTS_UNTOLERATED_REASONS = ("had untolerated taint", "had taint")
+TAINT_REASONS = ("had untolerated taint", "had taint")
 NAMED = lazy_regex(r"taints? \{([^:}\s]+)")
 """How the scheduler names a taint since 1.16: {key: value}."""
 USUAL = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
@@ -470,7 +463,7 @@ STATES = {
 @cause("The nodes have taints that the pod does not tolerate", needs=SCHEDULING, explains=START_STALLS)
 def taints_untolerated(case: Case) -> Hypothesis | None:
     """The nodes have taints that the pod does not tolerate."""
-    blocked_pods = find_unschedulable(case, *TAINTS_UNTOLERATED_REASONS)
+    blocked_pods = find_unschedulable(case, *TAINT_REASONS)
     if blocked_pods is None:
         return None
     pod = blocked_pods.first

@@ -20,7 +20,6 @@ from quorate.diagnose.network.calls import (
     declared_ports,
     is_headless,
     pod_at,
-    ready_behind,
     signs_of,
     specs_behind,
 )
@@ -53,15 +52,15 @@ from quorate.diagnose.rollouts import undo_patch
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube import Obj
+from quorate.kube.objects import annotations_of, containers_in, name_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE
 from quorate.model.events import FORWARD_FAILED, Event
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Patch, patch_container, patch_template, set_env
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of, may_say
-from quorate.model.objects import annotations_of, containers_in, name_of, uid_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
@@ -268,7 +267,7 @@ def port_unserved(case: Case) -> Hypothesis | None:
             # The ports of a headless Service may be there for form's sake.
             if is_headless(service) and case.kind != "StatefulSet" and port.number not in declared:
                 continue
-            finding = _port_unserved_assess(case, pod, service, port)
+            finding = _unserved_port(case, pod, service, port)
             if finding is not None:
                 return finding
     return _runs_another(case, pod)
@@ -305,7 +304,7 @@ def _not_forwarded(case: Case, event: Event) -> Hypothesis | None:
     return assessment.finding(sentence, advice, title="Nothing listens on the port")
 
 
-def _port_unserved_assess(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Hypothesis | None:
+def _unserved_port(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Hypothesis | None:
     spec = pod_spec(case.obj)
     declared = next((p for p in declared_ports(spec) if port.target in (p.number, p.name)), None)
     containers = containers_in(spec)
@@ -383,7 +382,7 @@ def _refusals(case: Case, pod: PodState, container: Obj) -> Iterator[EvidenceIte
 def _taken_for_another(case: Case, service: Obj) -> Iterator[EvidenceItem]:
     """Yield the callers to which the server answers that it does not know what they ask for."""
     stem = re.sub(r"-?(service|svc|server)$|-", "", name_of(service))
-    for workload, _ in callers_of(case.evidence, service):
+    for workload, _ in case.callers_of(service):
         for pod in pods_of(case.evidence, workload)[:1]:
             for container in containers_in(pod["spec"]):
                 lines = [
@@ -398,13 +397,10 @@ def _taken_for_another(case: Case, service: Obj) -> Iterator[EvidenceItem]:
                     yield EvidenceItem(f'{name} says: "{quoted}"', 0.4, f"log of {name}", lines[-1].at)
 
 
+@remembered
 def _unknown(evidence: Evidence, pod: Obj, container: str) -> list[LogLine]:
     """Return the lines of a log that tell of calls which a server does not know."""
-    known: dict[tuple[str, str], list[LogLine]] = evidence.cache.setdefault("unknown calls", {})
-    key = uid_of(pod), container
-    if key not in known:
-        known[key] = [w for w in log_of(evidence, pod, container) if is_unknown(w.text)]
-    return known[key]
+    return [w for w in log_of(evidence, pod, container) if is_unknown(w.text)]
 
 
 def _advice(case: Case, container: Obj, mismatch: ProgramMismatch, changed: tuple[int, ProgramMismatch] | None) -> Fix:
@@ -468,7 +464,7 @@ def sidecar_port_wrong(case: Case) -> Hypothesis | None:
         containers, template = pod.containers, case.pod_spec
         for sidecar in [c for c in containers if is_proxy(c, template)] if len(containers) > 1 else ():
             for port, line in _missed(case, pod, sidecar):
-                finding = _sidecar_port_wrong_assess(case, pod, sidecar, port, line)
+                finding = _sidecar_port(case, pod, sidecar, port, line)
                 if finding is not None:
                     return finding
     return None
@@ -485,7 +481,7 @@ def _missed(case: Case, pod: PodState, sidecar: Obj) -> Iterator[tuple[int, LogL
     yield from last.items()
 
 
-def _sidecar_port_wrong_assess(case: Case, pod: PodState, sidecar: Obj, port: int, line: LogLine) -> Hypothesis | None:
+def _sidecar_port(case: Case, pod: PodState, sidecar: Obj, port: int, line: LogLine) -> Hypothesis | None:
     others = [c for c in pod.spec["containers"] if c is not sidecar and not only_watches(c)]
     listening = {n: c["name"] for c in others for n in _ports(case, pod, c)}
     if not listening or port in listening or any(str(port) in json.dumps(c) for c in others):
@@ -583,7 +579,7 @@ def _belongs(endpoint_slice: dict[str, object], service: str) -> bool:
     return isinstance(meta, dict) and (meta.get("labels") or {}).get("kubernetes.io/service-name") == service
 
 
-TARGET_PORT_UNSERVED_METRICS = lazy_regex(r"metric|prom|exporter|monitor|telemetry")
+METRICS_PORT = lazy_regex(r"metric|prom|exporter|monitor|telemetry")
 
 
 @cause("A Service forwards to a port on which nothing listens", needs=("services", "pods"))
@@ -592,9 +588,7 @@ def target_port_unserved(case: Case) -> Hypothesis | None:
     ports, declared = forwarding(case)
     for port in ports:
         if isinstance(port.target, int) and not any(p.number == port.target for p in declared):
-            finding = _target_port_unserved_assess(
-                case, port, ports, [p for p in declared if not SIDE_PORTS.search(p.name)]
-            )
+            finding = _target_port(case, port, ports, [p for p in declared if not SIDE_PORTS.search(p.name)])
             if finding is not None:
                 return finding
     return next((f for p in ports if (f := _to_metrics(case, p, declared)) is not None), None)
@@ -602,16 +596,9 @@ def target_port_unserved(case: Case) -> Hypothesis | None:
 
 def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) -> Hypothesis | None:
     """Find a port for clients that leads to the port for metrics: something answers there, but not what they ask for."""
-    target = next(
-        (p for p in declared if p.number == port.target and TARGET_PORT_UNSERVED_METRICS.search(p.name)), None
-    )
+    target = next((p for p in declared if p.number == port.target and METRICS_PORT.search(p.name)), None)
     main = [p for p in declared if p.name and not SIDE_PORTS.search(p.name)]
-    if (
-        target is None
-        or not main
-        or port.number == target.number
-        or TARGET_PORT_UNSERVED_METRICS.search(f"{case.name} {port.name}")
-    ):
+    if target is None or not main or port.number == target.number or METRICS_PORT.search(f"{case.name} {port.name}"):
         return None
     named = next((p for p in main if p.name == port.name), None)
     right, assessment = named or main[0], Assessment()
@@ -620,7 +607,7 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
         f"{port_names([target])} is for metrics, and clients are served on {port_names([right])}",
         f"{case.label} {port.field}.targetPort",
     )
-    for caller, call in callers_of(case.evidence, case.obj):
+    for caller, call in case.callers_of(case.obj):
         complaint = complaint_about(
             case.evidence, caller, call, "no-such-path", "server-error", "refused"
         ) or hint_about(case.evidence, caller, call)
@@ -631,7 +618,7 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
     return assessment.finding(sentence, advice, title="A Service forwards to the wrong port of its pods")
 
 
-def _target_port_unserved_assess(
+def _target_port(
     case: Case, port: ServicePort, ports: list[ServicePort], declared: list[ContainerPort]
 ) -> Hypothesis | None:
     """Weigh it: containers need not declare the ports on which they listen."""
@@ -670,7 +657,7 @@ def _target_port_unserved_assess(
         assessment.supports(
             0.45, f"their probes are answered on {right.number}, to which no Service forwards", case.label
         )
-    if declared or ready_behind(case.evidence, case.obj):
+    if declared or case.ready_behind(case.obj):
         # A timeout has other causes, too, such as a NetworkPolicy: alone it does not show that nothing listens.
         add_complaints(assessment, case, 0.6, "" if declared else "refused", port)
     for server in case.servers_of(case.obj)[:1] if declared else ():
@@ -708,15 +695,13 @@ def _is_forgotten(case: Case, port: ContainerPort) -> bool:
     services = [s for w in case.servers_of(case.obj) for s in case.other(w).services]
     is_served = any(p.target in (port.number, port.name) for s in services for p in ports_of(s))
     return (
-        is_probed
-        and not is_served
-        and not any(logs_were_read(case.evidence, w) for w, _ in callers_of(case.evidence, case.obj))
+        is_probed and not is_served and not any(logs_were_read(case.evidence, w) for w, _ in case.callers_of(case.obj))
     )
 
 
 def _logged_port(case: Case) -> tuple[int, str] | None:
     """Return the only port on which a pod behind the Service listens by its log, and the name of that pod."""
-    for pod in ready_behind(case.evidence, case.obj)[:3]:
+    for pod in case.ready_behind(case.obj)[:3]:
         ports = own_ports(line for c in pod["spec"]["containers"] for line in case.evidence.log(pod, c["name"]))
         if len(ports) == 1:
             return ports.pop(), name_of(pod)

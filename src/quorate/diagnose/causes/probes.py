@@ -6,7 +6,7 @@ from dataclasses import replace
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NEVER_READY, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import meaning_of, unfinished_work
+from quorate.diagnose.logs.messages import unfinished_work
 from quorate.diagnose.logs.servers import waiting
 from quorate.diagnose.pods.crashes import Crash, largest_crash, last_log_lines, log_command, run_before_kill
 from quorate.diagnose.pods.probes import (
@@ -23,13 +23,13 @@ from quorate.diagnose.pods.probes import (
 )
 from quorate.diagnose.rollouts import advice_with_rollback, caused_by_update
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
+from quorate.kube.objects import has_condition, status_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import kubectl
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import is_probed
-from quorate.model.objects import is_true, status_of
 from quorate.model.pod_state import exit_of
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -72,7 +72,7 @@ def liveness_probe_wrong(case: Case) -> Hypothesis | None:
         where = f"{pod.label} spec.containers[{pod.container}].livenessProbe"
         assessment.supports(0.6, f"the probe {flaw.text}", where)
     slow_start = _before_it_was_up(run_before_kill(crash), probe.time_to_failure)
-    ready = is_true(pod.pod, "Ready")
+    ready = has_condition(pod.pod, "Ready")
     if slow_start and flaw is None and not ready:
         assessment.contradicts(0.25, "it is killed as early as the probe allows, so it may just be slow to start")
     problem = flaw.text if flaw is not None else f"fails ({probe.message.strip() or probe.target})"
@@ -327,7 +327,7 @@ def not_ready(case: Case) -> Hypothesis | None:
     waits = "; the rollout waits for it" if case.outdated or (case.ordered and case.missing) else ""
     # Only the output of a command is a message of the software itself.
     output = "" if not events or _ANSWER.search(events[-1].message) else _READINESS.sub("", events[-1].message)
-    meaning = meaning_of(case.evidence, output) if output else None
+    meaning = case.meaning_of(output) if output else None
     answer, summary = _answer(events[-1].message) if events and meaning is None else ("", _WAITS)
     server = waiting(pod) if meaning is None and not answer else None
     lines = case.log_of(pod)

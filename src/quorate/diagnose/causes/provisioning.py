@@ -7,7 +7,7 @@ from quorate.checks.mistakes import is_made_by_hand, mark_as_default
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.messages import last_error, meaning_of
+from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.nodes.scheduling import find_unschedulable
 from quorate.diagnose.nodes.states import format_quantity
 from quorate.diagnose.storage import (
@@ -26,6 +26,7 @@ from quorate.diagnose.storage import (
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import annotations_of, name_of, resources_of, status_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
@@ -34,7 +35,6 @@ from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
 from quorate.model.components import find_component, words_of
 from quorate.model.fix import Fix
-from quorate.model.objects import annotations_of, name_of, resources_of, status_of
 from quorate.model.wording import plural, verb
 
 _EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
@@ -195,7 +195,7 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
     )
     waiting = [f for f, _ in found]
     sentence = f"claim {list_names(waiting)} cannot be bound: {provisioner} fails to create its volume"
-    meaning = meaning_of(case.evidence, event.message) if event.reason != "Provisioning" else None
+    meaning = case.meaning_of(event.message) if event.reason != "Provisioning" else None
     if event.reason != "Provisioning":
         sentence += f": {f'{meaning.text}: ' if meaning is not None else ''}{event.message}"
     advice = Fix(

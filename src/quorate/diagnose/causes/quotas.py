@@ -22,13 +22,12 @@ from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, name_of, resources_of, status_of
 from quorate.kube.pod import claim_names, totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix, Patch, Remedy, set_resources
-from quorate.model.objects import containers_in, name_of, resources_of, status_of
 from quorate.model.unseen import UNNAMED_CONTAINER
 from quorate.model.wording import plural, verb
 
@@ -403,7 +402,7 @@ def service_quota_full(case: Case) -> Hypothesis | None:
     if not callers:
         return _silent(case)
     name, callers_of_first = next(iter(callers.items()))
-    assessment = _service_quota_full_full(case).supports(
+    assessment = _service_quota(case).supports(
         0.5, f"{callers_of_first[0]} calls Service {name}, which does not exist", f"Service/{name}"
     )
     sentence = f"quota {case.name} has no room for Service {name}, which {callers_of_first[0]} calls: the API server refuses to create it"
@@ -425,12 +424,12 @@ def _silent(case: Case) -> Hypothesis | None:
     sentence = (
         f"quota {case.name} has no room for another Service, and {', '.join(names[:3])} {verb(len(names), 'has')} none"
     )
-    return _service_quota_full_full(case).finding(
+    return _service_quota(case).finding(
         sentence, _advice(case, names), [case, *(f"Deployment/{n}" for n in names)], severity="notice"
     )
 
 
-def _service_quota_full_full(case: Case) -> Assessment:
+def _service_quota(case: Case) -> Assessment:
     limit, hard, used = _limit(case)
     return Assessment().supports(
         0.85, f"quota {case.name} allows {hard} {limit}, and there are {used}", f"{case.label} status.used {limit}"

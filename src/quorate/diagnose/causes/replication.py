@@ -18,7 +18,7 @@ from quorate.diagnose.cluster.controllers import (
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import OF_MEMBERS, LoggedProblem, logged, logged_problems
 from quorate.diagnose.logs.servers import called_server, possible_servers
-from quorate.diagnose.network.calls import Call, ready_behind, service_named
+from quorate.diagnose.network.calls import Call, service_named
 from quorate.diagnose.network.complaints import Complaint, complaints_of, repeated_error
 from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.target import workloads
@@ -26,6 +26,7 @@ from quorate.diagnose.telemetry import alert_about
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
+from quorate.kube.objects import command_words, containers_in, label_of, labels_of, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
@@ -33,7 +34,6 @@ from quorate.model.command import get, grep, kubectl
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import may_say, messages_of
-from quorate.model.objects import command_words, containers_in, label_of, labels_of, name_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import verb
 from quorate.software.configuration import says
@@ -291,7 +291,7 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
             advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, writer, 1))
             return assessment.finding(sentence, advice, [case, f"Service/{call.name}"])
     for call in calls:
-        if call.service is not None and (roles := _roles_of(ready_behind(case.evidence, call.service))) is not None:
+        if call.service is not None and (roles := _roles_of(case.ready_behind(call.service))) is not None:
             return _both_selected(case, call, call.service, *roles, assessment)
     for call in calls:
         if (finding := _only_copies(case, call, assessment)) is not None:
@@ -327,7 +327,7 @@ def _failed_writes(case: Case, calls: list[Call]) -> list[Complaint]:
 def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis | None:
     """Find a Service that selects copies alone, by the roles in the labels of all members."""
     service = call.service or {}
-    behind = ready_behind(case.evidence, service)
+    behind = case.ready_behind(service)
     roles = _roles_of([p for server in case.servers_of(service) for p in pods_of(case.evidence, server)])
     if roles is None or not behind or any(p["metadata"]["labels"].get(roles[0]) == roles[1] for p in behind):
         return None
@@ -365,7 +365,7 @@ def _both_selected(
     case: Case, call: Call, service: Obj, key: str, writer: str, copy: str, assessment: Assessment
 ) -> Hypothesis | None:
     selected = ",".join(f"{k}={v}" for k, v in sorted(service["spec"]["selector"].items()))
-    pods = [(name_of(p), p["metadata"]["labels"].get(key)) for p in ready_behind(case.evidence, service)]
+    pods = [(name_of(p), p["metadata"]["labels"].get(key)) for p in case.ready_behind(service)]
     copies = ", ".join(name for name, value in pods if value != writer)
     assessment.supports(0.85, f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
     return assessment.finding(

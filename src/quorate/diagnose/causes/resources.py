@@ -20,7 +20,6 @@ from quorate.diagnose.causes import (
 from quorate.diagnose.cluster.admission import has_default_limit
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged
-from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.network.complaints import complaint_about
 from quorate.diagnose.nodes.states import format_quantity
 from quorate.diagnose.pods.containers import SHARE, leaves_too_little, runtime_limit
@@ -29,22 +28,22 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS
-from quorate.kube.pod import condition
-from quorate.kube.quantity import add, compare, parse
-from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, kubectl, placeholder
-from quorate.model.fix import Fix, Patch, Remedy, Step, patch_pod_spec, set_env, set_resources
-from quorate.model.measurements import Sign
-from quorate.model.objects import (
+from quorate.kube.objects import (
+    WORKLOADS,
     all_containers_in,
     annotations_of,
     containers_in,
     name_of,
     resources_of,
     status_of,
-    transition_at,
 )
+from quorate.kube.pod import condition
+from quorate.kube.quantity import add, compare, parse
+from quorate.kube.regexes import lazy_regex
+from quorate.model.command import describe, kubectl, placeholder
+from quorate.model.events import transition_at
+from quorate.model.fix import Fix, Patch, Remedy, Step, patch_pod_spec, set_env, set_resources
+from quorate.model.measurements import Sign
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE, is_from_text
 from quorate.software.log_phrases import GENERAL
@@ -78,7 +77,7 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
             late = [
                 e for e in events if any(word in e.message for word in LATE) and (pod.stage != "ready" or e.count > 2)
             ]
-            calls = [(w, c) for s in case.services for w, c in callers_of(case.evidence, s)]
+            calls = [(w, c) for s in case.services for w, c in case.callers_of(s)]
             complaints = [
                 c for w, call in calls if (c := complaint_about(case.evidence, w, call, "refused")) and _is_late(c.text)
             ]
@@ -242,7 +241,7 @@ AREAS = {
 """Parts of Java's memory that a larger heap does not enlarge."""
 
 
-def _beside_the_heap(case: Case, problem: LoggedProblem) -> Hypothesis | None:
+def _beside_the_heap(problem: LoggedProblem) -> Hypothesis | None:
     """Return the finding that threads or another area have no memory left: a larger heap would leave them even less."""
     text, assessment = problem.text, problem.assess()
     area = next((a for a in AREAS if a.lower() in text.lower()), "")
@@ -269,7 +268,7 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
     problem = logged(case, "out-of-memory")
     if problem is None:
         return None
-    if (finding := problem.explained() or _beside_the_heap(case, problem)) is not None:
+    if (finding := problem.explained() or _beside_the_heap(problem)) is not None:
         return finding
     assessment, spec = problem.assess(), problem.spec
     words = [

@@ -10,13 +10,14 @@ from quorate.diagnose.rollouts import advice_with_rollback, last_healthy
 from quorate.diagnose.timeline import last_progress, time_per_pod
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.kube.objects import containers_in, name_of
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.command import kubectl
 from quorate.model.disruption import gate
+from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy
-from quorate.model.objects import containers_in, created_at, name_of, transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb

@@ -19,7 +19,6 @@ from quorate.diagnose.network.calls import (
     is_awaited,
     is_outside,
     pod_serving,
-    ready_behind,
     servers_called,
     uses_host_network,
 )
@@ -33,16 +32,16 @@ from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.names import repository
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of, resources_of, status_of, uid_of
 from quorate.kube.pod import claim_names, is_ready
 from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, grep, kubectl
+from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, messages_of, phrases_for
-from quorate.model.objects import containers_in, created_at, name_of, own_namespace, resources_of, status_of, uid_of
 from quorate.software.log_phrases import built_in_files
 from quorate.software.servers import runs_one_of
 
@@ -290,7 +289,7 @@ def server_full(case: Case) -> Hypothesis | None:
         subject = ObjectRef.of(server)
         sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.text}"
         return problem.assess().finding(sentence, objects=[case.label, subject.label], caused_by=subject)
-    complaints = _server_full_complaints(case)
+    complaints = _refused_clients(case)
     if problem is None and not complaints:
         return None
     assessment = problem.assess() if problem is not None else Assessment()
@@ -355,7 +354,7 @@ def _with_key(setting: Setting) -> Setting:
     return setting if setting.key else replace(setting, key=key, value=value.strip())
 
 
-def _server_full_complaints(case: Case) -> list[tuple[Case, LoggedProblem]]:
+def _refused_clients(case: Case) -> list[tuple[Case, LoggedProblem]]:
     """Return the workloads whose logs say that this server is full. Their settings need not name it: an address may be built in."""
     found: dict[str, list[tuple[Case, LoggedProblem]]] | None = case.evidence.cache.get("complaints about full servers")
     if found is None:
@@ -396,7 +395,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     )
     servers = [s for s in case.servers_of(call.service) if s is not case.obj]
     is_awaited_ = is_awaited(case.evidence, case.obj, call) and bool(call.service["spec"].get("selector"))
-    is_down = (bool(servers) or is_awaited_) and not ready_behind(case.evidence, call.service)
+    is_down = (bool(servers) or is_awaited_) and not case.ready_behind(call.service)
     waits = bool(case.in_stage("unready", "crashing", "init"))
     hint = hint_about(case.evidence, case.obj, call) if complaint is None else None
     if complaint is None and hint is None and not (is_down and waits):
@@ -448,7 +447,7 @@ def _on_node(case: Case) -> Hypothesis | None:
         name = name_of(server)
         assessment = problem.assess() if problem is not None else Assessment()
         assessment.supports(0.7, f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
-        subject = ObjectRef("Pod", own_namespace(server), name)
+        subject = ObjectRef("Pod", namespace_of(server), name)
         sentence = f"{pod.name} does not reach {name} on port {port}"
         return assessment.finding(sentence, objects=[pod.label, subject.label], caused_by=subject)
     return None
@@ -542,7 +541,7 @@ def requests_fail(case: Case) -> Hypothesis | None:
     """An application answers requests with errors of its own: its pods are ready, and only logs tell."""
     if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:
         return None
-    complaints = [text for _, text in _requests_fail_complaints(case)]
+    complaints = [text for _, text in _error_answers(case)]
     for pod in case.in_stage("ready")[:MAX_PODS]:
         for container in pod.containers:
             lines = case.log_of(pod, container["name"])
@@ -550,7 +549,7 @@ def requests_fail(case: Case) -> Hypothesis | None:
                 continue
             found = _repeated_to_callers(lines, complaints) or _own_error(lines)
             if found is not None:
-                return _requests_fail_assess(case, pod.name, container["name"], *found)
+                return _failed_requests(case, pod.name, container["name"], *found)
     return None
 
 
@@ -593,7 +592,7 @@ def _own_error(lines: Sequence[LogLine]) -> tuple[LogLine, int, float] | None:
     return last, counts[PARTS.sub("", last.text)], len(repeated) / len(messages)
 
 
-def _requests_fail_assess(
+def _failed_requests(
     case: Case, pod: str, container: str, error: LogLine, times: int, share: float
 ) -> Hypothesis | None:
     thrown = is_thrown(error.text) is not None
@@ -601,7 +600,7 @@ def _requests_fail_assess(
     assessment = Assessment().supports(
         weight, f"its log says {times} times: {error.text[:300]}", f"log of {pod} ({container})", error.at
     )
-    for caller, text in list(_requests_fail_complaints(case))[:2]:
+    for caller, text in list(_error_answers(case))[:2]:
         named = any(re.search(rf"(?<![\w-]){re.escape(name_of(s))}(?![\w-])", text) for s in case.services)
         name = name_of(caller)
         assessment.supports(0.7 if named else 0.3, f"{name} is answered with errors: {text[:200]}", f"log of {name}")
@@ -614,7 +613,7 @@ def _requests_fail_assess(
     )
 
 
-def _requests_fail_complaints(case: Case) -> Iterator[tuple[Obj, str]]:
+def _error_answers(case: Case) -> Iterator[tuple[Obj, str]]:
     """Yield the callers that were answered with errors, with the last line that says so."""
     known: dict[str, str] = case.evidence.cache.setdefault("answered with errors", {})
     callers = {uid_of(w): w for s in case.services for w, _ in all_callers_of(case.evidence, s) if w is not case.obj}

@@ -24,14 +24,13 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers, troubled_server
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, labels_of, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template, replace_field
-from quorate.model.objects import containers_in, label_of, labels_of, name_of, spec_of
 from quorate.model.unseen import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
@@ -374,7 +373,7 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
         0.85, f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
     )
     add_complaints(assessment, case, 0.4)
-    right = dict(sorted(((own["spec"].get("selector") or {}).get("matchLabels") or {}).items()))
+    right = dict(sorted(field_at(own["spec"], "selector", "matchLabels").items()))
     commands: list[Step] = []
     if not right or of_labels(right).matches(labels_of_pods(strangers[0])):
         # No label tells the two apart: the pods get one before the Service selects it.

@@ -20,7 +20,7 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import signs_about
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, name_of, resources_of, status_of
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
@@ -28,7 +28,6 @@ from quorate.model.command import describe, get
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
-from quorate.model.objects import name_of, resources_of, status_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import verb
 

@@ -19,12 +19,12 @@ from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
+from quorate.kube.objects import containers_in, label_of, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.fix import Fix, Patch, Step, restart, scale
 from quorate.model.logs.lines import lasting_lines
-from quorate.model.objects import containers_in, label_of, name_of, status_of
 from quorate.model.pod_state import state_of
 from quorate.software.servers import entries_of
 

@@ -7,13 +7,13 @@ from quorate.diagnose.case import Case, CreationFailure
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.objects import annotations_of, containers_in, name_of, resources_of, status_of
 from quorate.kube.pod import totals
 from quorate.kube.quantity import compare, parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, command, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
-from quorate.model.objects import annotations_of, containers_in, name_of, resources_of, status_of
 from quorate.model.wording import plural
 
 # Creation failures, distinguished by the message of the API server.

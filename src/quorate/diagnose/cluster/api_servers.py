@@ -4,10 +4,10 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, controller_of, name_of
 from quorate.kube.pod import condition
+from quorate.model.events import transition_at
 from quorate.model.evidence import Evidence
-from quorate.model.objects import annotations_of, name_of, transition_at
 
 # The pods of the control plane that a kubelet runs by itself.
 

@@ -6,19 +6,21 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS, controller_of, find_condition
-from quorate.kube.regexes import lazy_regex
-from quorate.model.evidence import Evidence
-from quorate.model.fix import ObjectRef
-from quorate.model.objects import (
+from quorate.kube.objects import (
+    WORKLOADS,
     annotations_of,
-    created_at,
+    controller_of,
+    field_at,
+    find_condition,
     labels_of,
     name_of,
-    own_namespace,
+    namespace_of,
     status_of,
-    transition_at,
 )
+from quorate.kube.regexes import lazy_regex
+from quorate.model.events import created_at, transition_at
+from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 
 # HorizontalPodAutoscalers: their targets and conditions.
 
@@ -66,8 +68,8 @@ def _conditions(autoscaler: Obj) -> list[Obj]:
 
 def made_by_keda(autoscaler: Obj) -> bool:
     """Whether KEDA made it, which scales the target to 0 itself while there is nothing to do."""
-    metrics = [(m.get("external") or {}).get("metric") or {} for m in autoscaler["spec"].get("metrics") or ()]
-    labels = [labels_of(autoscaler), *((m.get("selector") or {}).get("matchLabels") or {} for m in metrics)]
+    metrics = [field_at(m, "external", "metric") for m in autoscaler["spec"].get("metrics") or ()]
+    labels = [labels_of(autoscaler), *(field_at(m, "selector", "matchLabels") for m in metrics)]
     return (controller_of(autoscaler) or {}).get("kind") == "ScaledObject" or any(
         KEDA_LABEL in found for found in labels
     )
@@ -80,7 +82,7 @@ def vertical_autoscaler(evidence: Evidence, workload: Obj) -> Obj | None:
     """Return the VerticalPodAutoscaler that sets the requests of the workload's pods; None if there is none, or it only recommends."""
     kind, name = workload["kind"], name_of(workload)
     for resource in kinds_of_custom_resources(evidence).get("verticalpodautoscaler", ()):
-        for autoscaler in evidence.list(resource, own_namespace(workload)):
+        for autoscaler in evidence.list(resource, namespace_of(workload)):
             target = autoscaler["spec"].get("targetRef") or {}
             mode = (autoscaler["spec"].get("updatePolicy") or {}).get("updateMode") or "Auto"
             if (target.get("kind"), target.get("name")) == (kind, name) and mode != "Off":

@@ -15,15 +15,15 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import containers_in, controller_of, has_condition, name_of, namespace_of, spec_of, status_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.command import command, get, kubectl, logs
-from quorate.model.evidence import Evidence
+from quorate.model.events import created_at
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Delete, Manual, ObjectRef, Patch, Step, scale, set_annotations
 from quorate.model.logs.lines import parse_lines
-from quorate.model.objects import containers_in, created_at, is_true, name_of, own_namespace, spec_of, status_of
 from quorate.model.redaction import redact
 from quorate.software.configuration import image_name
 
@@ -136,17 +136,17 @@ def _of_chaos_mesh(evidence: Evidence, obj: Obj, spec: Obj, status: Obj) -> Expe
     values = [str(v) for v in (spec.get(action) or {}).values() if v not in ("0", "0ms", "")] if action else []
     effect = f"{action} {' '.join(values)}".strip() or EFFECTS.get(obj["kind"], "disturbs them")
     selector = spec.get("selector") or {}
-    namespaces = tuple(selector.get("namespaces") or [own_namespace(obj)])
+    namespaces = tuple(selector.get("namespaces") or [namespace_of(obj)])
     pods = frozenset("/".join(str(r.get("id")).split("/")[:2]) for r in records)
     # Which of the selected pods are meant, the records tell; killed ones have successors with other names.
     labels = tuple((selector.get("labelSelectors") or {}).items()) if ONCE.search(action) or not pods else ()
-    subject = ObjectRef(owner["kind"], own_namespace(obj), owner["name"]) if owner else ObjectRef.of(obj)
+    subject = ObjectRef(owner["kind"], namespace_of(obj), owner["name"]) if owner else ObjectRef.of(obj)
     return Experiment(subject, effect, since, pods, labels, namespaces)
 
 
 def _left_in_pod(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
     """Return the rules that Chaos Mesh still has in a pod for experiments which do not exist any more: it could not take them out."""
-    namespace, name = own_namespace(obj), name_of(obj)
+    namespace, name = namespace_of(obj), name_of(obj)
     sources = {str(v) for k, v in _fields(spec) if k == "source" and "/" in str(v)}
     resource = f"{IN_PODS[obj['kind']]}.chaos-mesh.org"
     gone = sorted(s for s in sources if evidence.get(resource, *s.split("/", 1)) is None)
@@ -165,7 +165,7 @@ def _of_litmus(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
         for e in experiments
         for v in ((spec_of(e).get("components") or {}).get("env") or ())
     }
-    namespace = str(info.get("appns") or variables.get("APP_NAMESPACE") or own_namespace(obj))
+    namespace = str(info.get("appns") or variables.get("APP_NAMESPACE") or namespace_of(obj))
     names = [n.strip() for n in variables.get("TARGET_PODS", "").split(",") if n.strip()]
     nodes = f"{variables.get('TARGET_NODES', '')},{variables.get('TARGET_NODE', '')}".split(",")
     return Experiment(
@@ -202,7 +202,7 @@ def _of_chaosblade(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
 
 def _of_istio(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
     """Return the fault that the routes of a VirtualService inject into requests. Those with certain headers are of testers."""
-    namespace, pods, effects = own_namespace(obj), set(), []
+    namespace, pods, effects = namespace_of(obj), set(), []
     removals: list[Obj] = []
     for i, route in enumerate(spec.get("http") or ()):
         matches = route.get("match") or [{}]
@@ -218,7 +218,7 @@ def _of_istio(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
             place = service_named(evidence, str(host), namespace)
             service = evidence.get("services", *place) if place is not None else None
             for pod in pods_behind(evidence, service) if service is not None else ():
-                pods.add(f"{own_namespace(pod)}/{name_of(pod)}")
+                pods.add(f"{namespace_of(pod)}/{name_of(pod)}")
     if not effects:
         return None
     command = Patch(ObjectRef.of(obj), removals, "json")
@@ -239,7 +239,7 @@ def _of_other(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
         or next((k for k in spec if isinstance(spec[k], dict) and not re.search("selector|target", k, re.I)), ""),
         created_at(obj),
         labels=tuple(dict.fromkeys(labels)),
-        namespaces=tuple(namespaces or [own_namespace(obj)]),
+        namespaces=tuple(namespaces or [namespace_of(obj)]),
     )
 
 
@@ -266,7 +266,7 @@ def _pairs(value: Any) -> tuple[tuple[str, str], ...]:
 
 
 def _holds(obj: Obj, name: str) -> bool:
-    return is_true(obj, name)
+    return has_condition(obj, name)
 
 
 # Feature flags that make a service fail on purpose, and that somebody has turned on: experiments without a chaos tool.
@@ -328,10 +328,10 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
         harms = (any(map(FAULT.search, words)) and not CARE & {*words}) or INJECTS.search(summary.lower())
         if not harms or variant.lower() in OFF or not value:
             continue
-        victim = _victim(evidence, own_namespace(config_map), words)
+        victim = _victim(evidence, namespace_of(config_map), words)
         pods = pods_of(evidence, victim) if victim is not None else []
         effect = f"feature flag {name} is set to {variant}{f': {summary}' if summary else ''}"
-        ids = frozenset(f"{own_namespace(p)}/{name_of(p)}" for p in pods)
+        ids = frozenset(f"{namespace_of(p)}/{name_of(p)}" for p in pods)
         if ids:
             off = next(
                 (v for v, setting in (flag.get("variants") or {}).items() if v.lower() in OFF or not setting), "off"
@@ -343,7 +343,7 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
 
 def _turn_off(config_map: Obj, text: str, name: str, off: str) -> Step:
     """Return the command that gives a flag another variant: it changes the first defaultVariant below the name."""
-    namespace, holder = own_namespace(config_map), name_of(config_map)
+    namespace, holder = namespace_of(config_map), name_of(config_map)
     if not re.search(rf'"{re.escape(name)}".*"defaultVariant"', text):  # on lines of their own
         ref = ObjectRef.of(config_map)
         if not re.fullmatch(r"[\w.-]+", name + off):  # sed would read more than a name
@@ -389,20 +389,13 @@ ENDED = lazy_regex(
 DRY_RUN = lazy_regex(r"dry.?run\W+true", re.I)
 
 
+@remembered
 def experiments_of(evidence: Evidence) -> tuple[Experiment, ...]:
     """Return the experiments that run."""
-    if "experiments" not in evidence.cache:
-        resources = [r for r in custom_resources(evidence) if GROUPS.search(r.partition(".")[2])]
-        found = [e for r in resources for o in evidence.list(r) if (e := experiment_in(evidence, o)) is not None]
-        has_objects = bool(resources)
-        evidence.cache["experiments"] = (
-            *found,
-            *_of_tools(evidence),
-            *flags_of_faults(evidence),
-            *(() if has_objects else _of_events(evidence)),
-        )
-    running: tuple[Experiment, ...] = evidence.cache["experiments"]
-    return running
+    resources = [r for r in custom_resources(evidence) if GROUPS.search(r.partition(".")[2])]
+    found = [e for r in resources for o in evidence.list(r) if (e := experiment_in(evidence, o)) is not None]
+    has_objects = bool(resources)
+    return (*found, *_of_tools(evidence), *flags_of_faults(evidence), *(() if has_objects else _of_events(evidence)))
 
 
 def _of_tools(evidence: Evidence) -> Iterator[Experiment]:
@@ -442,7 +435,7 @@ def _pods_in(evidence: Evidence, text: str) -> list[str]:
         return []
     makers = {n.rpartition("-")[0] for n in names if re.search(r"-[a-z0-9]{8,10}-[a-z0-9]{5}$", n)}
     return [
-        f"{own_namespace(p)}/{name_of(p)}"
+        f"{namespace_of(p)}/{name_of(p)}"
         for p in evidence.list("pods")
         if name_of(p) in names or name_of(p).rpartition("-")[0] in makers
     ]

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import name_of, status_of, uid_of
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.managed_fields import managed_fields_of, spec_writes
-from quorate.model.objects import name_of, status_of, uid_of
 
 LEASES = "leases.coordination.k8s.io"
 MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"

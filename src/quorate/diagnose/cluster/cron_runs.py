@@ -6,9 +6,9 @@ from functools import cached_property
 from quorate.diagnose.case import Case
 from quorate.kube import Obj, cron
 from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.objects import status_of
 from quorate.kube.pod import condition, is_terminating
-from quorate.model.events import instant
-from quorate.model.objects import created_at, status_of
+from quorate.model.events import created_at, instant
 
 JOBS = "jobs.batch"
 MAX_MISSED = 200

@@ -12,13 +12,12 @@ from quorate.diagnose.related import with_labels
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, annotations_of, labels_of, name_of, namespace_of, spec_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches, of_labels, text
 from quorate.model.command import get
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Patch, set_labels
-from quorate.model.objects import annotations_of, labels_of, name_of, own_namespace, spec_of, uid_of
 from quorate.model.operator_status import complaints, is_custom
 from quorate.model.unseen import is_from_text
 
@@ -37,7 +36,7 @@ _HOST = lazy_regex(r"//(?:[^\s/@]*@)?([a-z0-9][\w.-]*)|\b([a-z0-9-]+(?:\.[a-z0-9
 
 def references(evidence: Evidence, obj: Obj) -> list[Obj]:
     """Return what an object refers to, without itself: first what its messages name, then its spec, then what is made from it."""
-    namespace, uid = own_namespace(obj), uid_of(obj)
+    namespace, uid = namespace_of(obj), uid_of(obj)
     messages = [c.message for c in complaints(obj)]
     messages += [e.message for e in evidence.events_of(obj) if e.warning][-2:]
     found = [o for message in messages for o in _named(evidence, message, namespace)]
@@ -105,7 +104,7 @@ def _behind(evidence: Evidence, host: str, namespace: str) -> list[Obj]:
     service = evidence.get("services", *place) if place is not None else None
     if service is None or not service["spec"].get("selector"):
         return []
-    pods = with_labels(evidence, "pods", service["metadata"]["namespace"], of_labels(service["spec"]["selector"]))
+    pods = with_labels(evidence, "pods", namespace_of(service), of_labels(service["spec"]["selector"]))
     return [w for w in (workload_of(evidence, p) for p in pods) if w["kind"] in (*WORKLOADS, "Pod")]
 
 

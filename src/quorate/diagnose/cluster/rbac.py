@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.kube import Obj
+from quorate.kube.objects import label_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual
-from quorate.model.objects import label_of, name_of, own_namespace
 
 GROUP = "rbac.authorization.k8s.io"
 BUILT_IN = ("view", "edit", "admin", "cluster-admin")
@@ -151,7 +151,7 @@ def _role(evidence: Evidence, binding: Obj) -> Obj | None:
     ref = binding.get("roleRef") or {}
     if ref.get("kind") == "ClusterRole":
         return evidence.get(f"clusterroles.{GROUP}", "", str(ref.get("name")))
-    return evidence.get(f"roles.{GROUP}", own_namespace(binding), str(ref.get("name")))
+    return evidence.get(f"roles.{GROUP}", namespace_of(binding), str(ref.get("name")))
 
 
 def _is_bound(subjects: list[Obj], refused: RefusedAccess) -> bool:

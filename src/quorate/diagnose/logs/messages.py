@@ -6,13 +6,13 @@ from dataclasses import dataclass
 
 from quorate.diagnose.workload import KINDS, pods_of
 from quorate.kube import Obj
+from quorate.kube.objects import containers_in, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, logs
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
-from quorate.model.objects import containers_in, name_of
 
 # What to do about a message of a log, an event or a probe, by its kind, where no cause of its own is about that.
 

@@ -16,6 +16,7 @@ from quorate.diagnose.pods.probes import fails_by_itself
 from quorate.diagnose.pods.states import server_came_back
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import containers_in, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, logs
 from quorate.model.components import network_down_on
@@ -23,7 +24,6 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Step
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
-from quorate.model.objects import containers_in, uid_of
 from quorate.model.pod_state import PodState, failing_containers
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import plural

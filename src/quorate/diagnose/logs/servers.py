@@ -6,21 +6,20 @@ from functools import lru_cache
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.messages import meaning_of, unfinished_work
+from quorate.diagnose.logs.messages import unfinished_work
 from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
-from quorate.diagnose.network.calls import Call, all_callers_of, callers_of, pod_at, service_at
+from quorate.diagnose.network.calls import Call, all_callers_of, pod_at, service_at
 from quorate.diagnose.network.complaints import is_about
 from quorate.diagnose.network.settings import ADDRESS_WORDS, pod_spec, secret_settings, words_of
 from quorate.diagnose.pods.probes import find_flaw, probe_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, name_of, uid_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import LogMessage, messages_of
-from quorate.model.objects import containers_in, name_of, uid_of
 from quorate.model.pod_state import PodState
 from quorate.software.configuration import image_name, names_server, says
 from quorate.software.entry import Waiting, catalogue
@@ -139,7 +138,7 @@ def troubled_clients(case: Case, *kinds: str) -> Iterator[tuple[Case, LoggedProb
 
 def troubled_callers(case: Case, kind: str) -> Iterator[tuple[Case, LoggedProblem]]:
     """Yield the workloads that call this one by their settings and whose logs say such a thing, about whatever."""
-    callers = {uid_of(w): w for s in case.services for w, _ in callers_of(case.evidence, s)}
+    callers = {uid_of(w): w for s in case.services for w, _ in case.callers_of(s)}
     for workload in callers.values():
         caller = case.other(workload)
         problem = logged(caller, kind) if workload is not case.obj else None
@@ -147,31 +146,25 @@ def troubled_callers(case: Case, kind: str) -> Iterator[tuple[Case, LoggedProble
             yield caller, problem
 
 
+@remembered
 def _complaining(evidence: Evidence, namespace: str) -> list[Obj]:
     """Return the workloads of a namespace whose logs say something in the words of a certain server."""
-    known: dict[str, list[Obj]] = evidence.cache.setdefault("complaining workloads", {})
-    if namespace not in known:
-        found = workloads(evidence, namespace)
-        known[namespace] = [
-            w for w in found if any(p.message.phrase.servers for p in logged_problems(Case(evidence, w)))
-        ]
-    return known[namespace]
+    found = workloads(evidence, namespace)
+    return [w for w in found if any(p.message.phrase.servers for p in logged_problems(Case(evidence, w)))]
 
 
 def _is_proxy(workload: Obj) -> bool:
     return PROXIES.search(name_of(workload)) is not None
 
 
+@remembered
 def _unlisted(evidence: Evidence) -> list[Obj]:
     """Return the workloads that call servers which their settings do not name: proxies, and those with an address in a Secret."""
-    if "unlisted clients" not in evidence.cache:
-        evidence.cache["unlisted clients"] = [
-            w
-            for w in workloads(evidence)
-            if _is_proxy(w) or any(ADDRESS_WORDS & {*words_of(s.key), *words_of(s.place)} for s in secret_settings(w))
-        ]
-    found: list[Obj] = evidence.cache["unlisted clients"]
-    return found
+    return [
+        w
+        for w in workloads(evidence)
+        if _is_proxy(w) or any(ADDRESS_WORDS & {*words_of(s.key), *words_of(s.place)} for s in secret_settings(w))
+    ]
 
 
 def possible_servers(case: Case, message: LogMessage) -> list[Obj]:
@@ -249,7 +242,7 @@ def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:
     output = probe.event.message if probe is not None and probe.event is not None else ""
     if probe is not None and find_flaw(case, pod, probe) is not None:
         return None
-    if UNANSWERED.search(output) or (output and meaning_of(case.evidence, output) is not None):
+    if UNANSWERED.search(output) or (output and case.meaning_of(output) is not None):
         return None
     if unfinished_work(case.log_of(pod)):
         return None

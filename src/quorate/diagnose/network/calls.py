@@ -17,13 +17,12 @@ from quorate.diagnose.network.settings import (
 from quorate.diagnose.related import labels_of_pods, selected_workloads, services_selecting, with_labels
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of, owners_of, status_of, uid_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.logs.messages import ASIDE, PEER_KINDS, messages_of
-from quorate.model.objects import containers_in, name_of, own_namespace, status_of, uid_of
 from quorate.model.pod_state import state_of
 
 # Whom a workload calls according to its configuration and its log, and which Service that is.
@@ -70,18 +69,15 @@ class Call:
         return f"{self.host}:{self.port}" if self.port is not None else self.host
 
 
+@remembered
 def calls_of(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
     """Return whom a workload or pod calls within the cluster, by its configuration and by what its log complains about."""
-    key = f"calls of {uid_of(workload)}"
-    if key not in evidence.cache:
-        configured = configured_calls(evidence, workload)
-        known = {(c.namespace, c.name) for c in configured}
-        by_log = [*_logged_calls(evidence, workload)]
-        logged = (c for c in by_log if (c.namespace, c.name) not in known)
-        configured = tuple(_with_logged_port(evidence, workload, c, by_log) for c in configured)
-        evidence.cache[key] = (*configured, *{c.text: c for c in logged}.values())
-    calls: tuple[Call, ...] = evidence.cache[key]
-    return calls
+    configured = configured_calls(evidence, workload)
+    known = {(c.namespace, c.name) for c in configured}
+    by_log = [*_logged_calls(evidence, workload)]
+    logged = (c for c in by_log if (c.namespace, c.name) not in known)
+    configured = tuple(_with_logged_port(evidence, workload, c, by_log) for c in configured)
+    return (*configured, *{c.text: c for c in logged}.values())
 
 
 def _with_logged_port(evidence: Evidence, workload: Obj, call: Call, by_log: list[Call]) -> Call:
@@ -94,20 +90,17 @@ def _with_logged_port(evidence: Evidence, workload: Obj, call: Call, by_log: lis
     return replace(call, port=int(setting.value), address=replace(call.address, port_setting=setting))
 
 
+@remembered
 def configured_calls(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
     """Return whom a workload or pod calls within the cluster by its configuration. Addresses outside of it are left out."""
-    key = f"configured calls of {uid_of(workload)}"
-    if key not in evidence.cache:
-        namespace = own_namespace(workload)
-        found = (_call(evidence, namespace, a) for a in addresses_in(settings_of(evidence, workload)))
-        evidence.cache[key] = tuple({(c.text, c.where): c for c in found if c is not None}.values())
-    calls: tuple[Call, ...] = evidence.cache[key]
-    return calls
+    namespace = namespace_of(workload)
+    found = (_call(evidence, namespace, a) for a in addresses_in(settings_of(evidence, workload)))
+    return tuple({(c.text, c.where): c for c in found if c is not None}.values())
 
 
 def _logged_calls(evidence: Evidence, workload: Obj) -> Iterator[Call]:
     """Yield the calls to servers of which only the log tells: their names are in the image, or come from a registry."""
-    namespace = own_namespace(workload)
+    namespace = namespace_of(workload)
     for pod in pods_of(evidence, workload)[:MAX_PODS]:
         name = name_of(pod)
         for container in containers_at_work(pod):
@@ -139,7 +132,7 @@ def _calls_one_of(evidence: Evidence, workload: Obj, others: list[Obj]) -> bool:
         s in called
         for other in others
         if other is not workload
-        for s in services_selecting(evidence, own_namespace(other), labels_of_pods(other))
+        for s in services_selecting(evidence, namespace_of(other), labels_of_pods(other))
     )
 
 
@@ -164,7 +157,7 @@ def all_callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
 
     Many applications have the names of their servers built in, or take them from a Secret.
     """
-    namespace = own_namespace(service)
+    namespace = namespace_of(service)
     known: dict[str, dict[str, dict[str, tuple[Obj, Call]]]] = evidence.cache.setdefault("logged callers", {})
     if namespace not in known:
         known[namespace] = {}
@@ -176,15 +169,14 @@ def all_callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
     return [*callers_of(evidence, service), *known[namespace].get(uid_of(service), {}).values()]
 
 
+@remembered
 def _callers(evidence: Evidence) -> Mapping[str, dict[str, tuple[Obj, Call]]]:
-    found: dict[str, dict[str, tuple[Obj, Call]]] | None = evidence.cache.get("callers")
-    if found is None:
-        found = evidence.cache["callers"] = {}
-        for workload in _configured_workloads(evidence):
-            for call in configured_calls(evidence, workload):
-                if call.service is not None:
-                    callers = found.setdefault(uid_of(call.service), {})
-                    callers.setdefault(uid_of(workload), (workload, call))
+    found: dict[str, dict[str, tuple[Obj, Call]]] = {}
+    for workload in _configured_workloads(evidence):
+        for call in configured_calls(evidence, workload):
+            if call.service is not None:
+                callers = found.setdefault(uid_of(call.service), {})
+                callers.setdefault(uid_of(workload), (workload, call))
     return found
 
 
@@ -199,9 +191,7 @@ def _configured_workloads(evidence: Evidence, namespace: str | None = None) -> I
 
 def _is_made(evidence: Evidence, obj: Obj) -> bool:
     """Whether the object has the configuration of a workload that was read."""
-    return workload_of(evidence, obj) is not obj or any(
-        r.get("controller") for r in obj["metadata"].get("ownerReferences") or ()
-    )
+    return workload_of(evidence, obj) is not obj or any(r.get("controller") for r in owners_of(obj))
 
 
 def _call(evidence: Evidence, namespace: str, address: Address) -> Call | None:
@@ -283,17 +273,15 @@ def service_of_host(evidence: Evidence, host: str, namespace: str) -> Obj | None
     return evidence.get("services", *place) if place is not None else service_at(evidence, host)
 
 
+@remembered
 def _by_cluster_ip(evidence: Evidence) -> Mapping[str, Obj]:
-    found: dict[str, Obj] | None = evidence.cache.get("cluster ips")
-    if found is None:
-        services = evidence.list("services")
-        found = {
-            ip: s
-            for s in services
-            for ip in s["spec"].get("clusterIPs") or [s["spec"].get("clusterIP")]
-            if ip and ip != "None"
-        }
-        evidence.cache["cluster ips"] = found
+    services = evidence.list("services")
+    found = {
+        ip: s
+        for s in services
+        for ip in s["spec"].get("clusterIPs") or [s["spec"].get("clusterIP")]
+        if ip and ip != "None"
+    }
     return found
 
 
@@ -329,7 +317,7 @@ def is_headless(service: Obj) -> bool:
 def pods_behind(evidence: Evidence, service: Obj) -> list[Obj]:
     """Return the pods that a Service selects."""
     labels = of_labels(service["spec"].get("selector"))
-    return [*with_labels(evidence, "pods", own_namespace(service), labels)]
+    return [*with_labels(evidence, "pods", namespace_of(service), labels)]
 
 
 def ready_behind(evidence: Evidence, service: Obj) -> list[Obj]:
@@ -338,7 +326,7 @@ def ready_behind(evidence: Evidence, service: Obj) -> list[Obj]:
 
 def servers_of(evidence: Evidence, service: Obj) -> list[Obj]:
     """Return the workloads, or pods without one, that a Service selects."""
-    return selected_workloads(evidence, own_namespace(service), of_labels(service["spec"].get("selector")))
+    return selected_workloads(evidence, namespace_of(service), of_labels(service["spec"].get("selector")))
 
 
 def declared_ports(spec: Obj) -> list[ContainerPort]:

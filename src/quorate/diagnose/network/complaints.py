@@ -21,12 +21,12 @@ from quorate.diagnose.network.settings import containers_at_work
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import containers_in, name_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import LogMessage, log_of, messages_of
-from quorate.model.objects import containers_in, name_of, uid_of
 from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import by_name, runs_one_of, usual_ports
 
@@ -219,25 +219,22 @@ def repeated_error(evidence: Evidence, workload: Obj, is_meant: Callable[[str], 
     return None
 
 
+@remembered
 def _errors(evidence: Evidence, workload: Obj) -> list[tuple[Obj, str, int, list[tuple[int, LogLine]]]]:
     """Return the logs of a workload with errors that no phrase explains: pod, container, number of lines, and each error with its place."""
-    key = f"unexplained errors of {uid_of(workload)}"
-    if key not in evidence.cache:
-        logs = []
-        for pod in pods_of(evidence, workload)[:MAX_PODS]:
-            for container in containers_at_work(pod):
-                lines = [w for w in log_of(evidence, pod, container["name"]) if not w.is_frame]
-                known = {m.text for m in messages_of(evidence, pod, container["name"]) if m.named("host")}
-                errors = [
-                    (i, w)
-                    for i, w in enumerate(lines)
-                    if (w.level in ("error", "fatal") or (not w.level and ERROR.search(w.text))) and w.text not in known
-                ]
-                if errors:
-                    logs.append((pod, container["name"], len(lines), errors))
-        evidence.cache[key] = logs
-    found: list[tuple[Obj, str, int, list[tuple[int, LogLine]]]] = evidence.cache[key]
-    return found
+    logs = []
+    for pod in pods_of(evidence, workload)[:MAX_PODS]:
+        for container in containers_at_work(pod):
+            lines = [w for w in log_of(evidence, pod, container["name"]) if not w.is_frame]
+            known = {m.text for m in messages_of(evidence, pod, container["name"]) if m.named("host")}
+            errors = [
+                (i, w)
+                for i, w in enumerate(lines)
+                if (w.level in ("error", "fatal") or (not w.level and ERROR.search(w.text))) and w.text not in known
+            ]
+            if errors:
+                logs.append((pod, container["name"], len(lines), errors))
+    return logs
 
 
 def _words(evidence: Evidence, workload: Obj, call: Call) -> set[str]:

@@ -15,13 +15,13 @@ from quorate.diagnose.network.calls import service_named, workloads_that_call
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
+from quorate.kube.objects import containers_in, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import ONE_NODE, UNHEARD
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch, Step
 from quorate.model.logs.messages import ADDRESS
-from quorate.model.objects import containers_in, name_of, own_namespace
 from quorate.model.wording import verb
 
 # What is wrong with the configuration of CoreDNS, so that it does not know the Services of the cluster.
@@ -124,9 +124,9 @@ def silent_upstream(evidence: Evidence) -> DnsFault | None:
     return DnsFault(
         f"the cluster's DNS forwards names {f'in {zone}' if zone else 'outside of the cluster'} to {server}, which does not answer ({error})",
         f"Bring the DNS server {server} back, or name several that answer {place}",
-        holder or ObjectRef(workload["kind"], own_namespace(workload), name_of(workload)),
+        holder or ObjectRef(workload["kind"], namespace_of(workload), name_of(workload)),
         kubectl(
-            "run", "ask-dns", n=own_namespace(workload), rm=True, stdin=True, tty=True, restart="Never", image="busybox"
+            "run", "ask-dns", n=namespace_of(workload), rm=True, stdin=True, tty=True, restart="Never", image="busybox"
         ).running("nslookup", zone or "kubernetes.io", server),
     )
 

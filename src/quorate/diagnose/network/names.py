@@ -14,13 +14,12 @@ from quorate.diagnose.network.settings import addresses_in
 from quorate.diagnose.related import labels_of_pods, services_selecting
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step
-from quorate.model.objects import containers_in, name_of, own_namespace
 from quorate.model.unseen import UNNAMED
 from quorate.software.configuration import says
 from quorate.software.entry import catalogue
@@ -48,7 +47,7 @@ def unserved_workload(evidence: Evidence, call: Call) -> Obj | None:
 
 def is_unserved(evidence: Evidence, workload: Obj) -> bool:
     """Whether no Service selects the pods of a workload."""
-    return not services_selecting(evidence, own_namespace(workload), labels_of_pods(workload))
+    return not services_selecting(evidence, namespace_of(workload), labels_of_pods(workload))
 
 
 def _stem(name: str) -> str:

@@ -35,24 +35,25 @@ from quorate.diagnose.workload import desired_pods, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import (
+    WORKLOADS,
+    containers_in,
+    field_at,
+    labels_of,
+    name_of,
+    namespace_of,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels, selector
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, placeholder
-from quorate.model.evidence import Evidence
+from quorate.model.events import created_at
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Patch, set_labels
-from quorate.model.objects import (
-    containers_in,
-    created_at,
-    labels_of,
-    name_of,
-    own_namespace,
-    spec_of,
-    status_of,
-    uid_of,
-)
 from quorate.model.wording import verb
 from quorate.software.configuration import says
 from quorate.software.servers import entries_of
@@ -64,7 +65,7 @@ def peer_of(evidence: Evidence, workload: Obj) -> Obj:
     """Return a pod of the workload, or what its template makes."""
     for pod in pods_of(evidence, workload):
         return pod
-    namespace = own_namespace(workload)
+    namespace = namespace_of(workload)
     return {"metadata": {"namespace": namespace, "labels": labels_of_pods(workload)}, "spec": pod_spec(workload)}
 
 
@@ -95,12 +96,10 @@ def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | Non
     )
 
 
+@remembered
 def _policies(evidence: Evidence) -> NetworkPolicies:
-    found: NetworkPolicies | None = evidence.cache.get("network policies")
-    if found is None:
-        policies = evidence.list(POLICIES)
-        found = evidence.cache["network policies"] = NetworkPolicies(policies, lambda n: namespace_labels(evidence, n))
-    return found
+    policies = evidence.list(POLICIES)
+    return NetworkPolicies(policies, lambda n: namespace_labels(evidence, n))
 
 
 def namespace_labels(evidence: Evidence, name: str) -> dict[str, str] | None:
@@ -131,13 +130,13 @@ class Mislabelled:
 
 def mislabelled(evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str) -> Mislabelled | None:
     """Return the selector that was meant to admit a refused connection between two pods; None if none has such a slip."""
-    namespaces = dict.fromkeys(own_namespace(p) for p in (target, source))
+    namespaces = dict.fromkeys(namespace_of(p) for p in (target, source))
     policies = [p for namespace in namespaces for p in evidence.list(POLICIES, namespace)]
     for namespace in namespaces:
         for policy, path, wanted in _idle_selectors(evidence, namespace):
             of_namespaces = path[-1] == "namespaceSelector"
             for pod in (source, target):
-                name = own_namespace(pod)
+                name = namespace_of(pod)
                 space = {NAMESPACE_LABEL: name, **(namespace_labels(evidence, name) or {})}
                 labels = space if of_namespaces else labels_of(pod)
                 corrected = _corrected(wanted, labels)
@@ -150,20 +149,17 @@ def mislabelled(evidence: Evidence, source: Obj, target: Obj, port: int | None, 
     return None
 
 
+@remembered
 def _idle_selectors(evidence: Evidence, namespace: str) -> list[tuple[Obj, tuple[str, ...], Labels]]:
     """Return the selectors that select nothing in the policies of a namespace: policy, path and matchLabels."""
-    key = f"idle selectors of policies in {namespace}"
-    if key not in evidence.cache:
-        evidence.cache[key] = [
-            (policy, path, selects["matchLabels"])
-            for policy in evidence.list(POLICIES, namespace)
-            for path, selects in _selectors(policy["spec"])
-            if selects.get("matchLabels")
-            and not selects.get("matchExpressions")
-            and not _selects(evidence, policy, selects, path[-1] == "namespaceSelector")
-        ]
-    found: list[tuple[Obj, tuple[str, ...], Labels]] = evidence.cache[key]
-    return found
+    return [
+        (policy, path, selects["matchLabels"])
+        for policy in evidence.list(POLICIES, namespace)
+        for path, selects in _selectors(policy["spec"])
+        if selects.get("matchLabels")
+        and not selects.get("matchExpressions")
+        and not _selects(evidence, policy, selects, path[-1] == "namespaceSelector")
+    ]
 
 
 def _selectors(spec: Obj) -> Iterator[tuple[tuple[str, ...], Obj]]:
@@ -183,7 +179,7 @@ def _selects(evidence: Evidence, policy: Obj, selects: Obj, of_namespaces: bool)
     if of_namespaces:
         spaces = evidence.list("namespaces")
         return not spaces or any(wanted.matches({NAMESPACE_LABEL: name_of(s), **labels_of(s)}) for s in spaces)
-    namespace = own_namespace(policy)
+    namespace = namespace_of(policy)
     if any(with_labels(evidence, r, namespace, wanted) for r in ("pods", *WORKLOADS.values())):
         return True
     jobs = (j["spec"].get("jobTemplate") or {} for j in evidence.list("cronjobs.batch", namespace))
@@ -286,21 +282,16 @@ class Blocked:
         return assessment
 
 
+@remembered
 def blocked_connections(evidence: Evidence) -> tuple[Blocked, ...]:
     """Return what policies keep the workloads that were read from reaching."""
     if not evidence.list(POLICIES):
         return ()
-    if "blocked" not in evidence.cache:
-        running = [w for w in workloads(evidence) if desired_pods(w)]
-        found = (
-            b
-            for w in running
-            for find in (_peers, _servers, _addressed_pods, _dns, _outside)
-            for b in find(evidence, w)
-        )
-        evidence.cache["blocked"] = tuple(found)
-    blocked: tuple[Blocked, ...] = evidence.cache["blocked"]
-    return blocked
+    running = [w for w in workloads(evidence) if desired_pods(w)]
+    found = (
+        b for w in running for find in (_peers, _servers, _addressed_pods, _dns, _outside) for b in find(evidence, w)
+    )
+    return tuple(found)
 
 
 def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
@@ -404,7 +395,7 @@ def _connections(evidence: Evidence, workload: Obj) -> Iterator[tuple[Obj, int |
             known.add(uid_of(call.service))
             yield call.service, call.port, _complaint(evidence, workload, call)
     for complaint in complaints_of(evidence, workload):
-        message, namespace = complaint.message, own_namespace(workload)
+        message, namespace = complaint.message, namespace_of(workload)
         service = service_of_host(evidence, message.named("host"), namespace) if message.kind == "refused" else None
         if service is not None and uid_of(service) not in known:
             yield service, int(message.named("port") or 0) or None, complaint
@@ -430,7 +421,7 @@ def _dns(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
 
 def _outside(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
     """A host outside of the cluster that the log complains about."""
-    namespace = own_namespace(workload)
+    namespace = namespace_of(workload)
     for complaint in complaints_of(evidence, workload):
         host, port = complaint.message.named("host"), int(complaint.message.named("port") or 0) or 443
         if complaint.message.kind == "refused" and host and is_outside(evidence, host, namespace):
@@ -490,7 +481,7 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
     general = next((p for p in case.listed(POLICIES) if _admits_namespace(p)), None)
     is_excerpt = bool(case.evidence.text) and not case.evidence.was_read("pods")
     for field, place, peer in _selected_peers(case.spec):
-        labels = (peer.get("podSelector") or {}).get("matchLabels") or {}
+        labels = field_at(peer, "podSelector", "matchLabels")
         # In a cluster the pods may only be missing yet. A text was sent because something fails.
         home = next((HOMES[str(v)] for v in labels.values() if str(v) in HOMES and is_excerpt), None)
         if not labels or "namespaceSelector" in peer or home == case.namespace:
@@ -593,7 +584,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
 def _unlabelled_namespace(case: Case) -> Hypothesis | None:
     """Find a policy that admits namespaces by a label of which the text says that pods have it, if pods are not reached."""
     peers = [peer for field, _, peer in _selected_peers(case.spec) if field == "ingress"]
-    labels = [(peer.get("namespaceSelector") or {}).get("matchLabels") or {} for peer in peers]
+    labels = [field_at(peer, "namespaceSelector", "matchLabels") for peer in peers]
     if not OF_THE_UNREACHED.search(case.evidence.text) or not all(labels) or any("podSelector" in p for p in peers):
         return None
     for key, value in (pair for found in labels for pair in found.items()):

@@ -8,10 +8,10 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.network.calls import ContainerPort, declared_ports, is_headless, specs_behind
 from quorate.diagnose.network.complaints import complaining_callers
 from quorate.kube import Obj
+from quorate.kube.objects import annotations_of, name_of
 from quorate.model.command import NUMBER, command, get, kubectl
 from quorate.model.events import BYPASSED
 from quorate.model.fix import Fix, Manual, Patch, replace_field
-from quorate.model.objects import annotations_of, name_of
 
 # Where the ports of a Service lead, and what shows that they lead nowhere.
 

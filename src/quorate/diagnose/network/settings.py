@@ -8,18 +8,18 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from quorate.kube import Obj
-from quorate.kube.regexes import lazy_regex
-from quorate.model.evidence import Evidence
-from quorate.model.objects import (
+from quorate.kube.objects import (
     all_containers_in,
     command_words,
     containers_in,
+    field_at,
     label_of,
-    own_namespace,
+    namespace_of,
     spec_of,
     status_of,
-    uid_of,
 )
+from quorate.kube.regexes import lazy_regex
+from quorate.model.evidence import Evidence, remembered
 from quorate.software.configuration import one_of
 from quorate.software.entry import Catalogue, per_catalogue
 from quorate.software.servers import client_programs, usual_ports
@@ -56,13 +56,10 @@ class Setting:
         return f"{self.place} of {self.holder}"
 
 
+@remembered
 def settings_of(evidence: Evidence, workload: Obj) -> tuple[Setting, ...]:
     """Return the settings of all containers of a workload or pod."""
-    key = f"settings of {uid_of(workload)}"
-    if key not in evidence.cache:
-        evidence.cache[key] = tuple(dict.fromkeys(_settings(evidence, workload)))
-    found: tuple[Setting, ...] = evidence.cache[key]
-    return found
+    return tuple(dict.fromkeys(_settings(evidence, workload)))
 
 
 _QUOTED = lazy_regex(r"""(["'`])([^"'`]{1,200})\1""")
@@ -91,14 +88,14 @@ def pod_spec(workload: Obj) -> Obj:
 def containers_at_work(pod: Obj) -> list[Obj]:
     """Return the containers of a pod whose logs tell of the present: all but the init containers that have succeeded."""
     statuses = status_of(pod).get("initContainerStatuses") or ()
-    unfinished = {s["name"] for s in statuses if ((s.get("state") or {}).get("terminated") or {}).get("exitCode") != 0}
+    unfinished = {s["name"] for s in statuses if field_at(s, "state", "terminated").get("exitCode") != 0}
     init = [c for c in pod["spec"].get("initContainers") or () if c["name"] in unfinished]
     return [*containers_in(pod["spec"]), *init]
 
 
 def _settings(evidence: Evidence, workload: Obj) -> Iterator[Setting]:
     spec, holder = pod_spec(workload), label_of(workload)
-    namespace = own_namespace(workload)
+    namespace = namespace_of(workload)
     for container in all_containers_in(spec):
         variables = list(_variables(evidence, namespace, container, holder))
         values = {v.key: v.value for v in variables}
@@ -116,7 +113,7 @@ def _settings(evidence: Evidence, workload: Obj) -> Iterator[Setting]:
             ref = source.get("configMap") or {}
             config = evidence.get("configmaps", namespace, str(ref.get("name") or ""))
             items = {i.get("key") for i in ref.get("items") or ()}
-            for name, text in ((config or {}).get("data") or {}).items():
+            for name, text in field_at(config, "data").items():
                 if not items or name in items:
                     yield from _lines(str(text), f"ConfigMap/{ref['name']}", name)
 
@@ -131,7 +128,7 @@ def _variables(evidence: Evidence, namespace: str, container: Obj, holder: str) 
             values[key] = str(text)
             yield Setting(key, values[key], f"ConfigMap/{ref['name']}", name)
     for variable in container.get("env") or ():
-        key, ref = variable["name"], (variable.get("valueFrom") or {}).get("configMapKeyRef") or {}
+        key, ref = variable["name"], field_at(variable, "valueFrom", "configMapKeyRef")
         if ref:
             config = evidence.get("configmaps", namespace, str(ref.get("name") or "")) or {}
             text = (config.get("data") or {}).get(ref.get("key"))

@@ -7,13 +7,12 @@ from dataclasses import dataclass
 
 from quorate.diagnose.nodes.scheduling import taint_text
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, labels_of, name_of, owners_of, uid_of
 from quorate.kube.taints import untolerated
 from quorate.model.command import describe
 from quorate.model.components import matches, pod_on, words_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, patch_pod_spec, set_labels
-from quorate.model.objects import labels_of, name_of, uid_of
 
 _MAKERS = frozenset(
     {"csi", "aws", "azure", "google", "gke", "alibabacloud", "cloud", "ibm", "vmware", "oracle", "node"}
@@ -56,7 +55,7 @@ def missing_plugin(evidence: Evidence, node: str, words: Collection[str]) -> Mis
 def _missing(evidence: Evidence, name: str, daemon_sets: list[Obj]) -> MissingDaemon | None:
     node = evidence.get("nodes", "", name)
     pods = evidence.objects.indexed("pods", "node", name)
-    owners = {r["uid"] for p in pods for r in p["metadata"].get("ownerReferences") or ()}
+    owners = {r["uid"] for p in pods for r in owners_of(p)}
     if node is None or not evidence.was_read("pods") or any(uid_of(d) in owners for d in daemon_sets):
         return None
     # Others are for other systems or processors.

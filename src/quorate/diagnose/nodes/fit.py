@@ -10,9 +10,10 @@ from dataclasses import dataclass
 
 from quorate.diagnose.nodes.states import could_hold, is_device, offers
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import totals
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.simulator.scheduler import framework
 from quorate.simulator.scheduler.cycle import PLACE, VOLUMES, obstacles
 from quorate.simulator.scheduler.filters import CORDONED
@@ -33,39 +34,21 @@ class NodeFit:
 
     @property
     def name(self) -> str:
-        return str(self.node["metadata"]["name"])
+        return str(name_of(self.node))
 
 
+@remembered
 def meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
     """Return the nodes that are meant for the pod; empty if the nodes were not read.
 
     Each step leaves out the nodes that are wrong in one respect. If none would be left, that respect is the reason.
     """
-    known = evidence.cache.setdefault("meant-nodes", {})
-    uid = pod["metadata"]["uid"]
-    if uid not in known:
-        known[uid] = _meant_nodes(evidence, pod)
-    found: list[NodeFit] = known[uid]
-    return found
-
-
-def is_decidable(evidence: Evidence, words: Iterable[str]) -> bool:
-    """Whether a reason with these words holds if and only if it is computed: no pod that was not read can change it."""
-    known = (framework.UNSCHEDULABLE, framework.UNTOLERATED, *PLACE, *(VOLUMES if _has_volumes(evidence) else ()))
-    return any(word in reason for word in words for reason in known)
-
-
-def _has_volumes(evidence: Evidence) -> bool:
-    return evidence.was_read("persistentvolumes") or bool(evidence.list("persistentvolumes"))
-
-
-def _meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
     by_node = obstacles(PodInfo(pod), _cluster(evidence))
     volumes_read = _has_volumes(evidence)
     tolerations = pod["spec"].get("tolerations")
     left = []
     for node in evidence.list("nodes"):
-        found = by_node.get(node["metadata"]["name"], frozenset())
+        found = by_node.get(name_of(node), frozenset())
         if not volumes_read:
             found -= {*VOLUMES, framework.VOLUME_MISSING}
         if all(t.get("key") == CORDONED["key"] for t in untolerated(node["spec"].get("taints") or (), tolerations)):
@@ -77,7 +60,7 @@ def _meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
         return any(not str(t.get("key")).startswith(NODE_STATE_TAINTS) for t in taints)
 
     def is_control_plane(fit: NodeFit) -> bool:
-        labels = fit.node["metadata"].get("labels") or {}
+        labels = labels_of(fit.node)
         taints = [t.get("key") for t in fit.node["spec"].get("taints") or ()]
         held = any(key in labels or key in taints for key in CONTROL_PLANE)
         return held and (bool(fit.node["spec"].get("unschedulable")) or is_reserved(fit))
@@ -101,19 +84,27 @@ def _meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
     return [NodeFit(fit.node, _to_repair(fit)) for fit in left]
 
 
+def is_decidable(evidence: Evidence, words: Iterable[str]) -> bool:
+    """Whether a reason with these words holds if and only if it is computed: no pod that was not read can change it."""
+    known = (framework.UNSCHEDULABLE, framework.UNTOLERATED, *PLACE, *(VOLUMES if _has_volumes(evidence) else ()))
+    return any(word in reason for word in words for reason in known)
+
+
+def _has_volumes(evidence: Evidence) -> bool:
+    return evidence.was_read("persistentvolumes") or bool(evidence.list("persistentvolumes"))
+
+
 def _to_repair(fit: NodeFit) -> frozenset[str]:
     """Return what has to change before the pod can run on the node. A cordon matters only if nothing else is in the way."""
     return fit.reasons - {framework.UNSCHEDULABLE} or fit.reasons
 
 
+@remembered
 def _cluster(evidence: Evidence) -> Cluster:
-    found: Cluster | None = evidence.cache.get("scheduler-cluster")
-    if found is None:
-        evidence.objects.add_index("persistentvolumes", "unclaimed", unclaimed_class)
-        evidence.objects.add_index("persistentvolumes", "claim", volume_claim)
-        view = ClusterView()
-        for resource in view.resources:
-            for obj in evidence.objects.list(resource):
-                view.apply(resource, None, obj)
-        found = evidence.cache["scheduler-cluster"] = Cluster(view, evidence.objects)
-    return found
+    evidence.objects.add_index("persistentvolumes", "unclaimed", unclaimed_class)
+    evidence.objects.add_index("persistentvolumes", "claim", volume_claim)
+    view = ClusterView()
+    for resource in view.resources:
+        for obj in evidence.objects.list(resource):
+            view.apply(resource, None, obj)
+    return Cluster(view, evidence.objects)

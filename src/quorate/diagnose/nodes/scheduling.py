@@ -8,6 +8,7 @@ from functools import lru_cache
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
+from quorate.kube.objects import field_at, labels_of, name_of, status_of
 from quorate.kube.pod import claim_names, condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import (
@@ -18,7 +19,7 @@ from quorate.kube.selectors import (
     selector,
 )
 from quorate.kube.taints import untolerated
-from quorate.model.objects import labels_of, name_of, status_of, transition_at
+from quorate.model.events import transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
@@ -110,12 +111,12 @@ def affinity_text(pod: Obj) -> str:
 
 
 def anti_terms(pod: Obj) -> list[Obj]:
-    found = (pod["spec"].get("affinity") or {}).get("podAntiAffinity") or {}
+    found = field_at(pod["spec"], "affinity", "podAntiAffinity")
     return list(found.get("requiredDuringSchedulingIgnoredDuringExecution") or ())
 
 
 def affinity_terms(pod: Obj) -> list[Obj]:
-    found = (pod["spec"].get("affinity") or {}).get("podAffinity") or {}
+    found = field_at(pod["spec"], "affinity", "podAffinity")
     return list(found.get("requiredDuringSchedulingIgnoredDuringExecution") or ())
 
 
@@ -156,7 +157,7 @@ def lost_node(case: Case, volume: Obj) -> str:
     """Return the name of the node to which the volume is local, if that does not exist any more; else ""."""
     if volume_nodes(case, volume) or not case.all_nodes:
         return ""
-    terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    terms = field_at(volume["spec"], "nodeAffinity", "required").get("nodeSelectorTerms") or ()
     expressions = [e for t in terms for field in ("matchExpressions", "matchFields") for e in t.get(field) or ()]
     names_ = [n for e in expressions if _NAMES_NODE.search(str(e.get("key"))) for n in e.get("values") or ()]
     return str(names_[0]) if len(names_) == 1 else ""
@@ -164,7 +165,7 @@ def lost_node(case: Case, volume: Obj) -> str:
 
 def volume_affinity_text(volume: Obj) -> str:
     """Return the node affinity of a volume as text: "topology.kubernetes.io/zone in zone-a"; "" if it has none."""
-    terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    terms = field_at(volume["spec"], "nodeAffinity", "required").get("nodeSelectorTerms") or ()
     parts = [e for t in terms for e in t.get("matchExpressions") or ()]
     return " and ".join(
         f"{e.get('key')} {str(e.get('operator')).lower()} {', '.join(e.get('values') or ())}" for e in parts

@@ -24,14 +24,14 @@ from quorate.diagnose.nodes.states import (
 from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, controller_of, name_of, resources_of, status_of, uid_of
 from quorate.kube.pod import is_finished
 from quorate.kube.quantity import parse
 from quorate.model.command import VALUE, describe, get, kubectl, logs
 from quorate.model.components import component_down
+from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
-from quorate.model.objects import annotations_of, created_at, name_of, resources_of, status_of, uid_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural, verb
 

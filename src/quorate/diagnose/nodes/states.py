@@ -9,13 +9,22 @@ from typing import Any
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import (
+    conditions_of,
+    containers_in,
+    has_condition,
+    label_of,
+    name_of,
+    spec_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import condition, is_finished, totals
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration, time_text
-from quorate.model.events import instant
-from quorate.model.evidence import Evidence
-from quorate.model.objects import containers_in, is_true, label_of, name_of, spec_of, status_of, transition_at, uid_of
+from quorate.model.events import instant, transition_at
+from quorate.model.evidence import Evidence, remembered
 
 # States of the nodes, computed once for all workloads.
 
@@ -35,18 +44,16 @@ class NodeStates:
     cordoned: frozenset[str]
 
 
+@remembered
 def node_states(evidence: Evidence) -> NodeStates:
-    states: NodeStates | None = evidence.cache.get("node-states")
-    if states is None:
-        nodes = evidence.list("nodes")
-        ready = [(name_of(n), ready_condition) for n in nodes if (ready_condition := condition(n, "Ready")) is not None]
-        states = evidence.cache["node-states"] = NodeStates(
-            unreachable=frozenset(name for name, ready_condition in ready if ready_condition.get("status") != "True"),
-            reporting=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "False"),
-            ready=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "True"),
-            cordoned=frozenset(name_of(n) for n in nodes if n["spec"].get("unschedulable")),
-        )
-    return states
+    nodes = evidence.list("nodes")
+    ready = [(name_of(n), ready_condition) for n in nodes if (ready_condition := condition(n, "Ready")) is not None]
+    return NodeStates(
+        unreachable=frozenset(name for name, ready_condition in ready if ready_condition.get("status") != "True"),
+        reporting=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "False"),
+        ready=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "True"),
+        cordoned=frozenset(name_of(n) for n in nodes if n["spec"].get("unschedulable")),
+    )
 
 
 def lost_node_in(evidence: Evidence, text: str) -> str:
@@ -58,7 +65,7 @@ def lost_node_in(evidence: Evidence, text: str) -> str:
 
 def certificate_end(node: Obj) -> str:
     """Return that a node fell silent whole years after its kubelet had started, when a certificate made then expires; "" if not."""
-    conditions = status_of(node).get("conditions") or ()
+    conditions = conditions_of(node)
     last = max((at for c in conditions if (at := instant(c.get("lastHeartbeatTime"))) is not None), default=None)
     began = [c.get("lastTransitionTime") for c in conditions if c.get("status") != "Unknown"]
     for start in map(instant, (*began, node["metadata"].get("creationTimestamp"))):
@@ -72,7 +79,7 @@ def certificate_end(node: Obj) -> str:
 def reported_since(node: Obj) -> str:
     """Return the condition that something on the machine still reports, such as the node problem detector, while its kubelet does not; "" if none."""
     silent = instant((condition(node, "Ready") or {}).get("lastHeartbeatTime"))
-    for found in status_of(node).get("conditions") or ():
+    for found in conditions_of(node):
         at = instant(found.get("lastHeartbeatTime"))
         # NetworkUnavailable is set from elsewhere.
         is_of_machine = found.get("status") != "Unknown" and found["type"] != "NetworkUnavailable"
@@ -121,7 +128,7 @@ def summarize_node(evidence: Evidence, name: str, workloads: int) -> NodeSummary
         "is ready" if is_ready else "does not answer" + (f" (for {human_duration(evidence.now - at)})" if at else "")
     ]
     states += ["is cordoned"] if node["spec"].get("unschedulable") else []
-    states += [f"has {p}" for p in PRESSURES if is_true(node, p)]
+    states += [f"has {p}" for p in PRESSURES if has_condition(node, p)]
     pods = (
         f"pods of {workloads} workload{'s' if workloads != 1 else ''} are there"
         if workloads
@@ -158,12 +165,9 @@ def most_free_node(evidence: Evidence, resource: str, nodes: Sequence[Obj] = ())
     return found
 
 
+@remembered
 def _free_capacity(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity:
-    key = f"room/{resource}/{name_of(node)}"
-    if key not in evidence.cache:
-        evidence.cache[key] = _room(evidence, node, resource)
-    found: FreeCapacity = evidence.cache[key]
-    return found
+    return _room(evidence, node, resource)
 
 
 def _room(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity:
@@ -285,7 +289,7 @@ def clock_error(evidence: Evidence, node: str) -> ClockError | None:
     obj = evidence.get("nodes", "", node)
     if obj is None:
         return None
-    for found in status_of(obj).get("conditions") or ():
+    for found in conditions_of(obj):
         if _CLOCK.search(str(found.get("type"))) and found.get("status") == "True":
             return ClockError(
                 f"is wrong ({found.get('message') or found['type']})", f"Node/{node} condition {found['type']}"
@@ -371,11 +375,9 @@ def nodes_without(evidence: Evidence, daemon_set: Obj, resource: str) -> list[Ob
     return [] if any(offers(n, resource) for n in nodes) else nodes
 
 
+@remembered
 def awaited_devices(evidence: Evidence) -> dict[str, str]:
     """Return the devices for which pods wait that have no node, each with the name of such a pod."""
-    if "awaited devices" not in evidence.cache:
-        waiting = [p for p in evidence.list("pods") if not p["spec"].get("nodeName") and not is_finished(p)]
-        found = {r: name_of(p) for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}
-        evidence.cache["awaited devices"] = found
-    awaited: dict[str, str] = evidence.cache["awaited devices"]
-    return awaited
+    waiting = [p for p in evidence.list("pods") if not p["spec"].get("nodeName") and not is_finished(p)]
+    found = {r: name_of(p) for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}
+    return found

@@ -12,13 +12,13 @@ from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
+from quorate.kube.objects import all_containers_in, label_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, kubectl, placeholder
 from quorate.model.components import operator_down
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
-from quorate.model.objects import all_containers_in, label_of, name_of, spec_of
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text

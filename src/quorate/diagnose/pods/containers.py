@@ -12,10 +12,10 @@ from quorate.diagnose.rollouts import template_of
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.names import repository
+from quorate.kube.objects import command_words, containers_in, label_of, name_of, spec_of
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.lines import KNOWN_LINES, searcher
-from quorate.model.objects import command_words, containers_in, label_of, name_of, spec_of
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact
 from quorate.software.servers import has_data

@@ -10,13 +10,14 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.pods.probes import concerns
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import status_of
 from quorate.kube.pod import grace_period
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe
+from quorate.model.events import created_at
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import messages_of
-from quorate.model.objects import created_at, status_of
 from quorate.model.pod_state import Exit, PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
 

@@ -13,11 +13,11 @@ from quorate.diagnose.network.settings import Setting, pod_spec, settings_of, wo
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
+from quorate.kube.objects import containers_in, label_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, patch_pod_spec, restart
-from quorate.model.objects import containers_in, label_of, name_of, own_namespace
 from quorate.model.unseen import LINE_BREAK
 from quorate.software.configuration import referenced_configs
 
@@ -38,7 +38,7 @@ def _sources(evidence: Evidence, workload: Obj) -> Iterator[str]:
         if kind == "Secret":
             yield f"Secret/{name}"
             continue
-        config_map = evidence.get("configmaps", own_namespace(workload), name) or {}
+        config_map = evidence.get("configmaps", namespace_of(workload), name) or {}
         if any(PASSWORDS.search(f"{k} {v}") for k, v in (config_map.get("data") or {}).items()):
             yield f"ConfigMap/{name}"
 

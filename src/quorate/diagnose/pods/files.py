@@ -9,8 +9,8 @@ from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.rollouts import latest_changes
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
+from quorate.kube.objects import all_containers_in, command_words, containers_in, label_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.objects import all_containers_in, command_words, containers_in, label_of
 
 # Files of an image that a volume hides, because it is mounted on the folder in which they are.
 

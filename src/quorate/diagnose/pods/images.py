@@ -10,11 +10,11 @@ from quorate.diagnose.case import Case, clause
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.network.names import is_slip
 from quorate.kube.names import full_name, repository
+from quorate.kube.objects import containers_in, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, command, kubectl, placeholder
 from quorate.model.fix import Fix, Manual
-from quorate.model.objects import containers_in, name_of, status_of
 from quorate.model.pod_state import PodState
 
 PullError = Literal[

@@ -8,16 +8,16 @@ from typing import Literal
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, time_to_failure
-from quorate.diagnose.logs.messages import Meaning, meaning_of
+from quorate.diagnose.logs.messages import Meaning
 from quorate.diagnose.network.calls import SIDE_PORTS as ASIDE
 from quorate.diagnose.network.settings import Setting
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import Duration
+from quorate.kube.objects import command_words
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event
 from quorate.model.fix import Fix, Patch, Step
-from quorate.model.objects import command_words
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.software.configuration import says
@@ -367,7 +367,7 @@ def repair_command(case: Case, pod: PodState, which: Which, flaw: ProbeFlaw | No
 def meaning_of_output(case: Case, probe: Probe) -> Meaning | None:
     """Return what the output of a probe that runs a command means; None if that is not known, or it only took too long."""
     output = probe.message.partition("probe failed:")[2] if "exec" in probe.spec else ""
-    return meaning_of(case.evidence, output) if output and not TOO_SLOW.search(output) else None
+    return case.meaning_of(output) if output and not TOO_SLOW.search(output) else None
 
 
 def refused_login(case: Case, probe: Probe) -> Meaning | None:

@@ -8,10 +8,20 @@ from quorate.diagnose.network.calls import pods_behind, service_of_host
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import (
+    annotations_of,
+    containers_in,
+    controller_of,
+    field_at,
+    has_condition,
+    labels_of,
+    name_of,
+    namespace_of,
+    status_of,
+)
 from quorate.kube.pod import condition, is_ready, phase
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import Event, instant
+from quorate.model.events import Event, created_at, instant, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import (
@@ -26,17 +36,6 @@ from quorate.model.logs.messages import (
     messages_of,
 )
 from quorate.model.managed_fields import spec_writes
-from quorate.model.objects import (
-    annotations_of,
-    containers_in,
-    created_at,
-    is_true,
-    labels_of,
-    name_of,
-    own_namespace,
-    status_of,
-    transition_at,
-)
 from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 from quorate.software.configuration import image_name
 from quorate.software.servers import images_where, is_named_after
@@ -54,7 +53,7 @@ RELEASE = ("app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of")
 
 def preparing_job(evidence: Evidence, obj: Obj, created: Instant | None) -> Obj | None:
     """Return the unfinished Job that prepares the application of an object for a change that was `created` then; None if there is none."""
-    for job in evidence.list("jobs.batch", own_namespace(obj)):
+    for job in evidence.list("jobs.batch", namespace_of(obj)):
         if _is_unfinished(job) and PREPARES.search(name_of(job)) and _is_of_one_application(obj, job):
             began = created_at(job)
             # An older one, or one that came much later, belongs to another change.
@@ -87,7 +86,7 @@ def is_at_work(evidence: Evidence, job: Obj) -> bool:
         return False
     statuses = [status_of(p) for p in pods]
     containers = [c for s in statuses for c in s.get("containerStatuses") or ()]
-    waits = (((c.get("state") or {}).get("waiting") or {}).get("reason") for c in containers)
+    waits = (field_at(c, "state", "waiting").get("reason") for c in containers)
     fails = any(w not in (None, "ContainerCreating", "PodInitializing") for w in waits) or any(
         c.get("restartCount") for c in containers
     )
@@ -96,7 +95,7 @@ def is_at_work(evidence: Evidence, job: Obj) -> bool:
 
 def _is_unfinished(job: Obj) -> bool:
     status = status_of(job)
-    ended = status.get("completionTime") or is_true(job, "Complete")
+    ended = status.get("completionTime") or has_condition(job, "Complete")
     return not ended and not job["spec"].get("suspend") and controller_of(job) is None
 
 
@@ -245,7 +244,7 @@ def _ended_with(evidence: Evidence, pod: PodState) -> LogMessage | None:
 
 
 def _policies(evidence: Evidence, pod: PodState, service: Obj) -> list[Obj]:
-    namespaces = dict.fromkeys(own_namespace(o) for o in (pod.pod, service))
+    namespaces = dict.fromkeys(namespace_of(o) for o in (pod.pod, service))
     return [p for n in namespaces for p in evidence.list("networkpolicies.networking.k8s.io", n)]
 
 
@@ -254,7 +253,7 @@ def _connects(log: list[LogLine], host: str) -> bool:
 
 
 def _service(evidence: Evidence, pod: PodState, message: LogMessage) -> Obj | None:
-    return service_of_host(evidence, message.named("host"), own_namespace(pod.pod))
+    return service_of_host(evidence, message.named("host"), namespace_of(pod.pod))
 
 
 def _ready_since(evidence: Evidence, service: Obj) -> list[Instant]:
@@ -341,7 +340,7 @@ def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
     return (
         _role(lines) == "standby"
         or any(_BY_DESIGN.search(str(note)) for note in notes.values())
-        or (_role(lines) == "waits" and _holds_lease(evidence, own_namespace(pod), leaders))
+        or (_role(lines) == "waits" and _holds_lease(evidence, namespace_of(pod), leaders))
     )
 
 

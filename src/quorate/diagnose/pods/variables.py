@@ -6,13 +6,12 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.network.settings import pod_spec
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, command_words, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Patch, Step
-from quorate.model.objects import command_words, name_of
 
 _REFERENCE = lazy_regex(r"(?<!\$)\$\(([A-Za-z_][\w.-]*)\)")
 """$$(NAME) is meant to stay."""
