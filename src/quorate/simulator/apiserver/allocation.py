@@ -12,7 +12,8 @@ from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.conversion import get_view
 from quorate.simulator.apiserver.defaults.core import externally_accessible
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
-from quorate.simulator.apiserver.validation.service import address_fields, family_of, is_headless, needs_health_check
+from quorate.simulator.apiserver.validation.fields import errors_of
+from quorate.simulator.apiserver.validation.services import address_fields, family_of, is_headless, needs_health_check
 from quorate.simulator.loop import RandomStreams
 
 # Validates and defaults the IP families of a Service.
@@ -35,7 +36,7 @@ def init_ip_families(spec: Obj, old: Obj | None) -> list[FieldError]:
         # The endpoints of a headless Service without selector are created manually, and can be of both families.
         spec["ipFamilyPolicy"] = old_policy or (REQUIRE if without_selector else SINGLE)
     policy = spec["ipFamilyPolicy"]
-    errors = address_fields(spec) or _policy_errors(spec, old, policy) or _infer_from_addresses(spec)
+    errors = errors_of(address_fields, spec, "spec") or _policy_errors(spec, old, policy) or _infer_from_addresses(spec)
     if errors:
         return errors
     families: list[str] = spec.get("ipFamilies") or []

@@ -8,7 +8,8 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parent))
 from conftest import WIDGETS, Api, spec_of
-from quorate.simulator.apiserver.custom.crd_validation import validate, validate_update
+from quorate.simulator.apiserver.custom.crd_validation import RULES
+from quorate.simulator.apiserver.custom.version import CRDS
 
 
 def schema_with_rules(*rules: dict[str, Any], **properties: Any) -> dict[str, Any]:
@@ -262,4 +263,4 @@ def test_unchanged_schemas_may_exceed_the_cost_limits(api: Api) -> None:
         "conversion": {"strategy": "None"},
     }
     old = {"metadata": {"name": "widgets.ex.io"}, "spec": spec, "status": {"storedVersions": ["v1"]}}
-    assert validate(old) and not validate_update(old, old)
+    assert RULES[CRDS].validate(old) and not RULES[CRDS].validate_update(old, old)

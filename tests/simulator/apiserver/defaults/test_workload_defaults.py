@@ -1,14 +1,10 @@
 """Defaults of workloads and other kinds."""
 
-from importlib import import_module
-from pkgutil import iter_modules
-
 import pytest
 import yaml
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
-from quorate.simulator.apiserver import validation
 from quorate.simulator.apiserver.defaults import DEFAULTS, default
 from quorate.simulator.apiserver.defaults.copy_on_write import POINTER, ZERO, defaulter
 
@@ -170,9 +166,3 @@ def test_defaults_by_path() -> None:
 
 def test_defaults_name_resources_that_are_served() -> None:
     assert all(by_resource(resource) for resource in DEFAULTS)
-
-
-def test_each_validation_module_is_in_the_registry() -> None:
-    modules = [import_module(f"{validation.__name__}.{found.name}") for found in iter_modules(validation.__path__)]
-    resources = [module.RESOURCE for module in modules if hasattr(module, "RESOURCE")]
-    assert sorted(resources) == validation.RULES.resources()

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.kube.pod import system_classes
 from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.validation import RULES
+from quorate.simulator.apiserver.validation import rules_of
 from quorate.simulator.apiserver.validation.errors import FieldError
 
 Obj = dict[str, Any]
@@ -19,7 +19,7 @@ def texts(errors: list[FieldError]) -> list[str]:
 
 def created(resource: str, **fields: Any) -> list[str]:
     obj = default(resource, {"metadata": {"name": "x", **fields.pop("metadata", {})}, **fields})
-    return texts(RULES[resource].validate(obj))
+    return texts(rules_of(resource).validate(obj))
 
 
 TAINT = {"key": "a", "value": "b", "effect": "NoSchedule"}
@@ -220,15 +220,15 @@ def test_defaults_of_endpoint_slice_ports() -> None:
 
 def test_address_type_is_immutable() -> None:
     old, new = ({"metadata": {}, "addressType": kind} for kind in ("IPv4", "IPv6"))
-    errors = RULES[SLICES].validate_update(new, old)
+    errors = rules_of(SLICES).validate_update(new, old)
     assert texts(errors) == ['addressType: Invalid value: "IPv6": field is immutable']
 
 
 def test_system_priority_classes() -> None:
     for built_in in system_classes():
-        assert texts(RULES[PRIORITIES].validate(built_in)) == []
+        assert texts(rules_of(PRIORITIES).validate(built_in)) == []
         changed = {**built_in, "value": 5}
-        assert texts(RULES[PRIORITIES].validate_update(changed, built_in)) == [
+        assert texts(rules_of(PRIORITIES).validate_update(changed, built_in)) == [
             "value: Forbidden: may not be changed in an update."
         ]
 
@@ -236,18 +236,18 @@ def test_system_priority_classes() -> None:
 def test_node_updates() -> None:
     old = {"metadata": {}, "spec": {"podCIDRs": ["10.0.0.0/24"], "providerID": "p"}}
     new = {"metadata": {}, "spec": {"podCIDRs": ["10.0.1.0/24"], "providerID": "q", "unschedulable": True}}
-    assert texts(RULES["nodes"].validate_update(new, old)) == [
+    assert texts(rules_of("nodes").validate_update(new, old)) == [
         'spec.podCIDRs: Forbidden: node updates may not change podCIDR except from "" to valid',
         'spec.providerID: Forbidden: node updates may not change providerID except from "" to valid',
     ]
-    assert texts(RULES["nodes"].validate_update(new, {"metadata": {}, "spec": {}})) == []
+    assert texts(rules_of("nodes").validate_update(new, {"metadata": {}, "spec": {}})) == []
 
 
 def test_quota_scopes_are_immutable() -> None:
     old, new = (
         {"metadata": {}, "spec": {"hard": {"pods": "1"}, "scopes": s}} for s in (["BestEffort"], ["Terminating"])
     )
-    errors = RULES["resourcequotas"].validate_update(new, old)
+    errors = rules_of("resourcequotas").validate_update(new, old)
     assert texts(errors) == ['spec.scopes: Invalid value: ["Terminating"]: field is immutable']
 
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.simulator.apiserver.validation import validate_status_update
+from quorate.simulator.apiserver.validation import validate_update
 
 THEN, LATER = "2026-01-01T00:00:00Z", "2026-01-01T00:00:01Z"
 MET = "{type: SuccessCriteriaMet, status: 'True'}"
@@ -21,7 +21,7 @@ def messages_of(spec: str, old_status: str, status: str) -> list[str]:
 
     return [
         f"{error.field}: {error.message}"
-        for error in validate_status_update("jobs.batch", job(status), job(old_status))
+        for error in validate_update("jobs.batch", job(status), job(old_status), "status")
     ]
 
 

@@ -5,7 +5,7 @@ import yaml
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.validation import validate_status_update, validate_subresource_update, validate_update
+from quorate.simulator.apiserver.validation import validate_update
 
 META = {"name": "p", "namespace": "d", "uid": "u", "resourceVersion": "1", "creationTimestamp": "2026-01-01T00:00:00Z"}
 RUNNING = """{containers: [{name: c, image: "i:1"}], initContainers: [{name: n, image: "n:1"}], activeDeadlineSeconds: 20,
@@ -126,10 +126,10 @@ def with_ephemeral(image: str | None) -> Obj:
 
 def test_ephemeral_containers() -> None:
     none, one, other = with_ephemeral(None), with_ephemeral("e:1"), with_ephemeral("e:2")
-    assert validate_subresource_update("pods", "ephemeralcontainers", one, none) == []
-    [gone] = validate_subresource_update("pods", "ephemeralcontainers", none, one)
+    assert validate_update("pods", one, none, "ephemeralcontainers") == []
+    [gone] = validate_update("pods", none, one, "ephemeralcontainers")
     assert gone.message == 'Forbidden: existing ephemeral containers "e" may not be removed\n'
-    [moved] = validate_subresource_update("pods", "ephemeralcontainers", other, one)
+    [moved] = validate_update("pods", other, one, "ephemeralcontainers")
     assert moved.message.startswith('Forbidden: existing ephemeral containers "e" may not be changed\n@@')
     [message] = [error.message for error in validate_update("pods", one, none)]
     assert message.startswith("Forbidden: pod updates may not change fields other than")
@@ -141,11 +141,11 @@ def sized(**resources: dict[str, str]) -> Obj:
 
 def test_resize() -> None:
     old = sized(requests={"cpu": "1"}, limits={"cpu": "2"})
-    assert validate_subresource_update("pods", "resize", sized(requests={"cpu": "2"}, limits={"cpu": "2"}), old) == []
+    assert validate_update("pods", sized(requests={"cpu": "2"}, limits={"cpu": "2"}), old, "resize") == []
     more = sized(requests={"cpu": "1", "ephemeral-storage": "1Gi"}, limits={"cpu": "2"})
-    [disk] = validate_subresource_update("pods", "resize", more, old)
+    [disk] = validate_update("pods", more, old, "resize")
     assert (disk.field, disk.message) == ("spec", "Forbidden: only cpu and memory resources are mutable")
-    [quality, *_] = validate_subresource_update("pods", "resize", sized(), old)
+    [quality, *_] = validate_update("pods", sized(), old, "resize")
     assert quality.message.endswith("Pod QOS Class may not change as a result of resizing")
 
 
@@ -164,11 +164,11 @@ def test_invalid_statuses(status: str) -> None:
     was = {"qosClass": "BestEffort", "containerStatuses": [{"name": "c", "state": {"terminated": {"exitCode": 1}}}]}
     old = {**pod("{restartPolicy: Never, containers: [{name: c, image: i}]}"), "status": was}
     new = {**old, "status": {**was, **yaml.safe_load(status)}}
-    assert [f"{e.field}: {e.message}" for e in validate_status_update("pods", new, old)] == [STATUS[status]]
+    assert [f"{e.field}: {e.message}" for e in validate_update("pods", new, old, "status")] == [STATUS[status]]
 
 
 def test_restarted_containers_may_run_again() -> None:
     was = {"containerStatuses": [{"name": "c", "state": {"terminated": {"exitCode": 0}}}]}
     old = {**pod("{containers: [{name: c, image: i}]}"), "status": was}
     new = {**old, "status": {"containerStatuses": [{"name": "c", "state": {"running": {}}}]}}
-    assert validate_status_update("pods", new, old) == []
+    assert validate_update("pods", new, old, "status") == []

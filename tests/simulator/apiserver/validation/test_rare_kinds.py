@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.validation import validate, validate_subresource_update, validate_update
+from quorate.simulator.apiserver.validation import validate, validate_update
 
 FLOW, LEVEL = "flowschemas.flowcontrol.apiserver.k8s.io", "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io"
 REQUEST, SERVICE = "certificatesigningrequests.certificates.k8s.io", "apiservices.apiregistration.k8s.io"
@@ -321,7 +321,7 @@ META = {"name": "a", "resourceVersion": "1"}
 def changed(resource: str, new: dict[str, Any], old: dict[str, Any], subresource: str = "") -> list[str]:
     before, after = {"metadata": META, **old}, {"metadata": META, **new}
     if subresource:
-        found = validate_subresource_update(resource, subresource, after, before)
+        found = validate_update(resource, after, before, subresource)
     else:
         found = validate_update(resource, after, before)
     return [f"{e.field}: {e.message}" for e in found]

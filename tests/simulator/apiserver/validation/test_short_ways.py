@@ -2,7 +2,6 @@
 
 import ipaddress
 import re
-from typing import Any
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -10,24 +9,10 @@ from hypothesis import strategies as st
 from quorate.kube import names
 from quorate.kube.decode import SCALARS, FastPathError
 from quorate.kube.times import micro_time_text, parse_time
-from quorate.simulator.apiserver.validation import errors as texts
-from quorate.simulator.apiserver.validation import workloads
-from quorate.simulator.apiserver.validation.endpointslice import special_errors
+from quorate.simulator.apiserver.validation import formats
+from quorate.simulator.apiserver.validation.formats import special_errors
 
-Obj = dict[str, Any]
 OCTETS = st.sampled_from(["0", "1", "00", "01", "99", "127", "169", "199", "224", "249", "254", "255", "256", "", "٣"])
-
-
-COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas", "observedGeneration")
-
-
-@given(st.dictionaries(st.sampled_from(COUNTS), st.integers(-1, 3)))
-def test_counts_of_a_status(status: Obj) -> None:
-    errors = workloads.not_negative_counts(status, *COUNTS) + workloads.not_greater(
-        status, "replicas", "", *COUNTS[1:4]
-    )
-    errors += workloads.not_greater(status, "readyReplicas", "", "availableReplicas")
-    assert workloads.has_plausible_counts(status) == (not errors)
 
 
 @given(st.text("aZ0-_.\né", max_size=6))
@@ -48,9 +33,9 @@ def test_addresses(text: str) -> None:
     try:
         address = ipaddress.IPv4Address(text)
     except ValueError:
-        assert not texts.IPV4.fullmatch(text)
+        assert not formats.IPV4.fullmatch(text)
         return
-    assert texts.IPV4.fullmatch(text)
+    assert formats.IPV4.fullmatch(text)
     is_special = address.is_unspecified or address.is_loopback or address.is_link_local or text.startswith("224.0.0.")
     assert bool(special_errors(text)) == is_special
 

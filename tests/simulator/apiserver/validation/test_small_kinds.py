@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.validation import validate, validate_as, validate_status_update, validate_update
+from quorate.simulator.apiserver.validation import validate, validate_as, validate_update
 
 BUDGET, LEASE, REVISION = "poddisruptionbudgets.policy", "leases.coordination.k8s.io", "controllerrevisions.apps"
 VALUE = (
@@ -178,7 +178,7 @@ def test_the_spec_of_a_budget_is_mutable() -> None:
 def test_namespace_phases() -> None:
     def phase(name: str, **meta: str) -> list[str]:
         found = {"metadata": {"name": "n", "resourceVersion": "1", **meta}, "status": {"phase": name}}
-        return [f"{e.field}: {e.message}" for e in validate_status_update("namespaces", found, found)]
+        return [f"{e.field}: {e.message}" for e in validate_update("namespaces", found, found, "status")]
 
     assert phase("Active") == [] == phase("Terminating", deletionTimestamp="x")
     assert phase("Terminating") == [

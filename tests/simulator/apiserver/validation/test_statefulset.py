@@ -8,7 +8,7 @@ import yaml
 from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default
 from quorate.simulator.apiserver.strategies.registry import STRATEGIES
-from quorate.simulator.apiserver.validation import validate, validate_status_update, validate_update
+from quorate.simulator.apiserver.validation import validate, validate_update
 
 RESOURCE = "statefulsets.apps"
 LABEL = (
@@ -206,7 +206,7 @@ def test_mutable_fields() -> None:
 def status(**counts: Any) -> list[str]:
     old = made("web", SPEC)
     old = {**old, "metadata": {**old["metadata"], "resourceVersion": "1"}, "status": {"collisionCount": 1}}
-    found = validate_status_update(RESOURCE, {**old, "status": {"collisionCount": 1, **counts}}, old)
+    found = validate_update(RESOURCE, {**old, "status": {"collisionCount": 1, **counts}}, old, "status")
     return [f"{error.field}: {error.message}" for error in found]
 
 

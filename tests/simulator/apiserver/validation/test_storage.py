@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.validation import RULES
+from quorate.simulator.apiserver.validation import rules_of
 from quorate.simulator.apiserver.validation.errors import FieldError
 
 Obj = dict[str, Any]
@@ -28,11 +28,11 @@ def of(resource: str, **fields: Any) -> Obj:
 
 
 def created(resource: str, **fields: Any) -> list[str]:
-    return texts(RULES[resource].validate(of(resource, **fields)))
+    return texts(rules_of(resource).validate(of(resource, **fields)))
 
 
 def updated(resource: str, new: Obj, old: Obj) -> list[str]:
-    return texts(RULES[resource].validate_update(new, old))
+    return texts(rules_of(resource).validate_update(new, old))
 
 
 def claim(size: str, phase: str = "Bound", capacity: str = "2Gi", **spec: Any) -> Obj:
@@ -200,7 +200,7 @@ VOLUME_REFUSALS: list[tuple[Obj, list[str]]] = [
 
 @pytest.mark.parametrize(("spec", "errors"), VOLUME_REFUSALS)
 def test_invalid_volumes(spec: Obj, errors: list[str]) -> None:
-    assert texts(RULES[VOLUMES].validate(volume(**spec))) == errors
+    assert texts(rules_of(VOLUMES).validate(volume(**spec))) == errors
 
 
 def affinity(zone: str) -> Obj:

@@ -3,16 +3,16 @@
 (Kubernetes: apiextensions-apiserver's schema/pruning, schema/defaulting, schema/objectmeta.)
 """
 
-from collections.abc import Callable, Sequence
 from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.decode import Decoded, DecodeError, decode_type
-from quorate.kube.names import dns1123_subdomain_errors, qualified_name_errors
+from quorate.kube.names import dns1123_subdomain_errors
 from quorate.kube.schema import type_named
-from quorate.simulator.apiserver.validation import errors as texts
 from quorate.simulator.apiserver.validation import meta as rules
-from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_negative, required
+from quorate.simulator.apiserver.validation.errors import FieldError, invalid
+from quorate.simulator.apiserver.validation.fields import Fields, TextRule
+from quorate.simulator.apiserver.validation.formats import subdomain_prefix_errors
 
 META = ("apiVersion", "kind", "metadata")
 _OBJECT_META = type_named("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")
@@ -187,29 +187,11 @@ GENERIC_RESOURCE = "events"
 """A built-in resource whose metadata has only the generic rules for updates, as custom resources have."""
 
 
-def validate(
-    meta: Obj, path: str = "metadata", name_errors: Callable[[str], Sequence[str]] = dns1123_subdomain_errors
-) -> list[FieldError]:
-    errors: list[FieldError] = []
-    prefix, name = meta.get("generateName"), meta.get("name")
-    if prefix:
-        errors += each_invalid(f"{path}.generateName", prefix, texts.subdomain_prefix_errors(prefix))
-    if not name:
-        errors.append(required(f"{path}.name", "name or generateName is required"))
-    else:
-        errors += each_invalid(f"{path}.name", name, name_errors(name))
-    errors += not_negative(f"{path}.generation", meta.get("generation"))
-    errors += rules.labels(f"{path}.labels", meta.get("labels"))
-    errors += rules.annotations(f"{path}.annotations", meta.get("annotations"))
-    errors += rules.owner_references(f"{path}.ownerReferences", meta.get("ownerReferences"))
-    for finalizer in meta.get("finalizers") or ():
-        errors += each_invalid(f"{path}.finalizers", finalizer, qualified_name_errors(finalizer))
-    return errors
-
-
-def validate_embedded(meta: Obj, path: str) -> list[FieldError]:
-    """Validate the metadata of an embedded resource: its name may be any path segment."""
-    return validate(meta, path, texts.path_segment_errors)
+def validate(metadata: Obj, path: str = "metadata", name_rule: TextRule = dns1123_subdomain_errors) -> list[FieldError]:
+    meta = Fields(metadata, path)
+    rules.names(meta, name_rule, subdomain_prefix_errors)
+    rules.generic_fields(meta)
+    return meta.errors
 
 
 def validate_update(new: Obj, old: Obj) -> list[FieldError]:

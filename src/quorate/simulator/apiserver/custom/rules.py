@@ -254,31 +254,15 @@ _ESCAPES = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v
 def normal_path(path: str, schema: Obj, arrays: bool = True) -> tuple[str, Obj | None, str]:
     """Return (path as errors print it, schema at the path, error message) for ".a.b" or ".a['b.c']"."""
     tokens = _TOKENS.findall(path)
-    out, i = "", 0
+    out = ""
     current: Obj | None = schema
-    while i < len(tokens):
-        token = tokens[i]
-        if token == "[":
-            if not arrays:
-                return "", None, "array notation is not allowed"
-            if i + 1 >= len(tokens):
-                return "", None, "unexpected end of JSON path"
-            quoted = tokens[i + 1]
-            if len(quoted) < 2 or quoted[0] != "'" or quoted[-1] != "'":
-                return "", None, f"expected single quoted string but got {quoted}"
-            name = re.sub(r"\\(.)", lambda m: _ESCAPES.get(m[1], m[1]), quoted[1:-1])
-            if i + 2 >= len(tokens):
-                return "", None, "unexpected end of JSON path"
-            if tokens[i + 2] != "]":
-                return "", None, f"expected ] but got {tokens[i + 2]}"
-            i += 3
-        elif token == ".":
-            if i + 1 >= len(tokens):
-                return "", None, "unexpected end of JSON path"
-            name = tokens[i + 1]
-            i += 2
-        else:
-            return "", None, f"expected [ or . but got: {token}"
+    while tokens:
+        try:
+            name = _take_name(tokens, arrays)
+        except IndexError:
+            return "", None, "unexpected end of JSON path"
+        except ValueError as error:
+            return "", None, str(error)
         current = current or {}
         if current.get("properties"):
             current = current["properties"].get(name)
@@ -291,6 +275,23 @@ def normal_path(path: str, schema: Obj, arrays: bool = True) -> tuple[str, Obj |
         if current is None:
             return "", None, "does not refer to a valid field"
     return out.removeprefix("."), current, ""
+
+
+def _take_name(tokens: list[str], arrays: bool) -> str:
+    """Remove the first step from the tokens; return its field name. Raises ValueError, and IndexError if it is incomplete."""
+    token = tokens.pop(0)
+    if token == ".":
+        return tokens.pop(0)
+    if token != "[":
+        raise ValueError(f"expected [ or . but got: {token}")
+    if not arrays:
+        raise ValueError("array notation is not allowed")
+    quoted = tokens.pop(0)
+    if len(quoted) < 2 or quoted[0] != "'" or quoted[-1] != "'":
+        raise ValueError(f"expected single quoted string but got {quoted}")
+    if (end := tokens.pop(0)) != "]":
+        raise ValueError(f"expected ] but got {end}")
+    return re.sub(r"\\(.)", lambda m: _ESCAPES.get(m[1], m[1]), quoted[1:-1])
 
 
 MAX_MESSAGE_BYTES = 5 * 1024

@@ -28,8 +28,6 @@ STATUS_METADATA = ("managedFields", "resourceVersion")
 
 class CustomResourceStrategy(Strategy):
     def decode(self, resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
-        from quorate.simulator.apiserver.custom import decoding
-
         custom: CustomResourceVersion = resource.custom
         try:
             return decoding.decode(custom.schema, custom.preserve_unknown_fields, body)
@@ -38,8 +36,6 @@ class CustomResourceStrategy(Strategy):
 
     def from_storage(self, resource: APIResource, obj: Obj) -> Obj:
         """Return a stored object as this version serves it: with its apiVersion, pruned, with defaults."""
-        from quorate.simulator.apiserver.custom import decoding
-
         custom: CustomResourceVersion = resource.custom
         if "uid" not in obj.get("metadata", ()):
             return obj

@@ -10,9 +10,8 @@ from typing import Any
 import orjson
 
 from quorate.kube import Obj, string_formats
-from quorate.kube.names import dns1035_label_errors
 from quorate.kube.regexes import compile_regexp
-from quorate.simulator.apiserver.custom.decoding import validate_embedded
+from quorate.simulator.apiserver.custom import decoding
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     duplicate,
@@ -22,6 +21,8 @@ from quorate.simulator.apiserver.validation.errors import (
     too_long,
     too_many,
 )
+from quorate.simulator.apiserver.validation.fields import Fields, errors_of
+from quorate.simulator.apiserver.validation.formats import group_version_errors, kind_errors, path_segment_errors
 
 ABSENT: Any = object()
 """Marks a missing old value."""
@@ -73,9 +74,8 @@ class _Validator:
                 out.errors += self._type(schema, value, path)
             out.errors += self._enum(schema, value, path)
             return out
-        for errors in (self._type(schema, value, path),):
-            out.errors += errors
-            out.matches += 1 if errors else 2
+        out.errors += self._type(schema, value, path)
+        out.matches += 1 if out.errors else 2
         self._combined(schema, value, path, old, out)
         if isinstance(value, str):
             out.errors += self._string(schema, value, path)
@@ -334,15 +334,13 @@ def _unknown(definition: Obj) -> Iterator[str]:
 
 
 def _within(schema: Any) -> Iterator[str]:
-    from quorate.kube.string_formats import is_known
-
     if isinstance(schema, list):
         for part in schema:
             yield from _within(part)
     if not isinstance(schema, dict):
         return
     name = schema.get("format")
-    if name and schema.get("type") == "string" and not is_known("string", name):
+    if name and schema.get("type") == "string" and not string_formats.is_known("string", name):
         yield name
     for key in _NAMED:
         for part in (schema.get(key) or {}).values():
@@ -403,7 +401,7 @@ def embedded_errors(schema: Obj, value: Any, path: str = "") -> list[FieldError]
     out: list[FieldError] = []
     if isinstance(value, dict):
         if schema.get("x-kubernetes-embedded-resource"):
-            out += _resource(value, path)
+            out += errors_of(_resource, value, path)
         properties, extra = schema.get("properties") or {}, schema.get("additionalProperties")
         for name, item in value.items():
             if name in properties:
@@ -416,23 +414,12 @@ def embedded_errors(schema: Obj, value: Any, path: str = "") -> list[FieldError]
     return out
 
 
-def _resource(value: Obj, path: str) -> list[FieldError]:
-    out: list[FieldError] = []
-    at = f"{path}." if path else ""
-    for name in ("apiVersion", "kind"):
-        text = value.get(name)
-        if name not in value or text == "":
-            out.append(required(at + name))
-        elif not isinstance(text, str):
-            out.append(invalid(at + name, text, "must be a string"))
-        elif name == "apiVersion" and text.count("/") > 1:
-            out.append(invalid(at + name, text, f"unexpected GroupVersion string: {text}"))
-        elif name == "kind":
-            errors = dns1035_label_errors(text.lower())
-            if errors:
-                detail = "may have mixed case, but should otherwise match: " + ",".join(errors)
-                out.append(invalid(at + name, text, detail))
-    meta = value.get("metadata")
-    if isinstance(meta, dict):
-        out += validate_embedded({**meta, "name": meta.get("name") or "fakename"}, at + "metadata")
-    return out
+def _resource(resource: Fields) -> None:
+    for name, rule in (("apiVersion", group_version_errors), ("kind", kind_errors)):
+        if isinstance(resource.get(name, ""), str):
+            resource.check_required(name, rule)
+        else:
+            resource.invalid(name, "must be a string")
+    if isinstance(meta := resource.get("metadata"), dict):
+        named = {**meta, "name": meta.get("name") or "fakename"}
+        resource.errors += decoding.validate(named, resource.at("metadata"), path_segment_errors)

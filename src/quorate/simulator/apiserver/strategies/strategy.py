@@ -127,7 +127,7 @@ class Strategy:
         """Return (errors, warnings) of a write; `old` is None for a create."""
         if old is None:
             return validation.validate(resource.group_resource, obj), []
-        return validation.validate_subresource_update(resource.group_resource, subresource, obj, old), []
+        return validation.validate_update(resource.group_resource, obj, old, subresource), []
 
     def warnings(self, obj: Obj, old: Obj | None) -> list[str]:
         """Return the texts of the Warning headers for questionable settings."""

@@ -1,65 +1,66 @@
-"""Validation: one module per kind, found by its `RESOURCE`, and `meta` for the metadata of all kinds.
+"""Validation of built-in kinds: `meta` for the metadata of all, and a table `RULES` in the modules of each API group.
 
-A module has `validate(obj)`. If an update has rules of its own, it also has `validate_update(new, old)`, which returns all
-errors, and `validate_status_update(new, old)`. Modules without RESOURCE hold shared code.
+A rule is a function of `Fields`, on which it records errors. A module is imported at its first use, which keeps the start fast.
 """
 
-from collections.abc import Callable
 from functools import lru_cache
+from importlib import import_module
 
 from quorate.kube import Obj
-from quorate.simulator.apiserver.rule_modules import RuleModules
+from quorate.kube.api_resources import by_resource
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import FieldError
+from quorate.simulator.apiserver.validation.fields import Rules, errors_of
 
-RULES = RuleModules(__name__)
-"""Modules by resource, e.g. "statefulsets.apps"."""
+MODULES = {
+    "": (".core", ".pod", ".services", ".storage", ".quotas", ".apps"),
+    "admissionregistration.k8s.io": (".admission",),
+    "apiextensions.k8s.io": ("..custom.crd_validation",),
+    "apiregistration.k8s.io": (".cluster",),
+    "apps": (".apps",),
+    "autoscaling": (".autoscaling",),
+    "batch": (".batch",),
+    "certificates.k8s.io": (".certificates",),
+    "coordination.k8s.io": (".cluster",),
+    "discovery.k8s.io": (".services",),
+    "flowcontrol.apiserver.k8s.io": (".flowcontrol",),
+    "networking.k8s.io": (".networking",),
+    "node.k8s.io": (".cluster",),
+    "policy": (".apps",),
+    "rbac.authorization.k8s.io": (".rbac",),
+    "resource.k8s.io": (".devices",),
+    "scheduling.k8s.io": (".cluster",),
+    "storage.k8s.io": (".storage",),
+}
+"""The modules with the rules of each API group."""
 
 
 @lru_cache(maxsize=1024)
-def _rule(resource: str, name: str) -> Callable[..., list[FieldError]] | None:
-    """Return a function of the resource's module; None if there is none."""
-    return getattr(RULES.get(resource), name, None)
+def rules_of(resource: str) -> Rules:
+    """Return the rules of a resource, e.g. "statefulsets.apps"; empty ones if it has none or is a custom resource."""
+    kind = by_resource(resource)
+    for module in MODULES.get(kind.group, ()) if kind else ():
+        rules: Rules | None = import_module(module, __name__).RULES.get(resource)
+        if rules is not None:
+            return rules
+    return Rules()
 
 
 def validate(resource: str, obj: Obj) -> list[FieldError]:
     """Validate a new object."""
-    rule = _rule(resource, "validate")
-    if rule is None:
-        return meta.validate(resource, obj["metadata"])
-    if resource in meta.GENERIC_METADATA:
-        return rule(obj) or meta.validate(resource, obj["metadata"])
-    return meta.validate(resource, obj["metadata"]) + rule(obj)
+    errors = rules_of(resource).validate(obj)
+    if errors and resource in meta.GENERIC_METADATA:
+        return errors
+    return meta.validate(resource, obj["metadata"]) + errors
 
 
-def validate_update(resource: str, new: Obj, old: Obj) -> list[FieldError]:
-    """Validate an update and the resulting object."""
-    errors = meta.validate_update(resource, new["metadata"], old["metadata"])
-    rule = _rule(resource, "validate_update")
-    if rule is not None:
-        return errors + rule(new, old)
-    rule = _rule(resource, "validate")
-    return errors if rule is None else errors + rule(new)
-
-
-def validate_status_update(resource: str, new: Obj, old: Obj) -> list[FieldError]:
-    """Validate a write to the status subresource."""
-    errors = meta.validate_update(resource, new["metadata"], old["metadata"], True)
-    rule = _rule(resource, "validate_status_update")
-    return errors if rule is None else errors + rule(new, old)
+def validate_update(resource: str, new: Obj, old: Obj, subresource: str = "") -> list[FieldError]:
+    """Validate an update and the resulting object. `subresource`: "" for the object itself."""
+    errors = meta.validate_update(resource, new["metadata"], old["metadata"], subresource == "status")
+    return errors + rules_of(resource).validate_update(new, old, subresource)
 
 
 def validate_as(served: str, resource: str, obj: Obj, old: Obj | None) -> list[FieldError]:
     """Return further errors for objects that two API groups serve (Events), written as resource `served`."""
-    rule = _rule(resource, "validate_as")
-    return [] if rule is None else rule(served, obj, old)
-
-
-def validate_subresource_update(resource: str, subresource: str, new: Obj, old: Obj) -> list[FieldError]:
-    """Validate an update through a subresource; "" is the object itself."""
-    if subresource == "status":
-        return validate_status_update(resource, new, old)
-    rule = _rule(resource, f"validate_{subresource}_update") if subresource else None
-    if rule is None:
-        return validate_update(resource, new, old)
-    return meta.validate_update(resource, new["metadata"], old["metadata"]) + rule(new, old)
+    rule = rules_of(resource).served_as.get(served)
+    return [] if rule is None else errors_of(rule, obj, "", old)

@@ -1,125 +1,126 @@
-"""Validation of Pod (core/validation, ValidatePodCreate and its siblings)."""
+"""Validation of Pod and PodTemplate (core/validation, ValidatePodCreate and its siblings)."""
 
 from collections.abc import Sequence
-from ipaddress import ip_address
-from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.caches import skipping_valid
 from quorate.kube.names import dns1123_subdomain_errors, qualified_name_errors
 from quorate.kube.pod import qos_class
 from quorate.simulator.apiserver.disabled_fields import copy_field
-from quorate.simulator.apiserver.validation.containers import image_whitespace
-from quorate.simulator.apiserver.validation.errors import (
-    MAX_INT32,
-    FieldError,
-    between,
-    diff_text,
-    duplicate,
-    each_invalid,
-    forbidden,
-    immutable,
-    invalid,
-    ip_errors,
-    required,
-)
+from quorate.simulator.apiserver.validation import meta, security
+from quorate.simulator.apiserver.validation.containers import image_whitespace_errors
+from quorate.simulator.apiserver.validation.errors import FieldError, diff_text
+from quorate.simulator.apiserver.validation.fields import Fields, Rules, semantic_equal
+from quorate.simulator.apiserver.validation.formats import MAX_INT32, between, ip_errors, ip_version
+from quorate.simulator.apiserver.validation.internal_form import go_name, internal_struct
 from quorate.simulator.apiserver.validation.placement import REQUIRED, tolerations
-from quorate.simulator.apiserver.validation.pod_spec import pod_spec
-from quorate.simulator.apiserver.validation.security import (
-    MIRROR,
-    annotation_changes,
-    matching_profiles,
-    pod_annotations,
-)
-
-# Validation of Pod updates (core/validation, ValidatePodUpdate).
+from quorate.simulator.apiserver.validation.pod_spec import pod_spec, pod_template
 
 MUTABLE_FIELDS = (
     "`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only "
     "additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was "
     "previously negative)"
 )
-_TERMS = f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
+_TERMS = f"affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
+_RESIZABLE = ("cpu", "memory")
+_STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
+_CONDITIONS = frozenset({"PodScheduled", "PodReadyToStartContainers", "Initialized", "ContainersReady", "Ready"})
+"""The conditions of every pod, whose names are valid."""
 
 
-def spec_changes(new: Obj, old: Obj) -> list[FieldError]:
-    """Validate the change from the old to the new spec. `pod_spec` validates the new one itself."""
-    errors: list[FieldError] = []
+def _create(pod: Fields) -> None:
+    _new_or_updated(pod)
+    spec = pod.get("spec") or {}
+    if spec.get("ephemeralContainers"):
+        pod.forbidden("spec.ephemeralContainers", "cannot be set on create")
+    if spec.get("nodeName") and spec.get("schedulingGates"):
+        pod.forbidden("spec.nodeName", "cannot be set until all schedulingGates have been cleared")
+    security.matching_profiles(pod)
+
+
+def _new_or_updated(pod: Fields) -> None:
+    metadata, spec = pod.child("metadata"), pod.get("spec") or {}
+    security.pod_annotations(metadata, spec)
+    pod.errors += _spec_errors(spec, metadata.text("name"))
+
+
+@skipping_valid
+def _spec_errors(value: Obj, name: str) -> list[FieldError]:
+    spec = Fields(value, "spec")
+    pod_spec(spec, name, in_pod=True)
+    if not spec.get("serviceAccountName"):
+        for volume in spec.each("volumes"):
+            for source in volume.child("projected").each("sources"):
+                source.forbid("serviceAccountToken", detail="must not be specified when serviceAccountName is not set")
     for field in ("containers", "initContainers"):
-        containers, old_containers = new.get(field) or (), old.get(field) or ()
-        if len(containers) != len(old_containers):
-            return [*errors, forbidden(f"spec.{field}", "pod updates may not add or remove containers")]
-        errors += _images(f"spec.{field}", containers)
-    deadline, old_deadline = new.get("activeDeadlineSeconds"), old.get("activeDeadlineSeconds")
-    field = "spec.activeDeadlineSeconds"
-    if deadline is not None:
-        if not 0 <= deadline <= MAX_INT32:
-            return [*errors, invalid(field, deadline, between(0, MAX_INT32))]
-        if old_deadline is not None and old_deadline < deadline:
-            return [*errors, invalid(field, deadline, "must be less than or equal to previous value")]
+        for at, container in spec.entries(field):
+            spec.check(f"{at}.image", image_whitespace_errors, container.get("image", ""))
+    return spec.errors
+
+
+def _annotation_changes(new: Fields, old: Obj) -> None:
+    old_annotations = old["metadata"].get("annotations")
+    if new["metadata"].get("annotations") != old_annotations:
+        security.annotation_changes(new.child("metadata"), old_annotations or {})
+        security.pod_annotations(new.child("metadata"), new.get("spec") or {})
+
+
+# Updates (ValidatePodUpdate).
+
+
+def _update(new: Fields, old: Obj) -> None:
+    is_new_spec = new["spec"] is not old["spec"]
+    if is_new_spec:
+        _new_or_updated(new)
+    _annotation_changes(new, old)
+    if is_new_spec:
+        _spec_changes(new.child("spec"), old["spec"])
+
+
+def _spec_changes(new: Fields, old: Obj) -> None:
+    """Validate the change from the old to the new spec. `pod_spec` validates the new one itself."""
+    for field in ("containers", "initContainers"):
+        if len(new.get(field) or ()) != len(old.get(field) or ()):
+            new.forbidden(field, "pod updates may not add or remove containers")
+            return
+        for container in new.each(field):
+            container.check_required("image", image_whitespace_errors)
+    at, old_deadline = "activeDeadlineSeconds", old.get("activeDeadlineSeconds")
+    if new.has(at):
+        if not new.within(at, 0, MAX_INT32, between(0, MAX_INT32)):
+            return
+        if old_deadline is not None and not new.within(
+            at, 0, old_deadline, "must be less than or equal to previous value"
+        ):
+            return
     elif old_deadline is not None:
-        errors.append(invalid(field, None, "must not update from a positive integer to nil value"))
-    errors += _tolerations(new.get("tolerations") or (), old.get("tolerations") or ())
-    errors += _gates(new.get("schedulingGates") or (), old.get("schedulingGates") or ())
+        new.invalid(at, "must not update from a positive integer to nil value", None)
+    _toleration_changes(new, old)
+    old_gates = {gate.get("name") for gate in old.get("schedulingGates") or ()}
+    for gate in new.each("schedulingGates"):
+        if gate.get("name") not in old_gates:
+            gate.forbidden("name", f"only deletion is allowed, but found new scheduling gate '{gate.text('name')}'")
     if semantic_equal(new, old):
-        return errors
+        return
     allowed = _without_allowed_changes(new, old)
-    if old.get("schedulingGates"):
-        errors += _gated_changes(allowed, old)
+    if old_gates:
+        _gated_changes(new, old)
         allowed = _without_gated_changes(allowed, old)
     if not semantic_equal(allowed, old):
-        detail = f"pod updates may not change fields other than {MUTABLE_FIELDS}\n{diff_text(old, allowed)}"
-        errors.append(forbidden("spec", detail))
-    return errors
+        new.forbidden("", f"pod updates may not change fields other than {MUTABLE_FIELDS}\n{diff_text(old, allowed)}")
 
 
-def semantic_equal(a: Any, b: Any) -> bool:
-    """Whether two values are semantically equal: empty lists and maps equal absent ones (Kubernetes: equality.Semantic)."""
-    return a is b or a == b or _without_empty(a) == _without_empty(b)
+def _toleration_changes(new: Fields, old: Obj) -> None:
+    def timeless(spec: Obj) -> list[Obj]:
+        return [{k: v for k, v in t.items() if k != "tolerationSeconds"} for t in spec.get("tolerations") or ()]
 
-
-def _without_empty(value: Any) -> Any:
-    if isinstance(value, dict):
-        fields = {k: _without_empty(v) for k, v in value.items()}
-        return {k: v for k, v in fields.items() if v is not None and v != []}
-    return [_without_empty(item) for item in value] if isinstance(value, list) else value
-
-
-def _images(field: str, containers: Sequence[Obj]) -> list[FieldError]:
-    errors: list[FieldError] = []
-    for i, container in enumerate(containers):
-        image = container.get("image", "")
-        if not image:
-            errors.append(required(f"{field}[{i}].image"))
-        if image != image.strip():
-            errors.append(invalid(f"{field}[{i}].image", image, "must not have leading or trailing whitespace"))
-    return errors
-
-
-def _tolerations(new: Sequence[Obj], old: Sequence[Obj]) -> list[FieldError]:
-    if new == old:
-        return []
-
-    def timeless(toleration: Obj) -> Obj:
-        return {k: v for k, v in toleration.items() if k != "tolerationSeconds"}
-
-    timeless_new = [timeless(toleration) for toleration in new]
-    if any(timeless(toleration) not in timeless_new for toleration in old):
-        detail = "existing toleration can not be modified except its tolerationSeconds"
-        return [forbidden("spec.tolerations", detail)]
-    return tolerations("spec.tolerations", new)
-
-
-def _gates(new: Sequence[Obj], old: Sequence[Obj]) -> list[FieldError]:
-    old_names = {gate.get("name") for gate in old}
-    return [
-        forbidden(
-            f"spec.schedulingGates[{i}].name",
-            f"only deletion is allowed, but found new scheduling gate '{gate.get('name', '')}'",
-        )
-        for i, gate in enumerate(new)
-        if gate.get("name") not in old_names
-    ]
+    if not new.changed(old, "tolerations"):
+        return
+    kept = timeless(new)
+    if all(toleration in kept for toleration in timeless(old)):
+        tolerations(new)
+    else:
+        new.forbidden("tolerations", "existing toleration can not be modified except its tolerationSeconds")
 
 
 def _without_allowed_changes(new: Obj, old: Obj) -> Obj:
@@ -136,24 +137,22 @@ def _without_allowed_changes(new: Obj, old: Obj) -> Obj:
     return out
 
 
-def _gated_changes(new: Obj, old: Obj) -> list[FieldError]:
+def _gated_changes(new: Fields, old: Obj) -> None:
     """Validate node selector and node affinity of a pod with scheduling gates: they may only become narrower."""
-    errors: list[FieldError] = []
-    selector, old_selector = new.get("nodeSelector") or {}, old.get("nodeSelector") or {}
-    if any(selector.get(key) != value for key, value in old_selector.items()):
+    selector = new.child("nodeSelector")
+    if any(selector.get(key) != value for key, value in (old.get("nodeSelector") or {}).items()):
         detail = "only additions to spec.nodeSelector are allowed (no mutations or deletions)"
-        errors.append(invalid("spec.nodeSelector", dict(sorted(selector.items())) or None, detail))
+        selector.invalid("", detail, meta.internal_labels(selector))
     old_terms, terms = _terms(old), _terms(new)
-    if not old_terms:
-        return errors
-    if len(old_terms) != len(terms):
+    if old_terms and len(old_terms) != len(terms):
         detail = "no additions/deletions to non-empty NodeSelectorTerms list are allowed"
-        return [*errors, invalid(_TERMS, [_internal_term(term) for term in terms] or None, detail)]
-    for i, (term, old_term) in enumerate(zip(terms, old_terms, strict=True)):
+        new.invalid(_TERMS, detail, [_internal_term(term) for term in terms] or None)
+        return
+    for i, (term, old_term) in enumerate(zip(terms, old_terms, strict=False)):
         if not _is_narrower(term, old_term):
-            detail = "only additions are allowed (no mutations or deletions)"
-            errors.append(invalid(f"{_TERMS}[{i}]", _internal_term(term), detail))
-    return errors
+            new.invalid(
+                f"{_TERMS}[{i}]", "only additions are allowed (no mutations or deletions)", _internal_term(term)
+            )
 
 
 def _terms(spec: Obj) -> list[Obj]:
@@ -173,13 +172,10 @@ def _is_narrower(term: Obj, old_term: Obj) -> bool:
 
 
 def _internal_term(term: Obj) -> Obj:
-    def expressions(field: str) -> list[Obj] | None:
-        terms = term.get(field)
-        return terms and [
-            {"Key": e.get("key", ""), "Operator": e.get("operator", ""), "Values": e.get("values")} for e in terms
-        ]
-
-    return {"MatchExpressions": expressions("matchExpressions"), "MatchFields": expressions("matchFields")}
+    return {
+        go_name(field): term.get(field) and [internal_struct(e, key="", operator="", values=None) for e in term[field]]
+        for field in ("matchExpressions", "matchFields")
+    }
 
 
 def _without_gated_changes(new: Obj, old: Obj) -> Obj:
@@ -196,67 +192,60 @@ def _without_gated_changes(new: Obj, old: Obj) -> Obj:
     return out
 
 
-def ephemeral_changes(new: Obj, old: Obj) -> list[FieldError]:
+def _ephemeral_update(new: Fields, old: Obj) -> None:
     """Validate a write to the ephemeralcontainers subresource: containers may be added, never changed or removed."""
-    if MIRROR in (old["metadata"].get("annotations") or {}):
-        return [forbidden("", "static pods do not support ephemeral containers")]
-    field = "spec.ephemeralContainers"
-    new_containers = {container.get("name"): container for container in new["spec"].get("ephemeralContainers") or ()}
-    errors: list[FieldError] = []
-    for container in old["spec"].get("ephemeralContainers") or ():
+    _new_or_updated(new)
+    _annotation_changes(new, old)
+    if security.MIRROR in (old["metadata"].get("annotations") or {}):
+        new.forbidden("", "static pods do not support ephemeral containers")
+        return
+    spec, at = new.child("spec"), "ephemeralContainers"
+    kept = {container.get("name"): container for container in spec.get(at) or ()}
+    for container in old["spec"].get(at) or ():
         name = container.get("name", "")
-        new_container = new_containers.get(name)
-        if new_container is None:
-            errors.append(forbidden(field, f'existing ephemeral containers "{name}" may not be removed\n'))
-        elif not semantic_equal(new_container, container):
-            detail = f'existing ephemeral containers "{name}" may not be changed\n{diff_text(container, new_container)}'
-            errors.append(forbidden(field, detail))
-    return errors
+        if name not in kept:
+            spec.forbidden(at, f'existing ephemeral containers "{name}" may not be removed\n')
+        elif not semantic_equal(kept[name], container):
+            spec.forbidden(
+                at, f'existing ephemeral containers "{name}" may not be changed\n{diff_text(container, kept[name])}'
+            )
 
 
-# Writes to a Pod's resize subresource: cpu and memory in place (core/validation, ValidatePodResize).
-
-_RESIZABLE = ("cpu", "memory")
-
-
-def resize_changes(new: Obj, old: Obj) -> list[FieldError]:
-    if MIRROR in (old["metadata"].get("annotations") or {}):
-        return [forbidden("", "static pods cannot be resized")]
-    if (old["spec"].get("os") or {}).get("name") == "windows":
-        return [forbidden("", "windows pods cannot be resized")]
-    errors: list[FieldError] = []
+def _resize_update(new: Fields, old: Obj) -> None:
+    """Validate a write to the resize subresource: cpu and memory in place (ValidatePodResize)."""
+    _new_or_updated(new)
+    is_static = security.MIRROR in (old["metadata"].get("annotations") or {})
+    if is_static or (old["spec"].get("os") or {}).get("name") == "windows":
+        new.forbidden("", f"{'static' if is_static else 'windows'} pods cannot be resized")
+        return
+    spec = new.child("spec")
     if qos_class(new["spec"]) != qos_class(old["spec"]):
         qos = (old.get("status") or {}).get("qosClass", "")
-        errors.append(invalid("spec", qos, "Pod QOS Class may not change as a result of resizing"))
+        spec.invalid("", "Pod QOS Class may not change as a result of resizing", qos)
     for field in ("initContainers", "containers"):
-        containers, old_containers = new["spec"].get(field) or (), old["spec"].get(field) or ()
-        if len(containers) != len(old_containers):
-            return [*errors, forbidden("spec", "only cpu and memory resources are mutable")]
-        for i, (container, old_container) in enumerate(zip(containers, old_containers, strict=True)):
-            errors += _container(f"spec.{field}[{i}].resources", field, container, old_container)
-    return errors
+        resized, old_containers = spec.each(field), old["spec"].get(field) or ()
+        if len(resized) != len(old_containers):
+            spec.forbidden("", "only cpu and memory resources are mutable")
+            return
+        for container, old_container in zip(resized, old_containers, strict=True):
+            _resized_container(spec, container, old_container, is_init=field == "initContainers")
 
 
-def _container(field: str, kind: str, new: Obj, old: Obj) -> list[FieldError]:
-    sidecar = kind == "initContainers"
-    if sidecar and old.get("restartPolicy") != "Always":
-        detail = "resources for non-sidecar init containers are immutable"
-        return [] if semantic_equal(new, old) else [forbidden("spec", detail)]
-    errors: list[FieldError] = []
-    resources, old_resources = new.get("resources") or {}, old.get("resources") or {}
+def _resized_container(spec: Fields, new: Fields, old: Obj, is_init: bool) -> None:
+    if is_init and old.get("restartPolicy") != "Always":
+        if not semantic_equal(new, old):
+            spec.forbidden("", "resources for non-sidecar init containers are immutable")
+        return
+    resources, old_resources = new.child("resources"), old.get("resources") or {}
     for part in ("requests", "limits"):
-        amounts, old_amounts = resources.get(part) or {}, old_resources.get(part) or {}
-        removed = [name for name in _RESIZABLE if name in old_amounts and name not in amounts]
-        if removed:
-            errors.append(forbidden(f"{field}.{part}", f"resource {part} cannot be removed"))
-    allowed = {**new, "resources": _without(resources), "resizePolicy": old.get("resizePolicy")}
-    if not semantic_equal(allowed, {**old, "resources": _without(old_resources)}):
-        which = " for sidecar containers" if sidecar else ""
-        errors.append(forbidden("spec", f"only cpu and memory resources{which} are mutable"))
-    return errors
+        if any(name in (old_resources.get(part) or ()) and name not in resources.child(part) for name in _RESIZABLE):
+            resources.forbidden(part, f"resource {part} cannot be removed")
+    allowed = {**new, "resources": _without_resizable(resources), "resizePolicy": old.get("resizePolicy")}
+    if not semantic_equal(allowed, {**old, "resources": _without_resizable(old_resources)}):
+        spec.forbidden("", f"only cpu and memory resources{' for sidecar containers' if is_init else ''} are mutable")
 
 
-def _without(resources: Obj) -> Obj:
+def _without_resizable(resources: Obj) -> Obj:
     return {
         part: {name: amount for name, amount in amounts.items() if name not in _RESIZABLE} or None
         if isinstance(amounts, dict)
@@ -265,153 +254,71 @@ def _without(resources: Obj) -> Obj:
     }
 
 
-# Validation of updates of a Pod's status (core/validation, ValidatePodStatusUpdate).
-
-_STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
-_CONDITIONS = frozenset({"PodScheduled", "PodReadyToStartContainers", "Initialized", "ContainersReady", "Ready"})
-"""The conditions of every pod, whose names are valid."""
+# Updates of the status (ValidatePodStatusUpdate).
 
 
-def status_changes(new: Obj, old: Obj) -> list[FieldError]:
-    status, old_status = new.get("status") or {}, old.get("status") or {}
-    errors: list[FieldError] = []
+def _status_update(new: Fields, old: Obj) -> None:
+    _annotation_changes(new, old)
+    status, old_status = new.child("status"), old.get("status") or {}
     for i, condition in enumerate(status.get("conditions") or ()):
-        kind = condition.get("type", "")
-        if kind not in _CONDITIONS:
-            errors += each_invalid(f"metadata.conditions[{i}].Type", kind, qualified_name_errors(kind))
-    if new["spec"] is not old["spec"] and (new["spec"].get("nodeName") or "") != (old["spec"].get("nodeName") or ""):
-        errors.append(forbidden("status.nodeName", "may not be changed directly"))
-    nominated = status.get("nominatedNodeName")
-    if nominated and nominated != old_status.get("nominatedNodeName"):
-        errors += each_invalid("status.nominatedNodeName", nominated, dns1123_subdomain_errors(nominated))
-    qos = status.get("qosClass")
-    if qos and qos != old_status.get("qosClass"):
-        errors.append(immutable("status.qosClass", qos))
+        if condition.get("type") not in _CONDITIONS:
+            new.check(f"metadata.conditions[{i}].Type", qualified_name_errors, condition.get("type", ""))
+    if (new["spec"].get("nodeName") or "") != (old["spec"].get("nodeName") or ""):
+        status.forbidden("nodeName", "may not be changed directly")
+    if status.get("nominatedNodeName") != old_status.get("nominatedNodeName"):
+        status.check_unless_empty("nominatedNodeName", dns1123_subdomain_errors)
+    if status.get("qosClass"):
+        status.unchanged(old_status, "qosClass")
     for field in _STATUSES:
         if old_status.get(field):
-            errors += _transitions(field, status.get(field) or (), old_status[field], old["spec"])
-    if status.get("podIPs"):
-        errors += _ips("status.podIPs", status["podIPs"])
+            _transitions(status, field, old_status[field], old["spec"])
+    _ips(status, "podIPs")
     if status.get("hostIPs"):
         first = status["hostIPs"][0].get("ip", "")
         if status.get("hostIP", "") != first:
-            errors.append(invalid("status.hostIPs[0].ip", first, "must be equal to `hostIP`"))
-        errors += _ips("status.hostIPs", status["hostIPs"])
-    return errors
+            status.invalid("hostIPs[0].ip", "must be equal to `hostIP`", first)
+        _ips(status, "hostIPs")
 
 
-def _transitions(field: str, new: Sequence[Obj], old: Sequence[Obj], spec: Obj) -> list[FieldError]:
+def _transitions(status: Fields, field: str, old: Sequence[Obj], spec: Obj) -> None:
     """Validate that a terminated container that does not restart stays terminated."""
     policy = "Never" if field == "ephemeralContainerStatuses" else spec.get("restartPolicy")
     if policy == "Always":
-        return []
-    restart_policies: dict[str | None, str | None] = {}
-    for containers in ("containers", "initContainers"):
-        restart_policies |= {c.get("name"): c.get("restartPolicy") for c in spec.get(containers) or ()}
-    errors: list[FieldError] = []
-    for i, status in enumerate(old):
-        terminated = (status.get("state") or {}).get("terminated")
+        return
+    own_policies = {
+        c.get("name"): c.get("restartPolicy") for f in ("containers", "initContainers") for c in spec.get(f) or ()
+    }
+    for i, container in enumerate(old):
+        name, terminated = container.get("name"), (container.get("state") or {}).get("terminated")
         if (
             not terminated
             or (terminated.get("exitCode") and policy == "OnFailure")
-            or restart_policies.get(status.get("name")) is not None
+            or own_policies.get(name) is not None
         ):
             continue
-        for new_status in new:
-            if new_status.get("name") == status.get("name") and not (new_status.get("state") or {}).get("terminated"):
-                errors.append(
-                    forbidden(f"status.{field}[{i}].state", "may not be transitioned to non-terminated state")
-                )
-    return errors
+        for new in status.get(field) or ():
+            if new.get("name") == name and not (new.get("state") or {}).get("terminated"):
+                status.forbidden(f"{field}[{i}].state", "may not be transitioned to non-terminated state")
 
 
-def _ips(field: str, pod_ips: Sequence[Obj]) -> list[FieldError]:
-    if len(pod_ips) == 1 and not ip_errors(pod_ips[0].get("ip", "")):
-        return []
-    errors: list[FieldError] = []
-    texts = [entry.get("ip", "") for entry in pod_ips]
-    for i, text in enumerate(texts):
-        messages = ip_errors(text)
-        if messages:
-            errors += each_invalid(f"{field}[{i}]", text, messages)
-    if len(texts) > 1 and not errors:
-        families = {ip_address(text).version for text in texts}
-        if len(families) < len(texts):
-            shown = [{"IP": text} for text in texts]
-            errors.append(invalid(field, shown, "may specify no more than one IP for each IP family"))
-        errors += [duplicate(f"{field}[{i}]", {"IP": t}) for i, t in enumerate(texts) if t in texts[:i]]
-    return errors
+def _ips(status: Fields, field: str) -> None:
+    entries = status.get(field)
+    if not entries or (len(entries) == 1 and not ip_errors(entries[0].get("ip", ""))):
+        return
+    ips = [entry.get("ip", "") for entry in entries]
+    passed = [status.check(f"{field}[{i}]", ip_errors, ip) for i, ip in enumerate(ips)]
+    if not all(passed):
+        return
+    if len({ip_version(ip) for ip in ips}) < len(ips):
+        status.invalid(field, "may specify no more than one IP for each IP family", [{"IP": ip} for ip in ips])
+    for i, ip in enumerate(ips):
+        if ip in ips[:i]:
+            status.duplicate(f"{field}[{i}]", {"IP": ip})
 
 
-RESOURCE = "pods"
-_ANNOTATIONS = "metadata.annotations"
-
-
-def validate(obj: Obj) -> list[FieldError]:
-    annotations, spec = obj["metadata"].get("annotations"), obj.get("spec") or {}
-    errors = _full_validation(obj)
-    if spec.get("ephemeralContainers"):
-        errors.append(forbidden("spec.ephemeralContainers", "cannot be set on create"))
-    if spec.get("nodeName") and spec.get("schedulingGates"):
-        errors.append(forbidden("spec.nodeName", "cannot be set until all schedulingGates have been cleared"))
-    return errors + matching_profiles("spec", annotations, spec)
-
-
-def validate_update(new: Obj, old: Obj) -> list[FieldError]:
-    errors = _full_validation(new) if new["spec"] is not old["spec"] else []
-    errors += _annotations(new, old)
-    if new["spec"] is not old["spec"]:
-        errors += spec_changes(new["spec"], old["spec"])
-    return errors
-
-
-def validate_status_update(new: Obj, old: Obj) -> list[FieldError]:
-    return _annotations(new, old) + status_changes(new, old)
-
-
-def validate_ephemeralcontainers_update(new: Obj, old: Obj) -> list[FieldError]:
-    return _full_validation(new) + _annotations(new, old) + ephemeral_changes(new, old)
-
-
-def validate_resize_update(new: Obj, old: Obj) -> list[FieldError]:
-    return _full_validation(new) + resize_changes(new, old)
-
-
-def _annotations(new: Obj, old: Obj) -> list[FieldError]:
-    annotations, old_annotations = new["metadata"].get("annotations"), old["metadata"].get("annotations")
-    if annotations == old_annotations:
-        return []
-    return annotation_changes(annotations, old_annotations) + pod_annotations(
-        _ANNOTATIONS, annotations, new.get("spec") or {}
-    )
-
-
-def _full_validation(obj: Obj) -> list[FieldError]:
-    """Validate a Pod, new or updated."""
-    spec = obj.get("spec") or {}
-    errors = pod_annotations(_ANNOTATIONS, obj["metadata"].get("annotations"), spec)
-    return errors + _spec(spec, obj["metadata"].get("name") or "")
-
-
-@skipping_valid
-def _spec(spec: Obj, name: str) -> list[FieldError]:
-    errors = pod_spec("spec", spec, name, in_pod=True)
-    if not spec.get("serviceAccountName"):
-        errors += _tokens(spec)
-    for field in ("containers", "initContainers"):
-        for i, container in enumerate(spec.get(field) or ()):
-            errors += image_whitespace(f"spec.{field}[{i}]", container)
-    return errors
-
-
-def _tokens(spec: Obj) -> list[FieldError]:
-    """Forbid service account tokens for a pod without a service account."""
-    return [
-        forbidden(
-            f"spec.volumes[{i}].projected.sources[{j}].serviceAccountToken",
-            "must not be specified when serviceAccountName is not set",
-        )
-        for i, volume in enumerate(spec.get("volumes") or ())
-        for j, source in enumerate((volume.get("projected") or {}).get("sources") or ())
-        if "serviceAccountToken" in source
-    ]
+RULES = {
+    "pods": Rules(
+        _create, _update, _status_update, {"ephemeralcontainers": _ephemeral_update, "resize": _resize_update}
+    ),
+    "podtemplates": Rules(pod_template),
+}

@@ -1,241 +1,162 @@
-"""Validation of the spec of a pod or of a pod template (core/validation, ValidatePodSpec)."""
-
-from collections.abc import Sequence
+"""Validation of the spec of a pod or of a pod template (core/validation, ValidatePodSpec and ValidatePodTemplateSpec)."""
 
 from quorate.kube import Obj
 from quorate.kube.caches import skipping_valid
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
-from quorate.simulator.apiserver.validation import containers, meta, resources, security
-from quorate.simulator.apiserver.validation.errors import (
-    MAX_INT32,
-    FieldError,
-    at_most,
-    between,
-    duplicate,
-    each_invalid,
-    forbidden,
-    invalid,
-    ip_errors,
-    one_of,
-    required,
-    search_domain_errors,
-)
-from quorate.simulator.apiserver.validation.placement import affinity, spread_constraints, tolerations
-from quorate.simulator.apiserver.validation.resources import pod_resources
-from quorate.simulator.apiserver.validation.security import matching_profiles, pod_annotations
-from quorate.simulator.apiserver.validation.volumes import volumes
+from quorate.simulator.apiserver.validation import containers, meta, placement, security
+from quorate.simulator.apiserver.validation.errors import FieldError
+from quorate.simulator.apiserver.validation.fields import OWN, Fields, errors_of
+from quorate.simulator.apiserver.validation.formats import MAX_INT32, at_most, between, ip_errors, search_domain_errors
+from quorate.simulator.apiserver.validation.internal_form import internal_struct
+from quorate.simulator.apiserver.validation.resources import pod_resources, requirements
+from quorate.simulator.apiserver.validation.volumes import pod_volumes
 
 RESTART_POLICIES = ["Always", "OnFailure", "Never"]
 DNS_POLICIES = ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"]
-_NAMED = ("serviceAccountName", "nodeName")
-_LABELS = ("hostname", "subdomain")
-_CLASSES = ("priorityClassName", "runtimeClassName")
 _MAX_NAMESERVERS = 3
 _MAX_OVERRIDE_LENGTH = 64
 _MAX_SEARCH_PATHS = 32
 _MAX_SEARCH_CHARACTERS = 2048
 
 
-def pod_spec(path: str, spec: Obj, pod_name: str = "", in_pod: bool = False) -> list[FieldError]:
-    """Validate a pod spec at `path`. `pod_name` is "" in a template."""
-    errors: list[FieldError] = []
-    grace = spec.get("terminationGracePeriodSeconds")
-    if grace is None:
-        errors.append(required(f"{path}.terminationGracePeriodSeconds"))
-    valid_volumes, volume_errors = volumes(f"{path}.volumes", spec.get("volumes"), pod_name, in_pod)
-    errors += volume_errors
-    claims = spec.get("resourceClaims") or ()
-    if claims:
-        errors += _claims(f"{path}.resourceClaims", claims)
-    restart = spec.get("restartPolicy", "")
-    context = containers.PodContext(
-        volumes=valid_volumes,
-        claims={claim["name"] for claim in claims if claim.get("name")},
-        grace=grace,
-        restart_policy=restart,
-        host_users=spec.get("hostUsers") is not False,
-        in_pod=in_pod,
-    )
-    regular, init = spec.get("containers") or (), spec.get("initContainers") or ()
-    errors += containers.regular(f"{path}.containers", regular, context)
-    if init:
-        errors += containers.init(f"{path}.initContainers", init, regular, context)
+def pod_template(owner: Fields, value: Obj | None = OWN) -> None:
+    """Validate the field `template`. In Kubernetes' messages the paths of labels and annotations lack `metadata`."""
+    template = owner.child("template", value)
+    metadata, spec = template.child("", template.get("metadata")), template.get("spec") or {}
+    meta.labels(metadata)
+    meta.annotations(metadata)
+    security.pod_annotations(metadata, spec)
+    template.errors += _template_spec_errors(spec, template.at("spec"))
+    security.matching_profiles(template)
     if spec.get("ephemeralContainers"):
-        ephemeral = spec["ephemeralContainers"]
-        errors += containers.ephemeral(f"{path}.ephemeralContainers", ephemeral, [*regular, *init], context)
+        template.forbidden("spec.ephemeralContainers", "ephemeral containers not allowed in pod template")
+
+
+@skipping_valid
+def _template_spec_errors(spec: Obj, path: str) -> list[FieldError]:
+    return errors_of(pod_spec, spec, path)
+
+
+def pod_spec(spec: Fields, pod_name: str = "", in_pod: bool = False) -> None:
+    """Validate a pod spec. `pod_name` is "" in a template."""
+    spec.require_set("terminationGracePeriodSeconds")
+    context = containers.PodContext(
+        volumes=pod_volumes(spec, pod_name, in_pod),
+        claims=_claims(spec),
+        grace=spec.get("terminationGracePeriodSeconds"),
+        restart_policy=spec.text("restartPolicy"),
+        host_users=spec.get("hostUsers") is not False,
+    )
+    containers.validate(spec, context)
     if spec.get("resources"):
-        errors += pod_resources(path, spec, context.claims)
+        pod_resources(spec, context.claims)
     if spec.get("hostNetwork"):
-        errors += _host_network(f"{path}.containers", regular, in_pod)
-    if restart not in RESTART_POLICIES:
-        errors += one_of(f"{path}.restartPolicy", restart, RESTART_POLICIES)
-    if spec.get("dnsPolicy") not in DNS_POLICIES:
-        errors += one_of(f"{path}.dnsPolicy", spec.get("dnsPolicy", ""), DNS_POLICIES)
-    errors += meta.labels(f"{path}.nodeSelector", spec.get("nodeSelector"))
-    errors += security.pod_context(path, spec)
-    errors += affinity(f"{path}.affinity", spec.get("affinity"))
+        _host_network(spec, in_pod)
+    spec.one_of_required("restartPolicy", RESTART_POLICIES)
+    spec.one_of_required("dnsPolicy", DNS_POLICIES)
+    meta.labels(spec, "nodeSelector")
+    security.pod_context(spec)
+    if spec.get("affinity"):
+        placement.affinity(spec.child("affinity"))
     if "dnsConfig" in spec or spec.get("dnsPolicy") == "None":
-        errors += _dns_config(f"{path}.dnsConfig", spec.get("dnsConfig"), spec.get("dnsPolicy", ""))
-    for i, gate in enumerate(spec.get("readinessGates") or ()):
-        kind = gate.get("conditionType", "")
-        errors += each_invalid(f"{path}.readinessGates[{i}].conditionType", kind, qualified_name_errors(kind))
-    if "schedulingGates" in spec:
-        errors += _scheduling_gates(f"{path}.schedulingGates", spec["schedulingGates"] or ())
-    errors += spread_constraints(f"{path}.topologySpreadConstraints", spec.get("topologySpreadConstraints"))
-    errors += security.host_users(path, spec)
-    errors += _names(path, spec)
-    errors += _host_aliases(f"{path}.hostAliases", spec.get("hostAliases") or ())
-    if spec.get("preemptionPolicy") not in (None, "PreemptLowerPriority", "Never"):
-        choices = ["PreemptLowerPriority", "Never"]
-        errors += one_of(f"{path}.preemptionPolicy", spec["preemptionPolicy"], choices)
+        _dns_config(spec)
+    for gate in spec.each("readinessGates"):
+        gate.check("conditionType", qualified_name_errors)
+    gates: set[str] = set()
+    for gate in spec.each("schedulingGates"):
+        gate.check("", qualified_name_errors, gate.text("name"))
+        gate.unique("", gates, gate.text("name"))
+    placement.spread_constraints(spec)
+    security.host_users(spec)
+    _names(spec)
+    if spec.has("preemptionPolicy"):
+        spec.one_of_required("preemptionPolicy", ("PreemptLowerPriority", "Never"))
     if spec.get("overhead"):
-        errors += resources.requirements(f"{path}.overhead", {"limits": spec["overhead"]}, ())
-    return errors + security.operating_system(path, spec) + security.host_process(path, spec)
+        requirements(spec.child("overhead", {"limits": spec["overhead"]}))
+    if spec.has("os"):
+        security.operating_system(spec)
+    security.host_process(spec)
 
 
-def _names(path: str, spec: Obj) -> list[FieldError]:
+def _names(spec: Fields) -> None:
     """Validate names of other objects and DNS names of the pod, in Kubernetes' order."""
-    errors: list[FieldError] = []
-    for field in _NAMED:
-        if spec.get(field):
-            errors += each_invalid(f"{path}.{field}", spec[field], dns1123_subdomain_errors(spec[field]))
-    deadline = spec.get("activeDeadlineSeconds")
-    if deadline is not None and not 1 <= deadline <= MAX_INT32:
-        errors.append(invalid(f"{path}.activeDeadlineSeconds", deadline, between(1, MAX_INT32)))
-    for field in _LABELS:
-        if spec.get(field):
-            errors += each_invalid(f"{path}.{field}", spec[field], dns1123_label_errors(spec[field]))
-    if spec.get("hostnameOverride") is not None:
-        errors += _override(path, spec, spec["hostnameOverride"])
-    errors += tolerations(f"{path}.tolerations", spec.get("tolerations"))
-    for field in _CLASSES:
-        if spec.get(field):
-            errors += each_invalid(f"{path}.{field}", spec[field], dns1123_subdomain_errors(spec[field]))
-    return errors
+    spec.check_unless_empty("serviceAccountName", dns1123_subdomain_errors)
+    spec.check_unless_empty("nodeName", dns1123_subdomain_errors)
+    if spec.has("activeDeadlineSeconds"):
+        spec.within("activeDeadlineSeconds", 1, MAX_INT32, between(1, MAX_INT32))
+    spec.check_unless_empty("hostname", dns1123_label_errors)
+    spec.check_unless_empty("subdomain", dns1123_label_errors)
+    if spec.has("hostnameOverride"):
+        _hostname_override(spec)
+    placement.tolerations(spec)
+    spec.check_unless_empty("priorityClassName", dns1123_subdomain_errors)
+    spec.check_unless_empty("runtimeClassName", dns1123_subdomain_errors)
+    for alias in spec.each("hostAliases"):
+        alias.check("ip", ip_errors)
+        alias.check_each("hostnames", dns1123_subdomain_errors)
 
 
-def _override(path: str, spec: Obj, name: str) -> list[FieldError]:
+def _hostname_override(spec: Fields) -> None:
     """Validate hostnameOverride (feature HostnameOverride, on in 1.36)."""
-    at = f"{path}.hostnameOverride"
-    errors = each_invalid(at, name, dns1123_subdomain_errors(name))
-    if len(name) > _MAX_OVERRIDE_LENGTH:
-        errors.append(invalid(at, name, at_most(_MAX_OVERRIDE_LENGTH)))
+    spec.check("hostnameOverride", dns1123_subdomain_errors)
+    if len(spec["hostnameOverride"]) > _MAX_OVERRIDE_LENGTH:
+        spec.invalid("hostnameOverride", at_most(_MAX_OVERRIDE_LENGTH))
     if spec.get("setHostnameAsFQDN"):
-        errors.append(forbidden(f"{path}.setHostnameAsFQDN", "may not be set when hostnameOverride is specified"))
+        spec.forbidden("setHostnameAsFQDN", "may not be set when hostnameOverride is specified")
     if spec.get("hostNetwork"):
-        errors.append(forbidden(at, "may not be specified when hostNetwork is true"))
-    return errors
+        spec.forbidden("hostnameOverride", "may not be specified when hostNetwork is true")
 
 
-def _claims(field: str, claims: Sequence[Obj]) -> list[FieldError]:
-    errors: list[FieldError] = []
+def _claims(spec: Fields) -> set[str]:
+    """Validate resourceClaims; return their names."""
     names: set[str] = set()
-    for i, claim in enumerate(claims):
-        at, name = f"{field}[{i}]", claim.get("name")
-        if not name:
-            errors.append(required(f"{at}.name"))
-        elif name in names:
-            errors.append(duplicate(f"{at}.name", name))
-        else:
-            errors += each_invalid(f"{at}.name", name, dns1123_label_errors(name))
-            names.add(name)
-        sources = [n for n in ("resourceClaimName", "resourceClaimTemplateName") if claim.get(n) is not None]
-        shown = {
-            "Name": name or "",
-            "ResourceClaimName": claim.get("resourceClaimName"),
-            "ResourceClaimTemplateName": claim.get("resourceClaimTemplateName"),
-        }
+    for claim in spec.each("resourceClaims"):
+        if claim.get("name") in names:
+            claim.duplicate("name")
+        elif claim.require("name"):
+            claim.check("name", dns1123_label_errors)
+            names.add(claim["name"])
+        sources = [name for name in ("resourceClaimName", "resourceClaimTemplateName") if claim.has(name)]
+        shown = internal_struct(claim, name="", resourceClaimName=None, resourceClaimTemplateName=None)
         if len(sources) > 1:
-            detail = "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified"
-            errors.append(invalid(at, shown, detail))
+            claim.invalid(
+                "", "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified", shown
+            )
         elif not sources:
-            detail = "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`"
-            errors.append(invalid(at, shown, detail))
-        for n in sources:
-            errors += each_invalid(f"{at}.{n}", claim[n], dns1123_subdomain_errors(claim[n]))
-    return errors
+            claim.invalid("", "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`", shown)
+        for name in sources:
+            claim.check(name, dns1123_subdomain_errors)
+    return names
 
 
-def _host_network(field: str, containers: Sequence[Obj], in_pod: bool) -> list[FieldError]:
+def _host_network(spec: Fields, in_pod: bool) -> None:
     """Validate host ports with hostNetwork: they equal the container ports. In a template they may be unset."""
-    errors: list[FieldError] = []
-    for i, container in enumerate(containers):
-        for j, port in enumerate(container.get("ports") or ()):
-            host, number = port.get("hostPort", 0), port.get("containerPort", 0)
-            if host != number and (in_pod or host):
-                detail = "must match `containerPort` when `hostNetwork` is true"
-                errors.append(invalid(f"{field}[{i}].ports[{j}].hostPort", host, detail))
-    return errors
+    for container in spec.each("containers"):
+        for port in container.each("ports"):
+            host = port.number("hostPort")
+            if host != port.number("containerPort") and (in_pod or host):
+                port.invalid("hostPort", "must match `containerPort` when `hostNetwork` is true", host)
 
 
-def _scheduling_gates(field: str, gates: Sequence[Obj]) -> list[FieldError]:
-    errors: list[FieldError] = []
-    seen: set[str] = set()
-    for i, gate in enumerate(gates):
-        name = gate.get("name", "")
-        errors += each_invalid(f"{field}[{i}]", name, qualified_name_errors(name))
-        if name in seen:
-            errors.append(duplicate(f"{field}[{i}]", name))
-        seen.add(name)
-    return errors
-
-
-def _dns_config(field: str, config: Obj | None, policy: str) -> list[FieldError]:
-    servers = (config or {}).get("nameservers") or []
-    if policy == "None":
-        if config is None:
-            return [required(field, "must provide `dnsConfig` when `dnsPolicy` is None")]
-        if not servers:
-            detail = "must provide at least one DNS nameserver when `dnsPolicy` is None"
-            return [required(f"{field}.nameservers", detail)]
-    config = config or {}
-    errors: list[FieldError] = []
-    if len(servers) > _MAX_NAMESERVERS:
-        detail = f"must not have more than {_MAX_NAMESERVERS} nameservers"
-        errors.append(invalid(f"{field}.nameservers", servers, detail))
-    for i, server in enumerate(servers):
-        errors += each_invalid(f"{field}.nameservers[{i}]", server, ip_errors(server))
+def _dns_config(spec: Fields) -> None:
+    config, reason = spec.child("dnsConfig"), "when `dnsPolicy` is None"
+    if spec.get("dnsPolicy") == "None" and not (
+        spec.require_set("dnsConfig", f"must provide `dnsConfig` {reason}")
+        and config.require("nameservers", detail=f"must provide at least one DNS nameserver {reason}")
+    ):
+        return
+    if len(config.get("nameservers") or ()) > _MAX_NAMESERVERS:
+        config.invalid("nameservers", f"must not have more than {_MAX_NAMESERVERS} nameservers")
+    config.check_each("nameservers", ip_errors)
     searches = config.get("searches") or []
     if len(searches) > _MAX_SEARCH_PATHS:
-        detail = f"must not have more than {_MAX_SEARCH_PATHS} search paths"
-        errors.append(invalid(f"{field}.searches", searches, detail))
+        config.invalid("searches", f"must not have more than {_MAX_SEARCH_PATHS} search paths")
     if len(" ".join(searches)) > _MAX_SEARCH_CHARACTERS:
         detail = f"must not have more than {_MAX_SEARCH_CHARACTERS} characters (including spaces) in the search list"
-        errors.append(invalid(f"{field}.searches", searches, detail))
-    for i, search in enumerate(searches):
+        config.invalid("searches", detail)
+    for at, search in config.entries("searches"):
         if search != ".":
-            name = search.removesuffix(".")
-            errors += each_invalid(f"{field}.searches[{i}]", name, search_domain_errors(name))
-    for i, option in enumerate(config.get("options") or ()):
+            config.check(at, search_domain_errors, search.removesuffix("."))
+    for option in config.each("options"):
         if not option.get("name"):
-            errors.append(required(f"{field}.options[{i}]", "must not be empty"))
-    return errors
-
-
-def _host_aliases(field: str, aliases: Sequence[Obj]) -> list[FieldError]:
-    errors: list[FieldError] = []
-    for i, alias in enumerate(aliases):
-        ip = alias.get("ip", "")
-        errors += each_invalid(f"{field}[{i}].ip", ip, ip_errors(ip))
-        for j, name in enumerate(alias.get("hostnames") or ()):
-            errors += each_invalid(f"{field}[{i}].hostnames[{j}]", name, dns1123_subdomain_errors(name))
-    return errors
-
-
-# Validation of a pod template (core/validation, ValidatePodTemplateSpec).
-
-_template_spec = skipping_valid(pod_spec)
-
-
-def pod_template(path: str, template: Obj) -> list[FieldError]:
-    """Validate the template at `path`. In Kubernetes' messages the paths of labels and annotations lack `metadata`."""
-    metadata, spec = template.get("metadata") or {}, template.get("spec") or {}
-    annotations = metadata.get("annotations")
-    errors = meta.labels(f"{path}.labels", metadata.get("labels"))
-    errors += meta.annotations(f"{path}.annotations", annotations)
-    errors += pod_annotations(f"{path}.annotations", annotations, spec)
-    errors += _template_spec(f"{path}.spec", spec)
-    errors += matching_profiles(f"{path}.spec", annotations, spec)
-    if spec.get("ephemeralContainers"):
-        errors.append(forbidden(f"{path}.spec.ephemeralContainers", "ephemeral containers not allowed in pod template"))
-    return errors
+            option.required("", "must not be empty")
