@@ -18,6 +18,7 @@ from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.kube.names import dns1123_label_errors
+from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
@@ -181,7 +182,7 @@ def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[tuple[ObjectRe
     """Yield (the workload, why it cannot be judged, what would help)."""
     for obj in scope.list(SETS):
         ref = ObjectRef.of(obj)
-        if ((obj.get("spec") or {}).get("replicas") or 0) > MOST_MEMBERS:
+        if (spec_of(obj).get("replicas") or 0) > MOST_MEMBERS:
             yield ref, f"it has more than {MOST_MEMBERS} members", ""
         elif scope.workload(ref) is None:
             yield ref, "it lacks a selector, containers or a part of a claim template", CORRECT_IT

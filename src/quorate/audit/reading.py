@@ -26,6 +26,7 @@ from quorate.checks.resources import (
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
+from quorate.kube.objects import namespace_of
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.simulator.apiserver.access.rbac import (
     CLUSTER_ROLE_BINDINGS,
@@ -144,7 +145,7 @@ def _roles_of_scripts(read: Evidence) -> Iterator[tuple[str, Obj]]:
     """Yield (namespace of the binding, roleRef) of what is bound to the service accounts of CronJobs."""
     users = {user_named(name) for name in map(username_of, read.list(CRON_JOBS))}
     for binding in (*read.list(ROLE_BINDINGS), *read.list(CLUSTER_ROLE_BINDINGS)):
-        namespace, ref = binding["metadata"].get("namespace") or "", binding.get("roleRef") or {}
+        namespace, ref = namespace_of(binding), binding.get("roleRef") or {}
         is_bound = any(matching_subject(u, binding.get("subjects") or (), namespace) is not None for u in users)
         if is_bound and not (ref.get("kind") == "ClusterRole" and ref.get("name") in ROLES_OF_EVERYONE):
             yield namespace, ref

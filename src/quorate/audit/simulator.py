@@ -15,6 +15,7 @@ from quorate.drills.trial import NO_RECORDING, Recording, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import name_of
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool, PromtoolError
@@ -86,4 +87,4 @@ def _key(objects: Sequence[Obj]) -> bytes:
 
 
 def _prepare(objects: Sequence[Obj]) -> PreparedManifests:
-    return prepare([Manifest(f"{o['kind']} {o['metadata']['name']}", o) for o in objects])
+    return prepare([Manifest(f"{o['kind']} {name_of(o)}", o) for o in objects])

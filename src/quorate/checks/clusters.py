@@ -9,6 +9,7 @@ from quorate.drills.preparation import attach_volumes
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.indexer import Indexer
+from quorate.kube.objects import labels_of, name_of, uid_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.model.manifests import Manifest
@@ -39,9 +40,7 @@ class NewCluster:
             attach_volumes(self.world)
         annotations = {f"sim.quorate.dev/{name}": value for name, value in (behaviour or {}).items()}
         own = apply_merge_patch(self.workload, {"spec": {"template": {"metadata": {"annotations": annotations}}}})
-        manifests = [
-            Manifest(f"{o['kind']} {o['metadata']['name']}", own if o is self.workload else o) for o in prepared
-        ]
+        manifests = [Manifest(f"{o['kind']} {name_of(o)}", own if o is self.workload else o) for o in prepared]
         for manifest in in_creation_order(manifests):
             create_manifest(self.world, manifest)
         self._run()
@@ -58,10 +57,10 @@ class NewCluster:
     @property
     def pods(self) -> list[Obj]:
         reader = self.world.reader
-        owner = reader.get(RESOURCES[self.workload["kind"]], self.namespace, self.workload["metadata"]["name"])
+        owner = reader.get(RESOURCES[self.workload["kind"]], self.namespace, name_of(self.workload))
         assert owner is not None
-        owners = (owner, *reader.indexed("replicasets.apps", "owner", owner["metadata"]["uid"]))
-        return [pod for o in owners for pod in reader.indexed("pods", "owner", o["metadata"]["uid"])]
+        owners = (owner, *reader.indexed("replicasets.apps", "owner", uid_of(owner)))
+        return [pod for o in owners for pod in reader.indexed("pods", "owner", uid_of(o))]
 
     @property
     def ready(self) -> int:
@@ -97,6 +96,6 @@ class NewCluster:
             objects.add_index(index.resource, index.name, index.values)
         for resource in (SERVICES, ENDPOINT_SLICES):
             for obj in self.world.reader.list(resource, self.namespace):
-                if resource == SERVICES or not only_headless or HEADLESS in (obj["metadata"].get("labels") or {}):
+                if resource == SERVICES or not only_headless or HEADLESS in labels_of(obj):
                     objects.apply(resource, None, obj, 0)
         return objects

@@ -15,6 +15,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.errors import StatusError
 from quorate.kube.names import strings_in
+from quorate.kube.objects import spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import Type, minor_version, own_minor_version, type_of
 from quorate.kube.well_formed import well_formed
@@ -339,7 +340,7 @@ def _converted(obj: Obj) -> Obj:
 
 
 def _other_changes(old: Obj, new: Obj) -> str:
-    before, after = old.get("spec") or {}, new.get("spec") or {}
+    before, after = spec_of(old), spec_of(new)
     changed = [f"spec.{key}" for key in {**before, **after} if before.get(key) != after.get(key)]
     return f", and what has changed with it: {', '.join(changed)}" if changed else ""
 

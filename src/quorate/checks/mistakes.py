@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, annotation
+from quorate.kube.objects import spec_of
 from quorate.kube.pod import is_ready
 from quorate.model.fix import Create, ObjectRef, Patch, create_service, set_annotations
 from quorate.model.leaders import has_leading_label
@@ -34,7 +35,7 @@ HEADLESS = {"spec": {"clusterIP": "None", "clusterIPs": None}}
 
 
 def is_headless(service: Obj) -> bool:
-    return (service.get("spec") or {}).get("clusterIP") == "None"
+    return spec_of(service).get("clusterIP") == "None"
 
 
 def hides_members(service: Obj) -> bool:

@@ -19,6 +19,7 @@ from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.objects import annotations_of, name_of, status_of, uid_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, grace_period, is_ready
 from quorate.kube.times import duration_text, parse_duration
@@ -94,7 +95,7 @@ def handler_of(probe: Obj) -> Obj:
 
 def declared_duration(workload: AuditedWorkload, annotation: str) -> Duration:
     """Return the value of an annotation of the pod template; 0 if it is absent or invalid, as simulated kubelets take it."""
-    annotations = (workload.obj["spec"]["template"].get("metadata") or {}).get("annotations") or {}
+    annotations = annotations_of(workload.obj["spec"]["template"])
     with suppress(ValueError):
         return parse_duration(str(annotations.get(annotation) or ""))
     return 0
@@ -147,7 +148,7 @@ def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[Sl
         return
     least, latest = earliest_kill(probe), earliest_kill(probe) + 2 * period_of(probe)
     for pod in (p for p in workload.pods if _has_same_probe(p, container, field)):
-        statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+        statuses = status_of(pod).get("containerStatuses") or ()
         last = next(
             ((s.get("lastState") or {}).get("terminated") for s in statuses if s["name"] == container["name"]), None
         )
@@ -157,7 +158,7 @@ def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[Sl
         events = workload.scope.evidence.events_of(pod, "Killing")
         is_told = any(f"{container['name']} failed {kind} probe" in e.message for e in events)
         if (is_told or ended.code in (137, 143)) and least <= ended.duration <= latest + grace_period(pod):
-            source = f"{pod['metadata']['name']} was stopped {short_duration(ended.duration)} after its start, with exit code {ended.code}"
+            source = f"{name_of(pod)} was stopped {short_duration(ended.duration)} after its start, with exit code {ended.code}"
             yield SlowStart(latest, f"{source}{f', by its {kind} probe' if is_told else ''}", was_seen=True)
 
 
@@ -221,7 +222,7 @@ def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...])
     """With a probe, a member that starts has no name in DNS, and under OrderedReady no successor. So far it had both."""
     first, names = lacking[0], join_words(w.ref.name for w in lacking)
     assert first.application is not None
-    services = {s["metadata"]["name"]: s for w in lacking if (s := _service_that_would_hide(w)) is not None}
+    services = {name_of(s): s for w in lacking if (s := _service_that_would_hide(w)) is not None}
     published = tuple(edit(s, PUBLISH) for s in services.values())
     title = f"give {names} a readiness probe that asks the member itself"
     title += f", and set publishNotReadyAddresses in Service {join_words(services)}" if services else ""
@@ -241,7 +242,7 @@ def _service_that_would_hide(workload: AuditedWorkload) -> Obj | None:
     service = workload.governing_service
     if service is None or not is_headless(service) or service["spec"].get("publishNotReadyAddresses"):
         return None
-    return service if member_name_in_use(workload, service["metadata"]["name"]) else None
+    return service if member_name_in_use(workload, name_of(service)) else None
 
 
 def _is_ready_at_once(workload: AuditedWorkload) -> bool:
@@ -440,7 +441,7 @@ def _killed_bystander(trial: Trial, objects: Sequence[Obj], only_leader: bool, l
     member = next((name for name in own if name != application.leader), own[0])
     if not only_leader:
         for node in list(run.world.reader.list("nodes")):
-            run.client.patch("nodes", "", node["metadata"]["name"], {"spec": {"unschedulable": True}})
+            run.client.patch("nodes", "", name_of(node), {"spec": {"unschedulable": True}})
         for other in sorted(set(application.members) - {member}):
             run.delete_pod(other)
     if not run.wait(lambda: application.leader != member if only_leader else not application.model.available, "5m"):
@@ -563,7 +564,7 @@ def _time_stop(trial: Trial, objects: Sequence[Obj]) -> tuple[str, Duration, boo
 
     def is_gone() -> bool:
         present = world.reader.get("pods", meta["namespace"], meta["name"])
-        return present is None or present["metadata"]["uid"] != meta["uid"]
+        return present is None or uid_of(present) != meta["uid"]
 
     run.delete_pod(member)
     world.run_until(is_gone, grace_period(pod) + MINUTE)
@@ -588,12 +589,12 @@ def _seen(workload: AuditedWorkload) -> Finding | None:
 def _killed(pod: Obj, container: str) -> str:
     """The deletionTimestamp is the end of the grace period."""
     deadline = instant(pod["metadata"].get("deletionTimestamp"))
-    for status in (pod.get("status") or {}).get("containerStatuses") or ():
+    for status in status_of(pod).get("containerStatuses") or ():
         state = (status.get("state") or {}).get("terminated") or {}
         ended, at = exit_of(state), instant(state.get("finishedAt"))
         is_killed = status["name"] == container and ended is not None and ended.code == 137 and ended.reason == "Error"
         if is_killed and deadline is not None and at is not None and at >= deadline - SECOND:
-            return f"{pod['metadata']['name']} ended with exit code 137 after its deletion"
+            return f"{name_of(pod)} ended with exit code 137 after its deletion"
     return ""
 
 

@@ -1,6 +1,7 @@
 """The resources that checks read, and the command that makes a dump of all of them."""
 
 from quorate.kube import Obj
+from quorate.kube.objects import namespace_of, spec_of
 from quorate.model.command import Command, Syntax
 from quorate.model.evidence import LISTED
 from quorate.model.fix import Fix
@@ -66,11 +67,11 @@ DUMP_STATS = Fix("", (Command((Syntax(STATS_COMMAND),)),))
 
 
 def pod_template(cron_job: Obj) -> Obj:
-    job = (cron_job.get("spec") or {}).get("jobTemplate") or {}
-    return (job.get("spec") or {}).get("template") or {}
+    job = spec_of(cron_job).get("jobTemplate") or {}
+    return spec_of(job).get("template") or {}
 
 
 def username_of(cron_job: Obj) -> str:
     """Return the user as which its pods reach the API server."""
     account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
-    return service_account_username(cron_job["metadata"].get("namespace") or "", account)
+    return service_account_username(namespace_of(cron_job), account)

@@ -14,6 +14,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.kube import Obj, stateful_sets
 from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.kube.objects import name_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.stateful_sets import RECORD_PREFIX, ordinals
 from quorate.kube.times import human_duration
@@ -50,7 +51,7 @@ def status_of(workload: AuditedWorkload) -> Obj:
 
 def position_of(workload: AuditedWorkload, pod: Obj) -> int:
     """Return the number that a partition compares: the ordinal, counted from ordinals.start."""
-    ordinal = pod["metadata"]["name"].rpartition("-")[2]
+    ordinal = name_of(pod).rpartition("-")[2]
     return int(ordinal) - ordinals(workload.obj).start if ordinal.isdecimal() else -1
 
 
@@ -91,7 +92,7 @@ def is_being_changed(workload: AuditedWorkload) -> bool:
 
 
 def pod_names(pods: list[Obj]) -> str:
-    return join_words(p["metadata"]["name"] for p in pods)
+    return join_words(name_of(p) for p in pods)
 
 
 def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
@@ -327,7 +328,7 @@ def _unready_for(workload: AuditedWorkload, pod: Obj) -> Duration:
 
 
 def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
-    name = pod["metadata"]["name"]
+    name = name_of(pod)
     return Finding(
         subject=workload.ref,
         field=POLICY_FIELD,

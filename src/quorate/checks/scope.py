@@ -7,7 +7,7 @@ from typing import TypeVar, cast
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, labels_of, namespace_of
 from quorate.model.application import Application, applications_of
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
@@ -55,14 +55,14 @@ class AuditedWorkload(Workload):
 
 def _has_operator_as_manager(obj: Obj) -> bool:
     """Some operators set no ownerReferences, such as Zalando's for PostgreSQL."""
-    label = (obj["metadata"].get("labels") or {}).get("app.kubernetes.io/managed-by") or ""
+    label = labels_of(obj).get("app.kubernetes.io/managed-by") or ""
     managers = (w.manager for w in spec_writes(obj) if any(f.startswith("selector") for f in w.fields))
     return any(str(name).endswith("-operator") and "helm" not in name for name in (label, *managers))
 
 
 def _owned_by_strimzi_cluster(obj: Obj) -> Obj:
     """People write the Kafka. Its operator overwrites the StrimziPodSet, which owns the pods and is seldom read."""
-    labels, owner = obj["metadata"].get("labels") or {}, controller_of(obj) or {}
+    labels, owner = labels_of(obj), controller_of(obj) or {}
     kind, name = labels.get("strimzi.io/kind"), labels.get("strimzi.io/cluster")
     if owner.get("kind") != "StrimziPodSet" or not (kind and name):
         return obj
@@ -163,7 +163,7 @@ class Scope:
 def scopes_of(given: Evidence) -> list[Scope]:
     """Return a scope for each namespace that is audited, then the one for the cluster."""
     objects = given.objects
-    present = {o["metadata"].get("namespace") or "" for resource in objects.resources() for o in objects.list(resource)}
+    present = {namespace_of(o) for resource in objects.resources() for o in objects.list(resource)}
     return [Scope(given, namespace) for namespace in (*(given.namespaces or sorted(present - {""})), "")]
 
 

@@ -18,6 +18,7 @@ from quorate.drills.verdict import Outcome, severity, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
+from quorate.kube.objects import annotations_of, name_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.application import Application
 from quorate.model.finding import Proof, Severity, Simulated, refuted
@@ -221,7 +222,7 @@ def _parts(workload: AuditedWorkload, obj: Obj) -> Iterator[Obj]:
     claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
     yield from claims
     names = {storage_class_name(c) for c in (*claims, *(workload.obj["spec"].get("volumeClaimTemplates") or ()))}
-    yield from (c for c in scope.list(CLASSES) if c["metadata"]["name"] in names)
+    yield from (c for c in scope.list(CLASSES) if name_of(c) in names)
     if names and not scope.is_live:
         yield from (v for v in scope.list(VOLUMES) if storage_class_name(v) in names)
 
@@ -241,7 +242,7 @@ def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
     ]
     if not settings:
         return obj
-    given = (obj["metadata"].get("annotations") or {}).get(SETTINGS, "")
+    given = annotations_of(obj).get(SETTINGS, "")
     return apply_merge_patch(obj, {"metadata": {"annotations": {SETTINGS: ",".join([*settings, given]).rstrip(",")}}})
 
 

@@ -14,6 +14,7 @@ from quorate.cli.options import (
     target_argument,
 )
 from quorate.cli.parsing import DURATION, command, flag, option, refuse_if
+from quorate.kube.objects import name_of
 from quorate.model.command import quorate
 from quorate.report.output import progress
 
@@ -79,7 +80,7 @@ def claims(
         seen = read_inventory(writer, where)
     found = claims_of(seen)
     if wanted:
-        by_name = {c.obj["metadata"]["name"]: c for c in found}
+        by_name = {name_of(c.obj): c for c in found}
         missing = ", ".join(name for name in wanted if name not in by_name)
         refuse_if(missing, f"no claim {missing} in namespace {where} ({quorate('claims', all=True, n=where)})")
         found = [by_name[name] for name in dict.fromkeys(wanted)]

@@ -28,6 +28,7 @@ from quorate.cli.parsing import (
     repeatable,
 )
 from quorate.errors import UsageError
+from quorate.kube.objects import labels_of, name_of
 from quorate.report.output import echo
 
 if TYPE_CHECKING:
@@ -111,13 +112,13 @@ def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence
 
 
 def names_of(objects: Iterable[dict[str, Any]]) -> list[str]:
-    return sorted(obj["metadata"]["name"] for obj in objects)
+    return sorted(name_of(obj) for obj in objects)
 
 
 def zones(typed: Typed) -> list[str]:
     from quorate.kube.names import ZONE
 
-    return sorted((node["metadata"].get("labels") or {}).get(ZONE, "") for node in listed(typed, "nodes"))
+    return sorted(labels_of(node).get(ZONE, "") for node in listed(typed, "nodes"))
 
 
 def _kubeconfig(typed: Typed) -> Path | None:

@@ -35,6 +35,7 @@ from quorate.cli.options import (
 )
 from quorate.cli.parsing import DURATION, PATH, Parsed, argument, flag, gathered, group, option, refuse_if, repeatable
 from quorate.errors import UsageError
+from quorate.kube.objects import name_of
 from quorate.report.output import LossyOutput, echo, progress
 
 if TYPE_CHECKING:
@@ -451,7 +452,7 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
     pods = listed(typed, "pods")
     if typed.get("namespace"):
         return names_of(pods)
-    return sorted(f"{pod['metadata'].get('namespace', 'default')}/{pod['metadata']['name']}" for pod in pods)
+    return sorted(f"{pod['metadata'].get('namespace', 'default')}/{name_of(pod)}" for pod in pods)
 
 
 @watch.command("what-if", epilog=WHAT_IF)

@@ -5,6 +5,7 @@ from fnmatch import fnmatch
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import status_of
 from quorate.model.events import instant
 
 BACKUPS = "backups.velero.io"
@@ -13,12 +14,12 @@ CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc")
 
 def taken_at(volume_snapshot: Obj) -> Instant:
     """Return when the data was as the VolumeSnapshot has it."""
-    taken = instant((volume_snapshot.get("status") or {}).get("creationTime"))
+    taken = instant(status_of(volume_snapshot).get("creationTime"))
     return taken or instant(volume_snapshot["metadata"].get("creationTimestamp")) or 0
 
 
 def started_at(backup: Obj) -> Instant:
-    return instant((backup.get("status") or {}).get("startTimestamp")) or 0
+    return instant(status_of(backup).get("startTimestamp")) or 0
 
 
 def includes_claims(spec: Obj, namespace: str) -> bool:

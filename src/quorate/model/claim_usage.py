@@ -6,7 +6,7 @@ from quorate.kube import Obj, quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, labels_of, name_of, uid_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
@@ -81,7 +81,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         for name in claim_names(_pod_of(workload)):
             workloads.setdefault((key_of(workload)[0], name), []).append(workload)
     sets = {
-        (key_of(s)[0], parse_pod_name(claim_name(t["metadata"]["name"], key_of(s)[1], 0))[0]): s
+        (key_of(s)[0], parse_pod_name(claim_name(name_of(t), key_of(s)[1], 0))[0]): s
         for s in seen.list(STATEFULSETS, only)
         for t in s["spec"].get("volumeClaimTemplates") or ()
     }
@@ -92,7 +92,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         if e.get("reason") == "Killing"
     )
     stops = {(namespace, name): instant(at) for at, namespace, name in killings}
-    volumes, backups = {v["metadata"]["name"]: v for v in seen.list(VOLUMES)}, _backups(seen)
+    volumes, backups = {name_of(v): v for v in seen.list(VOLUMES)}, _backups(seen)
 
     def claim(obj: Obj) -> Claim:
         (namespace, name), created = key_of(obj), instant(obj["metadata"].get("creationTimestamp")) or 0
@@ -103,7 +103,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         owner, idle, set_name, since = "", "", "", None
         if needing:
             workload, idle, since = min(needing, key=lambda need: NEEDS.index(need[1]))
-            owner, set_name = _label(workload), workload["metadata"]["name"] if workload is of_set else ""
+            owner, set_name = _label(workload), name_of(workload) if workload is of_set else ""
             users = users or ([] if idle else [owner])
         elif controller is not None:
             owner = f"{controller['kind']}/{controller['name']}"
@@ -115,7 +115,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         exact = not users and unused.get("status") == "True"
         if exact:
             since = instant(unused.get("lastTransitionTime"))
-        backup = max(backups.get(key_of(obj), 0), backups.get(obj["metadata"]["uid"], 0))
+        backup = max(backups.get(key_of(obj), 0), backups.get(uid_of(obj), 0))
         return Claim(
             obj,
             tuple(users),
@@ -142,7 +142,7 @@ def released_volumes(seen: Evidence, namespace: str) -> list[Obj]:
 
 
 def _label(obj: Obj) -> str:
-    return f"{obj['kind']}/{obj['metadata']['name']}"
+    return f"{obj['kind']}/{name_of(obj)}"
 
 
 def _pod_of(workload: Obj) -> Obj:
@@ -186,7 +186,7 @@ def _set_name(claim: Obj, prefix: str) -> str:
         return ""
     parts = prefix.split("-")
     names = ["-".join(parts[i:]) for i in range(1, len(parts))]
-    values = tuple(f"{value}-" for value in (claim["metadata"].get("labels") or {}).values())
+    values = tuple(f"{value}-" for value in labels_of(claim).values())
     return next((name for name in names if f"{name}-".startswith(values)), names[0] if names else "")
 
 
@@ -197,6 +197,6 @@ def _backups(seen: Evidence) -> dict[Key | str, Instant]:
         key = snapshot["metadata"]["namespace"], source_claim(snapshot)
         found[key] = max(found.get(key, 0), taken_at(snapshot))
     for backup in (b for resource in VELERO for b in seen.list(resource) if status_of(b).get("phase") == "Completed"):
-        uid = (backup["metadata"].get("labels") or {}).get("velero.io/pvc-uid") or ""
+        uid = labels_of(backup).get("velero.io/pvc-uid") or ""
         found[uid] = max(found.get(uid, 0), instant(backup["metadata"].get("creationTimestamp")) or 0)
     return found

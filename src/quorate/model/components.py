@@ -5,7 +5,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of, name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.model.disruption import ROLLED_OUT
 from quorate.model.evidence import Evidence
@@ -88,7 +88,7 @@ def find_component(evidence: Evidence, words: Collection[str]) -> Component | No
     for kind in ROLLED_OUT:
         for obj in evidence.list(WORKLOADS[kind]):
             if count := matches(obj, words):
-                status = obj.get("status") or {}
+                status = status_of(obj)
                 desired = (
                     status.get("desiredNumberScheduled") if kind == "DaemonSet" else obj["spec"].get("replicas", 1)
                 )
@@ -121,7 +121,7 @@ def operator_down(evidence: Evidence, obj: Obj) -> ObjectRef | None:
         for d in evidence.list(WORKLOADS["Deployment"])
         if matches(d, words) and matches(d, ("operator", "controller"))
     ]
-    is_down = operators and not any((d.get("status") or {}).get("readyReplicas") for d in operators)
+    is_down = operators and not any(status_of(d).get("readyReplicas") for d in operators)
     return ObjectRef.of(operators[0]) if is_down else None
 
 
@@ -147,7 +147,7 @@ def network_down_on(evidence: Evidence, node: str) -> ObjectRef | None:
 
 def matches(obj: Obj, words: Collection[str]) -> int:
     """Return how many of these words the name of an object has."""
-    name = str(obj["metadata"]["name"])
+    name = str(name_of(obj))
     parts = name.split("-")
     # "ebs" is a word of ebs-csi-controller, not of websocket.
     return sum(w in parts or (len(w) > 4 and w in name) for w in words)

@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.patch import PatchError
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import selector
@@ -92,7 +93,7 @@ def _restarted_now(evidence: Evidence, update: Disruption) -> Iterator[tuple[Obj
     application = application_of(evidence, update.obj)
     if application is None:
         return
-    name = update.obj["metadata"]["name"]
+    name = name_of(update.obj)
     away = {member.name for member in application.members} - application.up
     own = {member.name for member in application.members if member.workload.name == name} & away
     is_parallel = value_at(update.obj, ("spec", "podManagementPolicy")) == "Parallel"
@@ -160,14 +161,14 @@ def _pods_of(obj: Obj, pods: Sequence[Obj]) -> list[Obj]:
         return [pod for pod in pods if value_at(pod, ("spec", "nodeName")) == ref.name]
     near = [pod for pod in pods if ObjectRef.of(pod).namespace == ref.namespace]
     if ref.kind == "StatefulSet":
-        return [pod for pod in near if pod["metadata"]["name"] == f"{ref.name}-{_ordinal(pod)}"]
+        return [pod for pod in near if name_of(pod) == f"{ref.name}-{_ordinal(pod)}"]
     if ref.kind not in WITH_PODS:
         return []
-    return [pod for pod in near if selector(obj["spec"].get("selector")).matches(pod["metadata"].get("labels"))]
+    return [pod for pod in near if selector(obj["spec"].get("selector")).matches(labels_of(pod))]
 
 
 def _ordinal(pod: Obj) -> int:
-    return _ordinal_of(pod["metadata"]["name"])
+    return _ordinal_of(name_of(pod))
 
 
 def _ordinal_of(name: str) -> int:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Duration, Instant
+from quorate.kube.objects import namespace_of
 from quorate.kube.times import parse_time
 from quorate.model.redaction import redact
 
@@ -92,7 +93,7 @@ def parse_event(event: Obj) -> Event | None:
         last=max(known),
         count=int(series.get("count") or event.get("count") or event.get("deprecatedCount") or 1),
         kind=str(about.get("kind") or ""),
-        namespace=str(about.get("namespace") or event["metadata"].get("namespace") or ""),
+        namespace=str(about.get("namespace") or namespace_of(event)),
         name=str(about.get("name") or ""),
         uid=str(about.get("uid") or ""),
         field_path=str(about.get("fieldPath") or ""),

@@ -12,7 +12,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
-from quorate.kube.objects import uid_of
+from quorate.kube.objects import namespace_of, owners_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import type_of
 from quorate.model.events import Event, about_of, parse_event
@@ -161,7 +161,7 @@ class Evidence:
 
     def owned(self, resource: str, owner: Obj) -> Sequence[Obj]:
         """Return the objects whose controller is `owner`."""
-        return self.objects.indexed(resource, "owner", owner["metadata"]["uid"])
+        return self.objects.indexed(resource, "owner", uid_of(owner))
 
     def was_read(self, resource: str, namespace: str | None = None) -> bool:
         """Whether all objects of `resource` were read, in the namespace or in all: then a missing one does not exist."""
@@ -240,9 +240,7 @@ def remembered(function: Callable[Arguments, Result]) -> Callable[Arguments, Res
 
 def _named(event: Obj) -> About:
     about = about_of(event)
-    namespace = about.get("namespace") or (
-        "" if about.get("kind") == "Node" else event["metadata"].get("namespace", "")
-    )
+    namespace = about.get("namespace") or ("" if about.get("kind") == "Node" else namespace_of(event))
     return about.get("kind", ""), namespace, about.get("name", "")
 
 
@@ -299,8 +297,8 @@ def _identified(objects: Iterable[Obj]) -> list[tuple[str, Obj]]:
             obj["spec"] = {}
         out.append((resource, obj))
     for _, obj in out if given else ():
-        space = str(obj["metadata"].get("namespace", ""))
-        for ref in obj["metadata"].get("ownerReferences") or ():
+        space = str(namespace_of(obj))
+        for ref in owners_of(obj):
             kind, name = str(ref.get("kind")), str(ref.get("name"))
             ref["uid"] = given.get((kind, space, name)) or given.get((kind, "", name)) or ref.get("uid") or ""
     return out

@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.objects import metadata_of, spec_of
 from quorate.model.events import instant
 
 
@@ -23,7 +24,7 @@ def latest_time(objects: Iterable[Obj]) -> Instant:
 
 def _stamps(obj: Obj) -> Iterator[Any]:
     kind = obj.get("kind")
-    meta = obj.get("metadata") or {}
+    meta = metadata_of(obj)
     yield meta.get("creationTimestamp")
     if kind == "Event":
         yield obj.get("lastTimestamp")
@@ -31,7 +32,7 @@ def _stamps(obj: Obj) -> Iterator[Any]:
         yield (obj.get("series") or {}).get("lastObservedTime")
         return
     if kind == "Lease":
-        yield (obj.get("spec") or {}).get("renewTime")
+        yield spec_of(obj).get("renewTime")
         return
     status = obj.get("status")
     if isinstance(status, dict):

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of, name_of
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
@@ -69,7 +69,7 @@ def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
     With `evidence` it is the first of a chain of custom resources.
     """
     ref, managed_fields_of = controller_of(obj), spec_writes(obj)
-    label = f"{obj['kind']}/{obj['metadata']['name']}"
+    label = f"{obj['kind']}/{name_of(obj)}"
     if ref is not None and ref.get("kind") == "Node":
         return Owner(f"the kubelet of {ref.get('name')} (a static pod)", "", f"{label} metadata.ownerReferences", False)
     if ref is not None and ref.get("kind") not in (*WORKLOADS, "CronJob"):

@@ -7,6 +7,7 @@ from itertools import chain
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.objects import annotations_of, labels_of, name_of, spec_of
 from quorate.model.events import instant
 from quorate.software.entry import Catalogue, catalogue, per_catalogue
 
@@ -28,7 +29,7 @@ NO_LEADERS = Leaders()
 
 def leaders_of(members: Mapping[int, str], pods: Iterable[Obj], holders: Iterable[tuple[str, set[str]]]) -> Leaders:
     """Return who leads by the labels of the pods, else by `lock_holders`. `members`: ordinal -> name of the pod."""
-    labelled = {pod["metadata"]["name"] for pod in pods if has_leading_label(pod)}
+    labelled = {name_of(pod) for pod in pods if has_leading_label(pod)}
     sources = chain([("by its label", labelled)], holders)
     found = (leaders_among(members, names.__contains__, by) for by, names in sources)
     return next((leaders for leaders in found if leaders.ordinals), NO_LEADERS)
@@ -46,12 +47,12 @@ def lock_holders(listed: Callable[[str], Iterable[Obj]], now: Instant) -> Iterat
     `listed` returns the objects of a resource in the namespace of the pods.
     """
     for resource in ("endpoints", "configmaps"):
-        notes = [o["metadata"].get("annotations") or {} for o in listed(resource)]
+        notes = [annotations_of(o) for o in listed(resource)]
         for name, lock in ((e.name, e.failover.lock) for e in catalogue().values() if e.failover.lock):
             locks = (n for n in notes if n.get(lock.holder) and n.get(lock.seconds, "").isdecimal())
             holders = {n[lock.holder] for n in locks if _is_held(n.get(lock.renewed), int(n[lock.seconds]), now)}
             yield f"by {name}'s lock", holders
-    leases = (lease.get("spec") or {} for lease in listed(LEASES))
+    leases = (spec_of(lease) for lease in listed(LEASES))
     held = (s for s in leases if _is_held(s.get("renewTime"), s.get("leaseDurationSeconds") or 0, now))
     # Holders are "db-1", "db-1_UUID" or "db-1.db.prod.svc:8080".
     yield "by a Lease", {re.split("[_.:]", s.get("holderIdentity") or "")[0] for s in held}
@@ -65,7 +66,7 @@ def _leader_labels(entries: Catalogue) -> set[tuple[str, str]]:
 def has_leading_label(pod: Obj) -> bool:
     return any(
         (key.lower().endswith("role") and value.lower() in LEADING) or (key, value) in _leader_labels()
-        for key, value in (pod["metadata"].get("labels") or {}).items()
+        for key, value in labels_of(pod).items()
     )
 
 

@@ -6,6 +6,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import annotations_of
 from quorate.model.events import instant
 
 SYSTEM_MANAGERS = frozenset({"kube-controller-manager", "kube-scheduler", "kubelet", "kube-apiserver"})
@@ -86,6 +87,6 @@ def _item(key: str) -> str:
 def last_applied(obj: Obj) -> Obj:
     """Return the spec that kubectl or Argo CD applied last; empty if the object does not tell."""
     try:
-        return dict(orjson.loads((obj["metadata"].get("annotations") or {}).get(LAST_APPLIED) or "{}")["spec"])
+        return dict(orjson.loads(annotations_of(obj).get(LAST_APPLIED) or "{}")["spec"])
     except (ValueError, TypeError, KeyError):
         return {}

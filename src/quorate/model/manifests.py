@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
+from quorate.kube.objects import metadata_of
 
 CLUSTER_SCOPED = frozenset({"StorageClass", "PriorityClass", "Namespace", "PersistentVolume", "RuntimeClass"})
 HELM_HOOK = "helm.sh/hook"
@@ -95,4 +96,4 @@ def name_of(obj: Obj) -> str:
 
 def identity_namespace(obj: Obj) -> str:
     """Return the object's namespace; "" if its kind is cluster-scoped."""
-    return "" if obj.get("kind") in CLUSTER_SCOPED else (obj.get("metadata") or {}).get("namespace") or "default"
+    return "" if obj.get("kind") in CLUSTER_SCOPED else metadata_of(obj).get("namespace") or "default"

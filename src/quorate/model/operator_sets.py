@@ -11,6 +11,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
+from quorate.kube.objects import annotations_of, labels_of, owners_of, spec_of, status_of
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
@@ -58,7 +59,7 @@ class Group:
     @property
     def labels(self) -> dict[str, str]:
         """The labels that all pods have, without those that name the pod."""
-        labels = [p["metadata"].get("labels") or {} for p in self.pods.values()]
+        labels = [labels_of(p) for p in self.pods.values()]
         names = {p["metadata"]["name"] for p in self.pods.values()}
         return {k: v for k, v in labels[0].items() if v not in names and all(other.get(k) == v for other in labels)}
 
@@ -99,7 +100,7 @@ def _as_stateful_set(manifest: Manifest) -> Manifest:
     obj = manifest.obj
     if not any(obj["apiVersion"].startswith(group) and obj["kind"] == kind for group, kind in OWN_SETS):
         return manifest
-    spec = {k: v for k, v in (obj.get("spec") or {}).items() if k in SET_FIELDS}
+    spec = {k: v for k, v in spec_of(obj).items() if k in SET_FIELDS}
     return Manifest(manifest.source, {**obj, "apiVersion": "apps/v1", "kind": "StatefulSet", "spec": spec})
 
 
@@ -107,7 +108,7 @@ def _groups(manifests: Sequence[Manifest]) -> list[Group]:
     groups: dict[tuple[str, str, str], Group] = {}
     for manifest, pod in _pods(manifests):
         with suppress(KeyError, TypeError, AttributeError):  # not as the API server returns it
-            owner = next((r for r in pod["metadata"].get("ownerReferences") or () if r.get("controller")), None)
+            owner = next((r for r in owners_of(pod) if r.get("controller")), None)
             name, dash, ordinal = pod["metadata"]["name"].rpartition("-")
             if owner is None or by_kind(owner["apiVersion"], owner["kind"]) is not None:
                 continue
@@ -123,9 +124,7 @@ def _groups(manifests: Sequence[Manifest]) -> list[Group]:
 
 def _is_finished(pod: Obj) -> bool:
     """Whether the pod has done its work, like those that initialize a member."""
-    return (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed") or pod["spec"].get(
-        "restartPolicy"
-    ) == "Never"
+    return status_of(pod).get("phase") in ("Succeeded", "Failed") or pod["spec"].get("restartPolicy") == "Never"
 
 
 def _pods(manifests: Sequence[Manifest]) -> Iterator[tuple[Manifest, Obj]]:
@@ -162,11 +161,7 @@ def _stateful_set(group: Group, claims: dict[tuple[str, str], Obj]) -> tuple[Obj
     for field in ("containers", "initContainers"):
         if pod_spec.get(field):
             pod_spec[field] = [_without_token(c) for c in pod_spec[field]]
-    annotations = {
-        k: v
-        for k, v in (pod["metadata"].get("annotations") or {}).items()
-        if k.startswith(("quorate.dev/", "sim.quorate.dev/"))
-    }
+    annotations = {k: v for k, v in annotations_of(pod).items() if k.startswith(("quorate.dev/", "sim.quorate.dev/"))}
     spec = {
         "replicas": len(group.pods),
         "ordinals": {"start": min(group.pods)},
@@ -194,8 +189,8 @@ def _selects_some(obj: Obj, group: Group) -> bool:
     """Whether it is a budget for a part of the pods, such as the primary. The operator moves that role, labels and all."""
     if obj["kind"] != "PodDisruptionBudget" or namespace_of(obj) != group.namespace:
         return False
-    selector = (obj.get("spec") or {}).get("selector")
-    selected = [matches(selector, p["metadata"].get("labels") or {}) for p in group.pods.values()]
+    selector = spec_of(obj).get("selector")
+    selected = [matches(selector, labels_of(p)) for p in group.pods.values()]
     return any(selected) and not matches(selector, group.labels)
 
 
@@ -204,7 +199,7 @@ def _common_budget(budgets: Sequence[Obj], group: Group) -> Obj:
 
     An operator moves the primary away before its pod is evicted, so a budget for the primary alone blocks no drain.
     """
-    allowed = sum((b.get("status") or {}).get("disruptionsAllowed", 0) for b in budgets)
+    allowed = sum(status_of(b).get("disruptionsAllowed", 0) for b in budgets)
     spec = {"maxUnavailable": max(1, allowed), "selector": {"matchLabels": group.labels}}
     meta = {"name": group.name, "namespace": group.namespace}
     return {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": meta, "spec": spec}

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, labels_of, name_of
 
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "Job")
@@ -22,7 +22,7 @@ class PodOwner:
 
 def owner_of(pod: Obj) -> PodOwner:
     """A custom kind with the name of a built-in one gets its group: StatefulSet.apps.kruise.io."""
-    name, labels = pod["metadata"]["name"], pod["metadata"].get("labels") or {}
+    name, labels = name_of(pod), labels_of(pod)
     reference = controller_of(pod)
     if reference is None:
         # A resize leaves the pods of a StatefulSet without an owner for a moment.

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
@@ -156,7 +157,7 @@ def state_of(
     pod: Obj, now: Instant, unreachable_nodes: frozenset[str] = frozenset(), ready_nodes: frozenset[str] = frozenset()
 ) -> PodState:
     """Return the state of a pod. The state of nodes in neither set is not known."""
-    meta, name = pod["metadata"], pod["metadata"]["name"]
+    meta, name = pod["metadata"], name_of(pod)
     created = instant(meta.get("creationTimestamp"))
     ordinal = _ordinal(name)
     if is_terminating(pod):
@@ -186,7 +187,7 @@ def state_of(
             ordinal=ordinal,
             init=bool(container and container[1]),
         )
-    if not phase(pod) and not (pod.get("status") or {}).get("containerStatuses"):
+    if not phase(pod) and not status_of(pod).get("containerStatuses"):
         return PodState(pod, name, "unseen", None, ordinal=ordinal)
     found_condition = condition(pod, "PodScheduled") or {}
     node = pod["spec"].get("nodeName") or ""
@@ -400,7 +401,7 @@ def has_outlived_crash(status: Obj, now: Instant) -> bool:
 
 
 def _containers(pod: Obj) -> Iterator[tuple[Obj, bool]]:
-    status = pod.get("status") or {}
+    status = status_of(pod)
     for found in status.get("initContainerStatuses") or ():
         yield found, True
     for found in status.get("containerStatuses") or ():

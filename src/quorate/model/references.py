@@ -6,6 +6,7 @@ from typing import TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.claims import NO_PROVISIONER, is_on_nodes, storage_class_name
+from quorate.kube.objects import name_of
 from quorate.kube.pod import config_references
 from quorate.model.workload import is_rehearsed, namespace_of
 
@@ -32,7 +33,7 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
         yield {**_object("scheduling.k8s.io/v1", "PriorityClass", "", priority), "value": 1000}, EXISTS
     if spec.get("runtimeClassName"):
         yield {**_object("node.k8s.io/v1", "RuntimeClass", "", spec["runtimeClassName"]), "handler": "assumed"}, EXISTS
-    templates = {t["metadata"]["name"] for t in obj["spec"].get("volumeClaimTemplates") or ()}
+    templates = {name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()}
     for volume in spec.get("volumes") or ():
         # The StatefulSet controller replaces volumes that have the name of a claim template.
         if volume.get("persistentVolumeClaim") and volume["name"] not in templates:

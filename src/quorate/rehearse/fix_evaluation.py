@@ -12,6 +12,7 @@ from quorate.drills.drill_file import drill_named
 from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
 from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, spec_of
 from quorate.kube.selectors import matches
 from quorate.model.fix import Create, Edit, Patch
 from quorate.model.manifests import Manifest
@@ -52,7 +53,7 @@ def _connected(obj: Obj, stateful_sets: Sequence[Obj]) -> Iterator[frozenset[str
     if own:
         claims = set(named_claims(obj))
         yield frozenset(own | {title_of(s) for s in stateful_sets if not claims.isdisjoint(named_claims(s))})
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     if obj["kind"] == "Service":
         name = obj["metadata"].get("name")
         yield frozenset(title_of(s) for s in stateful_sets if s["spec"].get("serviceName") == name)
@@ -63,7 +64,7 @@ def _connected(obj: Obj, stateful_sets: Sequence[Obj]) -> Iterator[frozenset[str
 
 
 def _pod_labels(stateful_set: Obj) -> dict[str, str]:
-    return (stateful_set["spec"]["template"].get("metadata") or {}).get("labels") or {}
+    return labels_of(stateful_set["spec"]["template"])
 
 
 def _selectors(value: Any) -> Iterator[Obj]:

@@ -20,6 +20,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import allowed_evictions
 from quorate.kube.clock import SECOND
 from quorate.kube.names import HOSTNAME, ZONE, full_name
+from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, applications_of, who_must_serve
@@ -250,7 +251,7 @@ def _budget(target: Target) -> Finding | None:
         return _add_budget(target)
     if len(budgets) > 1:
         return None  # the API server evicts no pod with two budgets; only the user knows which one to delete
-    allowed, name = allowed_evictions(budgets[0], replicas), budgets[0]["metadata"]["name"]
+    allowed, name = allowed_evictions(budgets[0], replicas), name_of(budgets[0])
     if allowed < 1:
         title = f"Let PodDisruptionBudget {name} allow one eviction at a time"
         required = f"all {replicas} members" if replicas > 1 else "the only member"

@@ -9,6 +9,7 @@ from quorate.drills.trace import RESULTS
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.objects import name_of
 from quorate.rehearse.story import TimelineEntry, story
 from quorate.simulator.apiserver.table import printer_of
 
@@ -67,7 +68,7 @@ def _recorded_drill(lines: list[Obj]) -> RecordedDrill:
     pods: dict[str, list[tuple[Duration, str]]] = {name: [] for name in timeline.members}
     members = result.get("members", {})
     for pod in result["pods"]:
-        name = pod["metadata"]["name"]
+        name = name_of(pod)
         pods[members.get(name, name)].append((0, _pod_state(pod)))
     events = []
     for line in changes:

@@ -10,6 +10,7 @@ from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes
 from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, diagnose_case
 from quorate.kube import selectors
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
@@ -78,7 +79,7 @@ def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     found = [
         e for obj in objects if "uid" in obj["metadata"] for e in workload.scope.evidence.events_of(obj) if e.warning
     ]
-    placed = {pod["metadata"]["name"] for pod in workload.pods if pod["spec"].get("nodeName")}
+    placed = {name_of(pod) for pod in workload.pods if pod["spec"].get("nodeName")}
     found = [e for e in found if not (e.reason == "FailedScheduling" and e.name in placed)]
     newest = {event.reason: event for event in sorted(found, key=lambda event: event.last)}
     if not newest:
@@ -126,7 +127,7 @@ def volumes(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
 
 
 def _attachment(attachment: dict[str, dict[str, object]]) -> str:
-    status, node = attachment.get("status") or {}, attachment["spec"].get("nodeName")
+    status, node = status_of(attachment), attachment["spec"].get("nodeName")
     error = status.get("attachError") or status.get("detachError")
     state = f"the volume is {'' if status.get('attached') else 'not '}attached to {node}"
     return f"{state}: {error.get('message')}" if isinstance(error, dict) else state
@@ -144,7 +145,7 @@ def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         yield unknown
         return
     pods = [pod for peer in workload.peers for pod in peer.pods]
-    serving = {pod["metadata"]["name"] for pod in pods if is_ready(pod) and not is_terminating(pod)}
+    serving = {name_of(pod) for pod in pods if is_ready(pod) and not is_terminating(pod)}
     away = [member.name for member in application.members if member.name not in serving]
     if any(not peer.is_stateful_set for peer in workload.peers):
         away = [member.name for member in application.members[len(serving) :]]  # their pods have other names
@@ -163,7 +164,7 @@ def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
     workload = diagnosed.workload
     if application := workload.application:
         by = next((w.leaders.by for w in application.workloads if w.leaders.by), "")
-        leaders = [application.pods[m]["metadata"]["name"] if m in application.pods else m for m in application.leaders]
+        leaders = [name_of(application.pods[m]) if m in application.pods else m for m in application.leaders]
         if len(leaders) == 1 and leaders[0] in serving:
             return ItemEntry("done", f"{leaders[0]} leads, {by}")
         if leaders:

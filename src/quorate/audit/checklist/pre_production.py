@@ -17,6 +17,7 @@ from quorate.checks.storage.claims import MemberVolume, member_volumes
 from quorate.checks.trial import Simulator
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import is_growing, storage_class_name
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.model.command import Syntax, quorate
 from quorate.model.kubectl import commands_for
@@ -61,7 +62,7 @@ def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
     for ready in filter(snapshots.is_ready, scope.list(snapshots.SNAPSHOTS)):
         claim = scope.get(CLAIMS, snapshots.source_claim(ready))
         if claim is not None and storage_class_name(claim) == volume.class_name:
-            return ItemEntry("done", f"{volume.driver} has taken VolumeSnapshot {ready['metadata']['name']}")
+            return ItemEntry("done", f"{volume.driver} has taken VolumeSnapshot {name_of(ready)}")
     command = quorate("claims", "backup", volume.name, n=scope.namespace)
     return ItemEntry(
         "needs a person", f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", (command,)
@@ -76,8 +77,8 @@ def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
             f"class {name} does not allow expansion" if name else f"{volume.name} has no class, so it cannot grow",
         )
     for claim in (c for c in scope.list(CLAIMS) if storage_class_name(c) == name and not is_growing(c)):
-        if (claim.get("status") or {}).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
-            return ItemEntry("done", f"claim {claim['metadata']['name']} of class {name} has grown")
+        if status_of(claim).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
+            return ItemEntry("done", f"claim {name_of(claim)} of class {name} has grown")
     command = quorate("resize", workload.ref.argument, n=scope.namespace).followed_by("--storage", Syntax('"$SIZE"'))
     text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
     return ItemEntry("needs a person", text, (command,) if _is_plain_set(workload) else ())
@@ -111,7 +112,7 @@ def _names_of(workload: AuditedWorkload) -> ItemEntry:
         return ItemEntry(
             "could not tell", f"Service {name} is headless and selects its pods; only a cluster shows their names"
         )
-    with_address = [p for p in workload.pods if (p.get("status") or {}).get("podIP")]
+    with_address = [p for p in workload.pods if status_of(p).get("podIP")]
     published = [p for p in with_address if is_ready(p) or service["spec"].get("publishNotReadyAddresses")]
     if len(published) < workload.replicas:
         command = diagnose_command(workload.ref)
@@ -120,9 +121,7 @@ def _names_of(workload: AuditedWorkload) -> ItemEntry:
             f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready",
             (command,),
         )
-    return ItemEntry(
-        "done", f"headless Service {name} publishes all members, such as {published[0]['metadata']['name']}.{name}"
-    )
+    return ItemEntry("done", f"headless Service {name} publishes all members, such as {name_of(published[0])}.{name}")
 
 
 def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:

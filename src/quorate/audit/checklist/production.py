@@ -15,6 +15,7 @@ from quorate.checks.storage.claims import member_volumes
 from quorate.checks.trial import Simulator, Trial, trial_objects
 from quorate.drills.errors import RehearsalError
 from quorate.kube.names import HOSTNAME
+from quorate.kube.objects import name_of
 from quorate.model.command import Command
 from quorate.model.kubectl import commands_for
 
@@ -28,7 +29,7 @@ def budget(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     elif workload.scope.is_live and (unknown := unread(workload, BUDGETS)):
         yield unknown
     else:
-        budgets = {b["metadata"]["name"]: b for peer in workload.peers for b in peer.budgets_with_roles}
+        budgets = {name_of(b): b for peer in workload.peers for b in peer.budgets_with_roles}
         yield from (
             ItemEntry("done", f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items()
         )

@@ -9,6 +9,7 @@ from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import MemberVolume, own_volumes
 from quorate.kube import Obj
+from quorate.kube.objects import spec_of
 from quorate.kube.pod import is_ready
 from quorate.model.command import TO_FILE, KubeconfigOptions, placeholder, quorate
 from quorate.model.evidence import Evidence
@@ -88,7 +89,7 @@ def _sizes(volumes: list[MemberVolume]) -> Iterable[str | None]:
 
 def budget_text(budget: Obj) -> str:
     """Return e.g. "maxUnavailable 1"."""
-    spec = budget.get("spec") or {}
+    spec = spec_of(budget)
     limits = [f"{key} {spec[key]}" for key in ("maxUnavailable", "minAvailable") if spec.get(key) is not None]
     return " and ".join(limits) or "no limit"
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from quorate.audit.report.report import Report, Writer
 from quorate.audit.result import file_of, is_written
 from quorate.kube import Obj
+from quorate.kube.objects import name_of
 from quorate.model.command import Command, quorate
 from quorate.model.disruption import restarts_pods
 from quorate.model.finding import Finding
@@ -144,7 +145,4 @@ def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
 
 def _sizes(spec: Obj) -> dict[str, object]:
     templates = spec.get("volumeClaimTemplates") or ()
-    return {
-        t["metadata"]["name"]: ((t["spec"].get("resources") or {}).get("requests") or {}).get("storage")
-        for t in templates
-    }
+    return {name_of(t): ((t["spec"].get("resources") or {}).get("requests") or {}).get("storage") for t in templates}

@@ -9,6 +9,7 @@ from quorate.checks.alerts.routing import Delivery, delivery, matcher_holds
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.alerts.report import QUIET_SEVERITIES
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.finding import Finding, undecided
 from quorate.model.fix import Fix, ObjectRef
@@ -87,8 +88,8 @@ def _load_rules(scope: Scope) -> LoadedRules:
     sources: list[tuple[ObjectRef, Mapping[str, str], Obj]]
     sources = [(ObjectRef("RuleGroup", "", group["name"]), {}, group) for group in loaded or ()]
     for obj in scope.evidence.list(RULES) if loaded is None or not scope.is_live else ():
-        groups = (obj.get("spec") or {}).get("groups") or ()
-        sources += [(ObjectRef.of(obj), obj["metadata"].get("labels") or {}, group) for group in groups]
+        groups = spec_of(obj).get("groups") or ()
+        sources += [(ObjectRef.of(obj), labels_of(obj), group) for group in groups]
     rules = [(ref, labels, rule) for ref, labels, group in sources for rule in group.get("rules") or ()]
     recorded: dict[str, list[Obj]] = {}
     for _, _, rule in rules:
@@ -146,9 +147,9 @@ class _Subject:
         ref, application = workload.ref, workload.application
         self.workload, self.kind = workload, "" if workload.is_equivalent else ref.kind.lower()
         made_up = f"{ref.name}-0" if ref.kind == "StatefulSet" else f"{ref.name}-5d8f7c9b6d-x2x7q"
-        pods = [p["metadata"]["name"] for p in workload.pods[:3]] or [made_up]
+        pods = [name_of(p) for p in workload.pods[:3]] or [made_up]
         self.labels = {"namespace": [ref.namespace], "pod": pods, "statefulset": [ref.name], "deployment": [ref.name]}
-        names = [ref.name, *(s["metadata"]["name"] for s in workload.services)]
+        names = [ref.name, *(name_of(s) for s in workload.services)]
         self.names = {*names, *pods, *(f"{ref.namespace}/{name}" for name in names)}
         images = application.recognised.configuration.images if application is not None else ()
         software = application.software.id if application is not None and application.is_known else ""

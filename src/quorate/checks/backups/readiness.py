@@ -33,6 +33,7 @@ from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import annotations_of, name_of
 from quorate.kube.selectors import matches
 from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import CLASSES, DEFAULT_CLASS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
@@ -315,12 +316,12 @@ class SnapshotAttempt:
         client = world.client()
         world.run_for(SECOND)
         for made in list(world.reader.list(CLASSES)):
-            client.delete(CLASSES, "", made["metadata"]["name"])
+            client.delete(CLASSES, "", name_of(made))
         client.create(CLAIMS, plain_claim("data"))
 
         def attempt(classes: tuple[Obj, ...], name: str) -> Obj:
             for given in classes:
-                meta = {"name": given["metadata"]["name"], "annotations": given["metadata"].get("annotations") or {}}
+                meta = {"name": name_of(given), "annotations": annotations_of(given)}
                 driver = DRIVER if given["driver"] == self.driver else "another.csi.example.org"
                 client.create(CLASSES, {**_class_for(driver), "metadata": meta})
             world.run_for(MINUTE)

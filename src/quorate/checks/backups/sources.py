@@ -11,6 +11,7 @@ from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
+from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.kube.stateful_sets import claim_name, ordinals
@@ -40,7 +41,7 @@ def member_claims(workload: AuditedWorkload) -> list[list[str]]:
     """Return the names of the claims of each member."""
     if workload.is_equivalent and workload.pods:
         return [_mounted_claims(pod["spec"]) for pod in workload.pods]
-    templates = [t["metadata"]["name"] for t in workload.obj["spec"].get("volumeClaimTemplates") or ()]
+    templates = [name_of(t) for t in workload.obj["spec"].get("volumeClaimTemplates") or ()]
     if not templates:
         return [_mounted_claims(workload.pod_spec)]
     return [[claim_name(t, workload.ref.name, i) for t in templates] for i in ordinals(workload.obj)]
@@ -54,7 +55,7 @@ def _mounted_claims(pod_spec: Obj) -> list[str]:
 def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
     """Yield the CronJobs that take backups and name a Service, a member or a claim of the workload's application."""
     jobs = _backup_jobs(workload.scope)
-    names = {w.ref.name for w in workload.peers} | {s["metadata"]["name"] for w in workload.peers for s in w.services}
+    names = {w.ref.name for w in workload.peers} | {name_of(s) for w in workload.peers for s in w.services}
     names |= {claim for w in workload.peers for claims in member_claims(w) for claim in claims}
     name, namespace = rf"(?:{'|'.join(map(re.escape, names))})(?:-\d+)?", re.escape(workload.scope.namespace)
     near = rf"(?:(?<![\w-])|(?<=\s-h)){name}(?![\w-])"
@@ -72,7 +73,7 @@ def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
 def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
     for job in scope.evidence.list(CRON_JOBS):
         template = pod_template(job)
-        meta, pod_spec = job["metadata"], template.get("spec") or {}
+        meta, pod_spec = job["metadata"], spec_of(template)
         files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
         configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)
         text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *_mounted_claims(pod_spec)))
@@ -107,7 +108,7 @@ def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
     claims = [c for names in member_claims(workload) for name in names if (c := scope.get(CLAIMS, name)) is not None]
     classes = [c for name in sorted(set(map(storage_class_name, claims))) if (c := scope.get(CLASSES, name))]
     for obj in (workload.obj, workload.obj["spec"]["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
-        meta = obj.get("metadata") or {}
+        meta = metadata_of(obj)
         keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
         for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
             yield f"{key} is the mark of a backup tool whose backups are not read", NO_FIX
@@ -121,7 +122,7 @@ def _signs_beside(scope: Scope) -> Iterator[tuple[str, Fix]]:
         j for j, _ in _backup_jobs(scope) if id(j) not in assigned and j["metadata"]["namespace"] == scope.namespace
     ]
     deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
-    tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {d['metadata']['name']}")]
+    tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {name_of(d)}")]
     for ref in map(ObjectRef.of, (*jobs, *tools)):
         yield f"{ref} may take backups, but does not say of what", Fix("", (describe(ref.argument, n=ref.namespace),))
 
@@ -180,13 +181,13 @@ class BackupSchedule:
 
 
 def _label(kind: BackupKind, obj: Obj) -> str:
-    return f"{'Velero ' if kind == 'Velero' else ''}{obj['kind']}/{obj['metadata']['name']}"
+    return f"{'Velero ' if kind == 'Velero' else ''}{obj['kind']}/{name_of(obj)}"
 
 
 def schedules_of(workload: AuditedWorkload) -> Iterator[BackupSchedule]:
     yield from (BackupSchedule("CronJob", job) for job in backup_jobs_of(workload))
     for schedule in workload.scope.evidence.list(SCHEDULES):
-        if any(velero_covers((schedule.get("spec") or {}).get("template") or {}, w) for w in workload.peers):
+        if any(velero_covers(spec_of(schedule).get("template") or {}, w) for w in workload.peers):
             yield BackupSchedule("Velero", schedule)
 
 
@@ -225,7 +226,7 @@ def is_sharded(workload: AuditedWorkload) -> bool:
 def velero_covers(spec: Obj, workload: AuditedWorkload) -> bool:
     """Whether the spec of a Backup asks for the data of the workload. Velero adds the claims of a pod that it selects."""
     claims = (workload.scope.get(CLAIMS, name) for names in member_claims(workload) for name in names)
-    of_claims = [claim["metadata"].get("labels") or {} for claim in claims if claim is not None]
+    of_claims = [labels_of(claim) for claim in claims if claim is not None]
     if not includes_claims(spec, workload.scope.namespace):
         return False
     if of_claims and all(labels.get(EXCLUDED) == "true" for labels in of_claims):
@@ -244,7 +245,7 @@ def copies_files(spec: Obj, workload: AuditedWorkload) -> bool:
 def pod_annotations(workload: AuditedWorkload) -> dict[str, str]:
     """Return those of the template and of the pods."""
     objects = (workload.obj["spec"]["template"], *workload.pods)
-    return {k: v for o in objects for k, v in ((o.get("metadata") or {}).get("annotations") or {}).items()}
+    return {k: v for o in objects for k, v in annotations_of(o).items()}
 
 
 def _has_data(backup: Obj, workload: AuditedWorkload) -> bool:
@@ -260,7 +261,7 @@ def _backups_of_operator(workload: AuditedWorkload) -> Iterator[Backup]:
     resources = workload.scope.evidence.objects.resources() if owner else ()
     for resource in (r for r in resources if r.partition(".")[0].endswith("backups") and r != BACKUPS):
         for backup in workload.scope.list(resource):
-            names = [v.get("name") if isinstance(v, dict) else v for v in (backup.get("spec") or {}).values()]
+            names = [v.get("name") if isinstance(v, dict) else v for v in spec_of(backup).values()]
             status = status_of(backup)
             phase = str(status.get("phase") or status.get("state") or "").lower()
             if owner in names and phase in ("completed", "complete", "succeeded", "ready"):

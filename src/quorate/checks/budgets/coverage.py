@@ -23,6 +23,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Simulation, Trial, separate_servers, third_voter
 from quorate.drills.errors import RehearsalError
 from quorate.kube.budgets import allowed_evictions
+from quorate.kube.objects import labels_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.selectors import matches, of_labels, selector
 from quorate.model.application import Application, who_must_serve
@@ -233,7 +234,7 @@ def budgets_overlap(scope: Scope) -> Iterator[Finding]:
     """
     valid, reported = {id(b.obj): b for b in budgets_of(scope)}, set()
     for workload in scope.workloads if len(valid) > 1 else ():
-        for labels in (workload.pod_labels, *(pod["metadata"].get("labels") or {} for pod in workload.pods)):
+        for labels in (workload.pod_labels, *(labels_of(pod) for pod in workload.pods)):
             budgets = [valid[id(b)] for b in scope.model.budget_index.matching(labels) if id(b) in valid]
             names = tuple(b.ref.name for b in budgets)
             if workload.replicas and len(budgets) > 1 and names not in reported:

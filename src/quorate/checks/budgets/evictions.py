@@ -12,6 +12,7 @@ from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import name_of
 from quorate.kube.pod import is_ready
 from quorate.model.application import Application
 from quorate.model.finding import Simulated, refuted
@@ -41,7 +42,7 @@ class HealthyPods:
     def set_budgets(self, budgets: Sequence[Obj]) -> list[Obj]:
         """Replace all budgets, and return the status of each. Raises StatusError."""
         for old in self._client.list(BUDGETS):
-            self._client.delete(BUDGETS, NAMESPACE, old["metadata"]["name"])
+            self._client.delete(BUDGETS, NAMESPACE, name_of(old))
         names = [f"budget-{number}" for number in range(len(budgets))]
         for name, budget in zip(names, budgets, strict=True):
             self._client.create(BUDGETS, {"metadata": {"name": name, "namespace": NAMESPACE}, "spec": budget["spec"]})

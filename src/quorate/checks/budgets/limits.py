@@ -17,6 +17,7 @@ from quorate.drills.member_sets import selector_of_members
 from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import name_of
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.schema import minor_version
 from quorate.kube.selectors import matches
@@ -278,7 +279,7 @@ def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
     application = workload.application
     if application is None or workload.probe_tells in (None, "leader"):
         return None  # a standby is never ready, and only the budget protects it
-    broken = [pod["metadata"]["name"] for pod in workload.pods if _is_broken(pod, workload.scope.now)]
+    broken = [name_of(pod) for pod in workload.pods if _is_broken(pod, workload.scope.now)]
     is_shared = workload.probe_tells in ("member", "group") and not application.is_single
     if len(broken) > budget.allowed or len(broken) == budget.pods:
         reason = f"{', '.join(broken)}: not ready for more than {BROKEN_AFTER // MINUTE} minutes"

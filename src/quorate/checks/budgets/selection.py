@@ -13,7 +13,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members
 from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Requirement, matches, selector
 from quorate.model.fix import Create, Edit, ObjectRef, edit
@@ -99,10 +99,10 @@ def _is_valid(budget: Obj) -> bool:
 def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
     autoscalers = {}
     for found in scope.list(AUTOSCALERS):
-        target = (found.get("spec") or {}).get("scaleTargetRef") or {}
+        target = spec_of(found).get("scaleTargetRef") or {}
         autoscalers[target.get("kind"), target.get("name")] = found
     for obj in (*scope.list(SETS), *scope.list(DEPLOYMENTS), *(w.obj for w in scope.workloads if w.is_equivalent)):
-        ref, spec = ObjectRef.of(obj), obj.get("spec") or {}
+        ref, spec = ObjectRef.of(obj), spec_of(obj)
         labels, replicas = template_labels(obj), spec.get("replicas")
         autoscaler = autoscalers.get((ref.kind, ref.name)) if replicas != 0 else None
         if autoscaler is not None and (at_minimum or replicas is None):
@@ -113,7 +113,7 @@ def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
 
 def template_labels(workload: Obj) -> Mapping[str, str]:
     """Return the labels of the pods that a workload makes; those of a CronJob's Jobs."""
-    return pod_labels((workload.get("spec") or {}).get("jobTemplate") or workload)
+    return pod_labels(spec_of(workload).get("jobTemplate") or workload)
 
 
 def new_budget(workload: Obj, name: str, selector: Obj, existing: Iterable[Obj]) -> Create:

@@ -22,6 +22,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Simulation, Trial, built_in_drill
 from quorate.drills.verdict import verdict_texts
 from quorate.kube import Obj
+from quorate.kube.objects import name_of
 from quorate.kube.pod import condition
 from quorate.kube.times import parse_time
 from quorate.model.finding import Finding, Simulated, refuted
@@ -55,7 +56,7 @@ def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
         is_published = bool(service["spec"].get("publishNotReadyAddresses"))
         if not any(s is service for s in workload.services) or (is_published and not workload.ordered):
             continue
-        name = service["metadata"]["name"]
+        name = name_of(service)
         if (together := _formed_together(workload, name)) is not None:
             assert workload.application is not None
             yield _deadlock(
@@ -83,7 +84,7 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
 
 def _deadlock(workload: AuditedWorkload, service: Obj, use: NameUse, play: Simulation) -> Finding:
     assert workload.application is not None
-    name, is_ordered = service["metadata"]["name"], workload.ordered
+    name, is_ordered = name_of(service), workload.ordered
     evidence = [
         f"its readiness probe passes only when this member of {workload.application.software.name} has peers",
         use.evidence,

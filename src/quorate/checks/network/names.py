@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube.names import strings_in
+from quorate.kube.objects import labels_of, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.stateful_sets import ordinals, pod_name
@@ -73,7 +74,7 @@ def member_name_in_use(workload: AuditedWorkload, service: str) -> NameUse | Non
     for obj in (o for resource in CLIENTS for o in workload.scope.list(resource) if o is not workload.obj):
         strings = (s for s in strings_in([obj.get("spec"), obj.get("data")]) if f".{service}" in s)
         if name := next((m[0] for s in strings for m in literal.finditer(s) if m[0] in names), ""):
-            return NameUse(name, f"{obj['kind']} {obj['metadata']['name']}")
+            return NameUse(name, f"{obj['kind']} {name_of(obj)}")
     return None
 
 
@@ -109,7 +110,7 @@ def pod_labels_in(scope: Scope) -> Iterator[tuple[ObjectRef, dict[str, str]]]:
     """Yield the labels of each pod template and each pod in the namespace."""
     for resource in POD_OWNERS:
         yield from ((ObjectRef.of(obj), pod_labels(obj)) for obj in scope.list(resource))
-    yield from ((ObjectRef.of(p), p["metadata"].get("labels") or {}) for p in scope.list("pods"))
+    yield from ((ObjectRef.of(p), labels_of(p)) for p in scope.list("pods"))
 
 
 def selector_for(workload: AuditedWorkload) -> dict[str, str]:
@@ -128,7 +129,7 @@ def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
 
 
 def is_running_well(workload: AuditedWorkload) -> bool:
-    return bool((workload.obj.get("status") or {}).get("readyReplicas", 0) >= workload.replicas)
+    return bool(status_of(workload.obj).get("readyReplicas", 0) >= workload.replicas)
 
 
 def set_immutable(workload: AuditedWorkload, field: str, value: str) -> Patch:

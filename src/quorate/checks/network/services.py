@@ -23,6 +23,7 @@ from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Trial
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
@@ -92,7 +93,7 @@ def _misnamed(workload: AuditedWorkload) -> Finding | None:
     given = workload.obj["spec"].get("serviceName")
     if given and member_name_in_use(workload, given) is not None:
         return None
-    for name in (s["metadata"]["name"] for s in workload.services if is_headless(s)):
+    for name in (name_of(s) for s in workload.services if is_headless(s)):
         if (use := member_name_in_use(workload, name)) is not None:
             fix = Fix(
                 f"set serviceName to {name}",
@@ -157,7 +158,7 @@ def _findings(scope: Scope) -> Iterator[Finding]:
 
 
 def _not_headless(workload: AuditedWorkload, service: Obj) -> Finding | None:
-    name = service["metadata"]["name"]
+    name = name_of(service)
     discovery = discovery_in_use(workload, name)
     use = discovery or member_name_in_use(workload, name)
     by_name = knows_members_by_name(workload)
@@ -199,7 +200,7 @@ def _has_distinct_members(workload: AuditedWorkload) -> bool:
 
 def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
     """Keep the names: members that come back under other ones would be strangers to their group."""
-    name = service["metadata"]["name"]
+    name = name_of(service)
     if obstacle := why_not_headless(service, workload.pod_spec):
         return Fix(
             f"move its clients to a second Service, then create {name} again with clusterIP: None", risk=obstacle
@@ -216,7 +217,7 @@ def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
 
 def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
     """Return (the fix that leaves the Service to its clients, the name of the headless one)."""
-    name = next((s["metadata"]["name"] for s in workload.services if is_headless(s)), "")
+    name = next((name_of(s) for s in workload.services if is_headless(s)), "")
     added = []
     if not name:
         names = (f"{workload.ref.name[: MAX_NAME - 9]}-{suffix}" for suffix in ("headless", "members", "peers"))
@@ -276,7 +277,7 @@ def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
     workloads = [w for w in scope.workloads if w.replicas and not w.operator]
     selecting = {id(s) for w in workloads for s in w.services}
     for service in scope.list(SERVICES) if workloads else ():
-        spec, name = service.get("spec") or {}, service["metadata"]["name"]
+        spec, name = spec_of(service), name_of(service)
         wanted = {k: v for k, v in (spec.get("selector") or {}).items() if k not in SET_BY_CONTROLLERS}
         if not wanted or spec.get("type") == "ExternalName" or service["metadata"].get("ownerReferences"):
             continue
@@ -286,7 +287,7 @@ def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
         if not missed or (not governed and len(meant) > 1):
             continue
         selector = of_labels(wanted)
-        if any(selector.matches(p["metadata"].get("labels")) for p in missed[0].pods):
+        if any(selector.matches(labels_of(p)) for p in missed[0].pods):
             continue
         other = next((ref for ref, labels in pod_labels_in(scope) if selector.matches(labels)), None)
         if other is None or (governed and member_name_in_use(missed[0], name) is not None):
@@ -320,7 +321,7 @@ def _is_for(service: Obj, wanted: Mapping[str, str], workload: AuditedWorkload) 
     targets = {p.get("targetPort") or p.get("port") for p in service["spec"].get("ports") or ()}
     if ports and targets and ports.isdisjoint(targets):
         return False
-    if service["metadata"]["name"] in (workload.ref.name + suffix for suffix in SUFFIXES):
+    if name_of(service) in (workload.ref.name + suffix for suffix in SUFFIXES):
         return True
     return len(differences) == 1 and _is_misspelt(wanted[differences[0]], labels.get(differences[0], ""))
 

@@ -26,6 +26,7 @@ from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.objects import annotations_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import Application, who_must_serve
 from quorate.model.command import Command, Syntax, get, grep
@@ -157,7 +158,7 @@ def _outcome(trial: Trial, more: int, lost: int) -> Outcome:
     own = _own_set(trial)
     replicas = Workload(own).replicas + more
     patch: Obj = {"spec": {"replicas": replicas}}
-    if QUORUM in (own["metadata"].get("annotations") or {}):
+    if QUORUM in annotations_of(own):
         patch["metadata"] = {"annotations": {QUORUM: str(majority(replicas))}}
     objects = apply_actions(trial.objects, [edit(own, patch)])
     sets = [Workload(o) for o in objects if o["kind"] == "StatefulSet"]
@@ -217,11 +218,11 @@ def members_together_now(scope: Scope) -> Iterator[Finding]:
 
 
 def _is_cordoned(node: Obj) -> bool:
-    return bool((node.get("spec") or {}).get("unschedulable"))
+    return bool(spec_of(node).get("unschedulable"))
 
 
 def _place(node: Obj) -> tuple[str, str]:
-    return node["metadata"]["name"], label_of(node, ZONE)
+    return name_of(node), label_of(node, ZONE)
 
 
 def _domains(group: MemberGroup, places: Places, key: str) -> dict[str, str]:
@@ -259,7 +260,7 @@ def _together(group: MemberGroup, key: str, pods: dict[str, Obj], places: Places
 
 
 def _names(members: list[str], pods: dict[str, Obj]) -> str:
-    return join_words([pods[member]["metadata"]["name"] for member in members])
+    return join_words([name_of(pods[member]) for member in members])
 
 
 def _move_fix(
@@ -269,11 +270,11 @@ def _move_fix(
     counts = Counter(domains.values())
     full = {d for d, count in counts.items() if count >= len(together) - 1}
     in_full = (n for n in scope.list(NODES) if _place(n)[key == ZONE] in full)
-    excluded = {n["metadata"]["name"] for n in in_full if not _is_cordoned(n)}
+    excluded = {name_of(n) for n in in_full if not _is_cordoned(n)}
     owners = {member: w for w in group.workloads for member in w.pods_by_member}
     movable = next((m for m in reversed(together) if other_node(owners[m], pods[m], excluded) is not None), None)
     pod = pods[movable or together[-1]]
-    member = pod["metadata"]["name"]
+    member = name_of(pod)
     if movable is None and not are_volumes_known(scope, [pod]):
         return Fix(
             f"move {member} to another {word}",

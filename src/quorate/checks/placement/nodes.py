@@ -7,6 +7,7 @@ from quorate.checks.placement.rules import CONSTRAINTS, MemberGroup, elsewhere, 
 from quorate.checks.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of, spec_of
 from quorate.kube.pod import claim_names, is_finished
 from quorate.kube.selectors import matches_affinity, matches_selector, node_selector_matches
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
@@ -28,7 +29,7 @@ def has_nodes(scope: Scope) -> bool:
 
 
 def label_of(node: Obj, key: str) -> str:
-    return str((node["metadata"].get("labels") or {}).get(key) or "")
+    return str(labels_of(node).get(key) or "")
 
 
 def domains_of(nodes: Sequence[Obj], key: str) -> set[str]:
@@ -48,7 +49,7 @@ def usable_nodes(scope: Scope, pod_spec: Obj) -> list[Obj]:
 
 
 def lasting_taints(node: Obj) -> list[Obj]:
-    taints = (node.get("spec") or {}).get("taints") or ()
+    taints = spec_of(node).get("taints") or ()
     return [t for t in taints if not t["key"].startswith(NODE_STATE_TAINTS)]
 
 
@@ -72,7 +73,7 @@ def nodes_with_data(scope: Scope, pod: Obj) -> set[str] | None:
         if required := (volume["spec"].get("nodeAffinity") or {}).get("required"):
             limits.append(required)
     nodes = (n for n in scope.list(NODES) if all(node_selector_matches(limit, n) for limit in limits))
-    return {n["metadata"]["name"] for n in nodes} if limits else None
+    return {name_of(n) for n in nodes} if limits else None
 
 
 def are_volumes_known(scope: Scope, pods: Sequence[Obj]) -> bool:
@@ -97,8 +98,8 @@ def _domains_with_data(group: MemberGroup, key: str) -> dict[str, set[str]]:
     scope, pods = group.first.scope, [p for w in group.workloads for p in running_pods(w)]
     if not has_nodes(scope) or len(pods) < group.size or not are_volumes_known(scope, pods):
         return {}
-    domain = {n["metadata"]["name"]: label_of(n, key) for n in scope.list(NODES)}
-    limits = {p["metadata"]["name"]: nodes_with_data(scope, p) for p in pods}
+    domain = {name_of(n): label_of(n, key) for n in scope.list(NODES)}
+    limits = {name_of(p): nodes_with_data(scope, p) for p in pods}
     return {pod: {domain.get(n, "") for n in (domain if names is None else names)} for pod, names in limits.items()}
 
 
@@ -140,14 +141,14 @@ def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
 
 def other_node(workload: AuditedWorkload, pod: Obj, excluded: set[str]) -> Obj | None:
     """Return the node that the pod would get if it were evicted while these nodes are cordoned."""
-    successor = _successor(workload, workload.obj["spec"]["template"], pod["metadata"]["name"], pod)
+    successor = _successor(workload, workload.obj["spec"]["template"], name_of(pod), pod)
     with _scratch_cluster(workload.scope) as cluster:
         return cluster.replace(pod, successor, False, excluded)
 
 
 def _in_update_order(workload: AuditedWorkload) -> list[tuple[str, Obj | None]]:
     """Return (name, pod) of each member: those without a node first, then the highest ordinals."""
-    pods = {p["metadata"]["name"]: p for p in workload.pods if not is_finished(p)}
+    pods = {name_of(p): p for p in workload.pods if not is_finished(p)}
     names = list(pods)
     if (
         workload.ref.kind == "StatefulSet"
@@ -155,7 +156,7 @@ def _in_update_order(workload: AuditedWorkload) -> list[tuple[str, Obj | None]]:
         and not (workload.is_equivalent and pods)
     ):
         names = [workload.pod_name(o) for o in reversed(workload.ordinals)]
-    running = {p["metadata"]["name"] for p in running_pods(workload)}
+    running = {name_of(p) for p in running_pods(workload)}
     return [(name, pods.get(name)) for name in sorted(names, key=running.__contains__)]
 
 

@@ -11,6 +11,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube import Obj
 from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.fix import Edit, edit, edit_pod_spec
@@ -248,7 +249,7 @@ def _is_for_others(rule: SpreadRule, scope: Scope) -> bool:
 def _labels_in(scope: Scope) -> Iterator[dict[str, str]]:
     for resource in (SETS, DEPLOYMENTS, "daemonsets.apps", "replicasets.apps", "jobs.batch"):
         yield from map(pod_labels, scope.list(resource))
-    yield from (p["metadata"].get("labels") or {} for p in scope.list(PODS))
+    yield from (labels_of(p) for p in scope.list(PODS))
 
 
 def _resembles(selector: Obj | None, labels: dict[str, str]) -> bool:
@@ -282,7 +283,7 @@ def allow_all_zones(workload: Workload, classes: Iterable[Obj]) -> tuple[Edit, .
     if (nodes := _without_zone(affinity.get("nodeAffinity") or {})) is not None:
         fields["affinity"] = {"nodeAffinity": nodes or None} if nodes or len(affinity) > 1 else None
     used = {t["spec"].get("storageClassName") for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
-    tied = (c for c in classes if c["metadata"]["name"] in used and len(zones_of_class(c)) == 1)
+    tied = (c for c in classes if name_of(c) in used and len(zones_of_class(c)) == 1)
     untied = (edit(c, {"allowedTopologies": None, "volumeBindingMode": "WaitForFirstConsumer"}) for c in tied)
     return (*([edit_pod_spec(workload.obj, fields)] if fields else []), *untied)
 

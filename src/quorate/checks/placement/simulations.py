@@ -26,6 +26,7 @@ from quorate.drills.verdict import LONG_OUTAGE, MAX_UNPLANNED_OUTAGE, Outcome, s
 from quorate.kube import Obj, quantity
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import condition, totals
 from quorate.kube.times import time_text
 from quorate.model.application import Application
@@ -182,7 +183,7 @@ def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Dril
         [_gated(o) for o in objects if o["kind"] != "StorageClass"], observed=False
     )
     world.subscribe(_GateRemover(world, _assign_nodes(world, places)).on_change)
-    manifests = tuple(Manifest(f"{o['kind']} {o['metadata']['name']}", o) for o in prepared)
+    manifests = tuple(Manifest(f"{o['kind']} {name_of(o)}", o) for o in prepared)
     deployed = deploy(world, manifests, is_placed=True)
     index = next(i for i, a in enumerate(deployed.workloads) if any(w.title == trial.workload for w in a.workloads))
     return run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
@@ -201,7 +202,7 @@ def _assign_nodes(world: World, places: Places) -> dict[str, str]:
     """Let simulated nodes stand for those of the places, and divide the others among their zones. Return pod -> simulated node."""
     distinct, client = list(dict.fromkeys(places.values())), world.client()
     zones = list(dict.fromkeys(zone for _, zone in distinct))
-    names = [n["metadata"]["name"] for n in world.reader.list(NODES)]
+    names = [name_of(n) for n in world.reader.list(NODES)]
     for number, name in enumerate(names):
         zone = zones.index(distinct[number][1]) if number < len(distinct) else number % len(zones)
         client.patch(NODES, "", name, {"metadata": {"labels": {ZONE: f"zone-{zone}"}}})
@@ -241,7 +242,7 @@ def bare_node(name: str, labels: dict[str, str], taints: Sequence[Obj] = (), cor
 
 def copy_of_node(node: Obj) -> Obj:
     """Return a live node as it is when it is healthy, empty and not cordoned."""
-    return bare_node(node["metadata"]["name"], node["metadata"].get("labels") or {}, lasting_taints(node))
+    return bare_node(name_of(node), labels_of(node), lasting_taints(node))
 
 
 def bare_pods(workload: AuditedWorkload, pod_spec: Obj) -> tuple[Obj, ...]:
@@ -267,5 +268,5 @@ def left_pending(simulator: Simulator, nodes: Sequence[Obj], pods: Sequence[Obj]
         world.run_for(SECOND // 10)
     world.run_for(SECOND)
     pending = (p for p in world.reader.list(PODS, namespace) if not p["spec"].get("nodeName"))
-    messages = {p["metadata"]["name"]: (condition(p, "PodScheduled") or {}).get("message") or "" for p in pending}
+    messages = {name_of(p): (condition(p, "PodScheduled") or {}).get("message") or "" for p in pending}
     return {name: message.partition(". ")[0] for name, message in messages.items()}

@@ -53,6 +53,7 @@ from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, separate_servers,
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.objects import name_of
 from quorate.model.application import who_must_serve
 from quorate.model.command import get
 from quorate.model.finding import Finding, Severity, Simulated, refuted
@@ -101,7 +102,7 @@ def may_share_a_node(group: MemberGroup) -> bool:
         return False
     if not has_nodes(scope):
         return True
-    nodes = len({n["metadata"]["name"] for w in group.workloads for n in usable_nodes(scope, w.pod_spec)})
+    nodes = len({name_of(n) for w in group.workloads for n in usable_nodes(scope, w.pod_spec)})
     limits = [
         r for r in rules if r.is_required and r.key == HOSTNAME and r.max_skew <= ceil(group.size / max(1, nodes))
     ]
@@ -256,7 +257,7 @@ def _even_spread(group: MemberGroup, nodes: int) -> tuple[Edit, ...] | None:
         changes = group.with_constraint(HOSTNAME, max_skew)
         placement = rolled_out(group.workloads, changes)
         if not isinstance(placement, str):
-            names = {member: node["metadata"]["name"] for member, node in placement.items()}
+            names = {member: name_of(node) for member, node in placement.items()}
             return changes if crowded_domain(group.application, names) is None else None
     return None
 
@@ -314,7 +315,7 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
     if not untied or not _can_survive(group, untied):
         return None
     rule = untied if _is_spread(group) else (*untied, *group.with_constraint(ZONE))
-    if name := next((c.new["metadata"]["name"] for c in untied if c.new["kind"] == "StorageClass"), ""):
+    if name := next((name_of(c.new) for c in untied if c.new["kind"] == "StorageClass"), ""):
         field, cause = "spec.volumeClaimTemplates", f"StorageClass {name}"
         fix = Fix(
             "use a storage class for all zones, and spread the members over them",
@@ -614,7 +615,7 @@ def _autoscaler(scope: Scope) -> str:
     """Return the autoscaler of nodes that the cluster shows signs of; "" if it shows none."""
     marks = (k for n in scope.list(NODES) for part in ("labels", "annotations") for k in n["metadata"].get(part) or ())
     names = [k for k in marks if k.startswith(AUTOSCALER_KEYS)]
-    names += [o["metadata"]["name"] for r in (DEPLOYMENTS, "configmaps") for o in scope.evidence.objects.list(r)]
+    names += [name_of(o) for r in (DEPLOYMENTS, "configmaps") for o in scope.evidence.objects.list(r)]
     names += [(e.get("source") or {}).get("component") or "" for e in scope.list("events")]
     return next((known for known in ("karpenter", "cluster-autoscaler") if any(known in n for n in names)), "")
 
@@ -657,7 +658,7 @@ def _relaxed(workload: AuditedWorkload, rule: SpreadRule, max_skew: int) -> Edit
 def _copies(scope: Scope, members: Sequence[AuditedWorkload]) -> Iterator[Obj]:
     """Yield the nodes that the members' rules count."""
     sees_all = any(r.term.get("nodeAffinityPolicy") == "Ignore" for w in members for r in rules_of(w.pod_spec))
-    nodes = {n["metadata"]["name"]: n for w in members for n in selected_nodes(scope, {} if sees_all else w.pod_spec)}
+    nodes = {name_of(n): n for w in members for n in selected_nodes(scope, {} if sees_all else w.pod_spec)}
     return map(copy_of_node, nodes.values())
 
 

@@ -12,6 +12,7 @@ from quorate.checks.trial import Trial
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
+from quorate.kube.objects import labels_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import kubectl
@@ -51,14 +52,14 @@ class Grant:
     is_explicit: bool
 
     def __str__(self) -> str:
-        return " of ".join(f"{o['kind']} {o['metadata']['name']}" for o in (self.binding, self.role))
+        return " of ".join(f"{o['kind']} {name_of(o)}" for o in (self.binding, self.role))
 
 
 def grants_to_delete(scope: Scope, user: User, claim: str) -> Iterator[Grant]:
     """Yield what lets the user delete this claim of the namespace."""
     attributes = Attributes("delete", resource=CLAIMS, name=claim, namespace=scope.namespace)
     for binding in (*scope.list(ROLE_BINDINGS), *scope.list(CLUSTER_ROLE_BINDINGS)):
-        if matching_subject(user, binding.get("subjects") or (), binding["metadata"].get("namespace") or "") is None:
+        if matching_subject(user, binding.get("subjects") or (), namespace_of(binding)) is None:
             continue
         ref = binding.get("roleRef") or {}
         is_default = ref.get("kind") == "ClusterRole" and ref.get("name") in DEFAULT_ROLES
@@ -75,7 +76,7 @@ def _reduced(obj: Obj, *fields: str) -> Obj:
 
 
 def _default_role(name: str) -> Obj:
-    roles = {o["metadata"]["name"]: o for resource, o in bootstrap() if resource == CLUSTER_ROLES}
+    roles = {name_of(o): o for resource, o in bootstrap() if resource == CLUSTER_ROLES}
     return {**roles[DEFAULT_ROLES[name]], "metadata": {"name": name}}
 
 
@@ -138,9 +139,9 @@ def _claim_of(workload: AuditedWorkload) -> Claim | None:
         return None
     first, templates = ordinals(workload.obj).start, spec.get("volumeClaimTemplates") or ()
     members = range(first, first + max(1, workload.replicas))
-    names = [claim_name(t["metadata"]["name"], workload.ref.name, ordinal) for t in templates for ordinal in members]
+    names = [claim_name(name_of(t), workload.ref.name, ordinal) for t in templates for ordinal in members]
     names = names or list(named_claims(workload.obj))
-    found = [c["metadata"].get("labels") or {} for name in names if (c := scope.get(CLAIMS, name)) is not None]
+    found = [labels_of(c) for name in names if (c := scope.get(CLAIMS, name)) is not None]
     labels = (spec["selector"].get("matchLabels") or {}) if templates or found else {}
     common = {key: value for key, value in labels.items() if all(own.get(key) == value for own in found)}
     return Claim(workload.ref, names[0], common) if names else None
@@ -149,7 +150,7 @@ def _claim_of(workload: AuditedWorkload) -> Claim | None:
 def _finding(scope: Scope, job: ObjectRef, user: User, claims: Sequence[Claim], grant: Grant) -> Finding:
     account = user.name.rpartition(":")[2]
     policy = _policy(f"protect-claims.{scope.namespace}.{account}", user)
-    bindings = [_binding(policy["metadata"]["name"], claim) for claim in claims]
+    bindings = [_binding(name_of(policy), claim) for claim in claims]
     present = tuple(without_server_fields(o) for resource in POLICY_RESOURCES for o in scope.list(resource))
     evidence = [f"it runs as service account {account}, which has {grant}"]
     if scope.is_live and not all(map(scope.was_read, POLICY_RESOURCES)):

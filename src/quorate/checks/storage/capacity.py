@@ -39,6 +39,7 @@ from quorate.kube import Obj, quantity
 from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
 from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import claim_names, is_finished, is_ready, phase
 from quorate.kube.selectors import matches_affinity, matches_selector, node_selector_matches, required_affinity
 from quorate.kube.stateful_sets import RECORD_PREFIX, claim_name
@@ -64,17 +65,15 @@ class Attachments:
     def __init__(self, scope: Scope) -> None:
         self.scope = scope
         self.limits = {
-            (n["metadata"]["name"], d["name"]): int(count)
+            (name_of(n), d["name"]): int(count)
             for n in scope.list(CSI_NODES)
-            for d in (n.get("spec") or {}).get("drivers") or ()
+            for d in spec_of(n).get("drivers") or ()
             if (count := (d.get("allocatable") or {}).get("count")) is not None
         }
         self._limited = {driver for _, driver in self.limits}
         # The status of a node also has the volumes of namespaces that were not read.
         attached = {
-            (n["metadata"]["name"], v["name"])
-            for n in scope.list(NODES)
-            for v in (n.get("status") or {}).get("volumesAttached") or ()
+            (name_of(n), v["name"]) for n in scope.list(NODES) for v in status_of(n).get("volumesAttached") or ()
         }
         pods = (
             p for p in scope.evidence.list(PODS) if self.limits and p["spec"].get("nodeName") and not is_finished(p)
@@ -112,9 +111,9 @@ class Attachments:
         """Yield the other nodes that the pod and its volumes allow, and that accept new pods."""
         rules = [r for v in self._volumes(pod) if (r := (v["spec"].get("nodeAffinity") or {}).get("required"))]
         for node in self.scope.list(NODES):
-            spec = node.get("spec") or {}
+            spec = spec_of(node)
             if (
-                node["metadata"]["name"] != pod["spec"].get("nodeName")
+                name_of(node) != pod["spec"].get("nodeName")
                 and not spec.get("unschedulable")
                 and is_ready(node)
                 and all(node_selector_matches(r, node) for r in rules)
@@ -145,7 +144,7 @@ class NodeLoss:
         nodes = [*(n for n in self.nodes if n[1]), *[n for n in self.nodes if not n[1]][:3]]
         world = with_classes(with_nodes(trial, (node for node, _ in nodes)), [new_class("disks", as_default=True)])
         for node, free in nodes:
-            name = node["metadata"]["name"]
+            name = name_of(node)
             with suppress(StatusError):  # its kubelet has registered none
                 world.client().delete(CSI_NODES, "", name)
             world.client().create(CSI_NODES, _csi_node(name, free))
@@ -232,7 +231,7 @@ def _loss(attachments: Attachments, pod: Obj, driver: str) -> NodeLoss | None:
     needed, room = attachments.used[node, driver] if node else own, 0
     nodes: list[tuple[Obj, int]] = []
     for other in attachments.nodes_for(pod):
-        free = attachments.free(other["metadata"]["name"], driver)
+        free = attachments.free(name_of(other), driver)
         if free is None or (room := room + free // own * own) >= needed:
             return None
         nodes.append((other, free))
@@ -240,7 +239,7 @@ def _loss(attachments: Attachments, pod: Obj, driver: str) -> NodeLoss | None:
         return None
     pods = [*_competing(attachments, pod, driver, [n for n, _ in nodes]), pod]
     moved = tuple((p, tuple(attachments.volumes(p, driver))) for p in pods)
-    return NodeLoss(pod["metadata"]["name"], node, driver, moved, tuple(nodes))
+    return NodeLoss(name_of(pod), node, driver, moved, tuple(nodes))
 
 
 def _competing(attachments: Attachments, pod: Obj, driver: str, nodes: Sequence[Obj]) -> Iterator[Obj]:
@@ -280,7 +279,7 @@ def volume_full(scope: Scope) -> Iterator[Finding]:
         nodes = {c: p["spec"].get("nodeName") for p in workload.pods if phase(p) == "Running" for c in claim_names(p)}
         full = []
         for claim in claims_of_members(workload):
-            name = claim["metadata"]["name"]
+            name = name_of(claim)
             stats = scope.evidence.volume_stats.get((scope.namespace, name))
             if stats is not None and _is_full(stats):
                 full.append((claim, stats))
@@ -318,10 +317,8 @@ def _full(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> Fin
     return Finding(
         subject=workload.ref,
         field=source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
-        message=f"{claim['metadata']['name']} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
-        evidence=tuple(
-            f"{c['metadata']['name']}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]
-        ),
+        message=f"{name_of(claim)} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
+        evidence=tuple(f"{name_of(c)}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]),
         proof=Observed(_outlook(stats)),
         fix=_expansion_fix(workload, source, claim, stats),
         workload=workload.ref,
@@ -342,8 +339,8 @@ def _outlook(stats: VolumeStats) -> str:
 def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, stats: VolumeStats) -> Fix:
     """Propose half as much again, or room for a month of growth."""
     largest = max(quantity.value(requested_storage(c)) for c in (source.obj, *source.claims))
-    size = quantity.value(((claim.get("status") or {}).get("capacity") or {}).get("storage") or largest)
-    storage_class, name = class_of(workload.scope, claim), claim["metadata"]["name"]
+    size = quantity.value((status_of(claim).get("capacity") or {}).get("storage") or largest)
+    storage_class, name = class_of(workload.scope, claim), name_of(claim)
     if stats.capacity > 1.5 * size:
         return Fix(
             f"free space on the disk or share that holds {name}",
@@ -354,9 +351,7 @@ def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, s
     wanted = f"{ceil(max(1.5 * size, largest, min(stats.used + 30 * (stats.growth or 0), 4 * size)) / 2**30)}Gi"
     title, caveat = f"enlarge {join_words(names_in(source.claims))} to {wanted}", "a volume never shrinks again"
     if storage_class is not None and not storage_class.get("allowVolumeExpansion"):
-        return Fix(
-            title, risk=f"class {storage_class['metadata']['name']} has to allow that first; else the data has to move"
-        )
+        return Fix(title, risk=f"class {name_of(storage_class)} has to allow that first; else the data has to move")
     if workload.operator:
         return Fix(title, risk=f"an operator writes this workload: change the size in {workload.operator}")
     if source.is_template:
@@ -398,9 +393,7 @@ def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
             subject=workload.ref,
             field=source.field("resources.requests.storage"),
             message=f"claim template {source.name} says {size}, its claims {sizes}",
-            evidence=tuple(
-                f"{c['metadata']['name']} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]
-            ),
+            evidence=tuple(f"{name_of(c)} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]),
             simulation=partial(_simulate_scale_up, plain_set(workload, source), largest) if is_behind else None,
             proof=NOT_SIMULATED
             if is_behind
@@ -429,7 +422,7 @@ def _same_size_fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix
     growing = [c for s in sources for c in _smaller(s) if c is not s.obj]
     classes = (c for claim in growing if (c := class_of(workload.scope, claim)) is not None)
     if fixed := next((c for c in classes if not c.get("allowVolumeExpansion")), None):
-        return Fix(title, risk=f"class {fixed['metadata']['name']} does not allow the smaller claims to grow")
+        return Fix(title, risk=f"class {name_of(fixed)} does not allow the smaller claims to grow")
     grows = f"{join_words(names_in(growing))} would grow, and can never shrink again. " if growing else ""
     return Fix(
         title,
@@ -440,9 +433,9 @@ def _same_size_fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix
 
 
 def _simulate_scale_up(stateful_set: Obj, largest: str, trial: Trial) -> Simulated:
-    name, template = stateful_set["metadata"]["name"], stateful_set["spec"]["volumeClaimTemplates"][0]
+    name, template = name_of(stateful_set), stateful_set["spec"]["volumeClaimTemplates"][0]
     storage_class = new_class(storage_class_name(template) or "default", as_default=True, allowVolumeExpansion=True)
-    template = {**template, "spec": {**template["spec"], "storageClassName": storage_class["metadata"]["name"]}}
+    template = {**template, "spec": {**template["spec"], "storageClassName": name_of(storage_class)}}
     world = started(
         trial, {**stateful_set, "spec": {**stateful_set["spec"], "volumeClaimTemplates": [template]}}, [storage_class]
     )

@@ -11,6 +11,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
+from quorate.kube.objects import metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
@@ -37,7 +38,7 @@ class ClaimSource:
 
     @property
     def name(self) -> str:
-        return str(self.obj["metadata"]["name"])
+        return str(name_of(self.obj))
 
     @property
     def is_template(self) -> bool:
@@ -62,9 +63,9 @@ def claim_sources(workload: AuditedWorkload) -> list[ClaimSource]:
 
 
 def _sources(scope: Scope, obj: Obj) -> Iterator[ClaimSource]:
-    namespace, name = obj["metadata"]["namespace"], obj["metadata"]["name"]
+    namespace, name = obj["metadata"]["namespace"], name_of(obj)
     for template in obj["spec"].get("volumeClaimTemplates") or ():
-        names = [claim_name(template["metadata"]["name"], name, i) for i in ordinals(obj)]
+        names = [claim_name(name_of(template), name, i) for i in ordinals(obj)]
         claims = (c for n in names if (c := scope.evidence.get(CLAIMS, namespace, n)) is not None)
         yield ClaimSource(template, obj, tuple(claims), len(names))
     for named in named_claims(obj):
@@ -101,14 +102,14 @@ def audited_sources(scope: Scope) -> list[tuple[str, ClaimSource]]:
 
 
 def _is_readable(obj: Obj) -> bool:
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     templates = spec.get("volumeClaimTemplates") or ()
-    is_named = all((t.get("metadata") or {}).get("name") and t.get("spec") for t in templates)
+    is_named = all(metadata_of(t).get("name") and t.get("spec") for t in templates)
     return bool((spec.get("template") or {}).get("spec")) and is_named
 
 
 def names_in(objects: Iterable[Obj]) -> list[str]:
-    return [o["metadata"]["name"] for o in objects]
+    return [name_of(o) for o in objects]
 
 
 def resize(ref: ObjectRef, sizes: Sequence[tuple[str, str]]) -> Manual:
@@ -152,14 +153,14 @@ class MemberVolume:
 
     @property
     def is_bound(self) -> bool:
-        return self.claim is not None and (self.claim.get("status") or {}).get("phase") == "Bound"
+        return self.claim is not None and status_of(self.claim).get("phase") == "Bound"
 
     @property
     def size(self) -> str:
         """Its capacity, else its request; "" if neither is known."""
         request = self.request or {}
-        capacity = (request.get("status") or {}).get("capacity")
-        resources = (request.get("spec") or {}).get("resources") or {}
+        capacity = status_of(request).get("capacity")
+        resources = spec_of(request).get("resources") or {}
         return str((capacity or resources.get("requests") or {}).get("storage") or "")
 
     @property
@@ -191,7 +192,7 @@ def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
             volume = scope.volume_of(claim)
             class_name = storage_class_name(request) if request and (has_class(request) or volume) else None
             if class_name is None and request is not None and (default := default_class(scope.list(CLASSES))):
-                class_name = default["metadata"]["name"]
+                class_name = name_of(default)
             fitting = tuple(c for c in scope.list(snapshots.CLASSES) if volume and c.get("driver") == _driver(volume))
             found.append(
                 MemberVolume(

@@ -53,6 +53,7 @@ from quorate.kube.claims import (
 from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError
 from quorate.kube.names import ZONE
+from quorate.kube.objects import name_of, spec_of
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, get
 from quorate.model.events import instant
@@ -123,8 +124,8 @@ def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None
     storage_class = class_of(scope, claim) if claim is not None else None
     if claim is None or storage_class is None or not (scope.was_read(CSI_DRIVERS) and scope.was_read(CSI_NODES)):
         return None
-    driver, name = annotation(claim, STORAGE_PROVISIONER) or "", storage_class["metadata"]["name"]
-    on_nodes = (d["name"] for n in scope.list(CSI_NODES) for d in (n.get("spec") or {}).get("drivers") or ())
+    driver, name = annotation(claim, STORAGE_PROVISIONER) or "", name_of(storage_class)
+    on_nodes = (d["name"] for n in scope.list(CSI_NODES) for d in spec_of(n).get("drivers") or ())
     if "/" in driver or "." not in driver or scope.get(CSI_DRIVERS, driver) is not None or driver in on_nodes:
         return None
     stateful_set = plain_set(workload, ClaimSource(claim, claim, (claim,), 1))
@@ -233,7 +234,7 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
 
 
 def _several_defaults(default: Obj, others: list[Obj], sources: list[tuple[str, ClaimSource]]) -> Finding:
-    name = default["metadata"]["name"]
+    name = name_of(default)
     unmark = (
         set_annotations(ObjectRef.of(c), {key: "false"})
         for c in others
@@ -257,7 +258,7 @@ def _several_defaults(default: Obj, others: list[Obj], sources: list[tuple[str, 
 
 
 def _one_default(default: Obj, sources: list[tuple[str, ClaimSource]]) -> Finding:
-    name, titles = default["metadata"]["name"], list(dict.fromkeys(title for title, _ in sources))
+    name, titles = name_of(default), list(dict.fromkeys(title for title, _ in sources))
     who = f"{titles[0]} names" if len(titles) == 1 else f"{len(titles)} workloads name"
     return Finding(
         subject=ObjectRef.of(default),
@@ -311,7 +312,7 @@ def class_cannot_grow(scope: Scope) -> Iterator[Finding]:
                 and not storage_class.get("allowVolumeExpansion")
                 and has_own_size(storage_class)
             ):
-                found.setdefault(storage_class["metadata"]["name"], (storage_class, workload.title))
+                found.setdefault(name_of(storage_class), (storage_class, workload.title))
     for storage_class, title in found.values():
         users = (t for t, s in audited_sources(scope) if class_of(scope, (*s.claims, s.obj)[0]) is storage_class)
         yield Finding(
@@ -348,7 +349,7 @@ def _simulate_expansion(storage_class: Obj, trial: Trial) -> Simulated:
         larger()
     except StatusError as refusal:
         for change in trial.changes:
-            client.patch(CLASSES, "", storage_class["metadata"]["name"], change.body)
+            client.patch(CLASSES, "", name_of(storage_class), change.body)
             larger()
         return Simulated(
             f"the API server refuses a larger size for a claim ({refusal.code})",
@@ -388,7 +389,7 @@ def volume_zone(scope: Scope) -> Iterator[Finding]:
         for source in claim_sources(workload):
             storage_class = class_of(scope, source.obj)
             if storage_class is not None and _binds_early(scope, storage_class, source):
-                users.setdefault(storage_class["metadata"]["name"], {}).setdefault(workload, source)
+                users.setdefault(name_of(storage_class), {}).setdefault(workload, source)
     for sources in users.values():
         with_rules = [w for w in sources if _placement(w.pod_spec)] or [next(iter(sources))]
         findings = [_early_binding(w, sources[w]) for w in with_rules]
@@ -437,7 +438,7 @@ def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     scope = workload.scope
     storage_class = class_of(scope, source.obj)
     assert storage_class is not None
-    name = storage_class["metadata"]["name"]
+    name = name_of(storage_class)
     members = min(workload.replicas, MAX_MEMBERS) if source.is_template else 1
     fields = _placement(workload.pod_spec) | {"tolerations": workload.pod_spec.get("tolerations") or []}
     play = EarlyBinding(
@@ -503,7 +504,7 @@ class EarlyBinding:
             return refuted(text, FIRST_START, "pass", "pass")
         if self._first_start(trial, nodes, MODE, zones) is not None:
             raise RehearsalError(f"its members do not all start with {MODE} either")
-        name = pod["metadata"]["name"]
+        name = name_of(pod)
         zone = (
             sorted(chosen)[int(name.rpartition("-")[2]) % len(chosen)] if self.nodes or self.zones else "another zone"
         )

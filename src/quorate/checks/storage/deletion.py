@@ -28,6 +28,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
 from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
+from quorate.kube.objects import finalizers_of, name_of, spec_of, status_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
@@ -79,7 +80,7 @@ def reclaim_deletes(scope: Scope) -> Iterator[Finding]:
 
 def _of_volumes(workload: AuditedWorkload) -> Finding | None:
     volumes = volumes_of_claims(workload.scope, (c for peer in workload.peers for c in claims_of_members(peer)))
-    names = {v["metadata"]["name"]: v for v in volumes if v["spec"].get(POLICY) == "Delete"}
+    names = {name_of(v): v for v in volumes if v["spec"].get(POLICY) == "Delete"}
     if not names:
         return None
     backup = newest_backup(workload)
@@ -132,7 +133,7 @@ def _simulate_claim_deletion(storage_class: Obj, trial: Trial) -> Simulated:
 
 def _keeps_volume(trial: Trial, storage_class: Obj) -> bool:
     world, claim = bound_claim(trial, storage_class)
-    world.client().delete(CLAIMS, NAMESPACE, claim["metadata"]["name"])
+    world.client().delete(CLAIMS, NAMESPACE, name_of(claim))
     world.run_for(MINUTE)
     return world.reader.get(VOLUMES, "", claim["spec"]["volumeName"]) is not None
 
@@ -187,9 +188,9 @@ def _is_alone(workload: AuditedWorkload) -> bool:
 
 def _autoscaler(workload: AuditedWorkload) -> str:
     for autoscaler in workload.scope.list(AUTOSCALERS):
-        target = (autoscaler.get("spec") or {}).get("scaleTargetRef") or {}
+        target = spec_of(autoscaler).get("scaleTargetRef") or {}
         if (target.get("kind"), target.get("name")) == ("StatefulSet", workload.ref.name):
-            return f"HorizontalPodAutoscaler {autoscaler['metadata']['name']} may scale it down at any time"
+            return f"HorizontalPodAutoscaler {name_of(autoscaler)} may scale it down at any time"
     return ""
 
 
@@ -248,7 +249,7 @@ class ClaimsDeleted:
         world = started(
             trial, apply_merge_patch(self.stateful_set, {"spec": fields}), [new_class("default", as_default=True)]
         )
-        name = self.stateful_set["metadata"]["name"]
+        name = name_of(self.stateful_set)
         if "whenScaled" in self.rules:
             world.client().patch(SETS, NAMESPACE, name, {"spec": {"replicas": 0}})
         else:
@@ -284,14 +285,14 @@ def claim_unused(scope: Scope) -> Iterator[Finding]:
     """A claim is left over from a member that was scaled away, or from a set that was deleted. Its volume costs money."""
     if not scope.namespace or not scope.list(CLAIMS):
         return
-    targets = ((a.get("spec") or {}).get("scaleTargetRef") or {} for a in scope.list(AUTOSCALERS))
+    targets = (spec_of(a).get("scaleTargetRef") or {} for a in scope.list(AUTOSCALERS))
     autoscaled = {f"{t.get('kind')}/{t.get('name')}" for t in targets}
     by_owner: dict[str, list[Claim]] = {}
     for claim in claims_of(scope.evidence, scope.namespace):
         if _is_left_over(scope, claim) and claim.owner not in autoscaled:
             by_owner.setdefault(claim.owner, []).append(claim)
     for claims in by_owner.values():
-        yield _unused(scope, sorted(claims, key=lambda c: c.obj["metadata"]["name"]))
+        yield _unused(scope, sorted(claims, key=lambda c: name_of(c.obj)))
 
 
 def _is_left_over(scope: Scope, claim: Claim) -> bool:
@@ -334,7 +335,7 @@ def _state(scope: Scope, claim: Claim) -> str:
         if claim.since is None
         else f" for {'' if claim.exact else 'at least '}{human_duration(scope.now - claim.since)}"
     )
-    return f"{claim.obj['metadata']['name']}: {claim.size}, unused{since}"
+    return f"{name_of(claim.obj)}: {claim.size}, unused{since}"
 
 
 # volume-released
@@ -387,7 +388,7 @@ def _released(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
         subject=ObjectRef.of(volumes[0]),
         field="status.phase",
         message=f"{plural(count, 'retained volume')}{f' of class {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no claim",
-        evidence=tuple(f"{v['metadata']['name']}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
+        evidence=tuple(f"{name_of(v)}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
         proof=Observed(f"{'it' if count == 1 else 'the oldest'} {_history(scope, volumes[0])}"),
         fix=Fix(
             "ask the owner of the former claim whether the data is still needed",
@@ -429,7 +430,7 @@ def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
     for obj in _objects(scope):
         if _age(scope, obj) >= STUCK_FOR and not _is_in_use(scope, obj):
             # The others of Kubernetes wait for dependents, or for another finalizer.
-            finalizers = obj["metadata"].get("finalizers") or ()
+            finalizers = finalizers_of(obj)
             own = [f for f in finalizers if f not in BUILT_IN] or [f for f in finalizers if f == CLAIM_PROTECTION]
             if own:
                 by_finalizer.setdefault(own[0], []).append(obj)
@@ -455,8 +456,8 @@ def _age(scope: Scope, obj: Obj) -> Duration:
 def _is_in_use(scope: Scope, obj: Obj) -> bool:
     """A finished pod keeps its claim, too."""
     if obj["kind"] == "PersistentVolumeClaim":
-        return bool(scope.evidence.objects.indexed(PODS, "claim", f"{scope.namespace}/{obj['metadata']['name']}"))
-    return bool(obj["kind"] == "PersistentVolume" and (obj.get("status") or {}).get("phase") == "Bound")
+        return bool(scope.evidence.objects.indexed(PODS, "claim", f"{scope.namespace}/{name_of(obj)}"))
+    return bool(obj["kind"] == "PersistentVolume" and status_of(obj).get("phase") == "Bound")
 
 
 def _stuck(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:

@@ -19,6 +19,7 @@ from quorate.drills.verdict import Outcome, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
 from quorate.kube.names import HOSTNAME
+from quorate.kube.objects import annotations_of, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
@@ -37,7 +38,7 @@ def one_node_claims(workload: AuditedWorkload) -> dict[str, Obj]:
     if len({p["spec"].get("nodeName") for p in workload.pods if is_ready(p)}) > 1:
         return {}
     # A claim template takes the place of a volume with its name.
-    replaced = {t["metadata"]["name"] for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
+    replaced = {name_of(t) for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
     found = {}
     for volume in (v for v in workload.pod_spec.get("volumes") or () if v["name"] not in replaced):
         claim = workload.scope.get(CLAIMS, (volume.get("persistentVolumeClaim") or {}).get("claimName") or "")
@@ -70,7 +71,7 @@ def _is_file_share(workload: AuditedWorkload, claim: Obj) -> bool:
         return True
     provisioner = (scope.get(CLASSES, storage_class_name(claim)) or {}).get("provisioner") or ""
     driver = scope.get(CSI_DRIVERS, driver_of(volume) if volume is not None else provisioner)
-    return driver is not None and (driver.get("spec") or {}).get("attachRequired") is False
+    return driver is not None and spec_of(driver).get("attachRequired") is False
 
 
 def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
@@ -92,7 +93,7 @@ def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
 
 def other_users(workload: AuditedWorkload, claim: Obj) -> list[AuditedWorkload]:
     """Return the other workloads that mount the claim, unless something may keep them on one node with this one."""
-    scope, name = workload.scope, claim["metadata"]["name"]
+    scope, name = workload.scope, name_of(claim)
     others = [w for w in scope.workloads if w is not workload and w.replicas and name in named_claims(w.obj)]
     if not others or (has_nodes(scope) and len(usable_nodes(scope, workload.pod_spec)) < 2):
         return []
@@ -127,7 +128,7 @@ def replaced_objects(trial: Trial, change: Edit) -> tuple[Obj, ...]:
 def play_first_start(change: Edit, trial: Trial) -> Simulated:
     """Start the pods on volumes that one node attaches at a time; then with the change, which gives each a volume of its own."""
     before = NewCluster(trial, trial.objects, attaches=True)
-    waiting = {p["metadata"]["name"] for p in before.pods if not is_ready(p)}
+    waiting = {name_of(p) for p in before.pods if not is_ready(p)}
     if before.ready == before.replicas:
         return refuted("all members start", "first-start", "pass", "pass")
     events = before.world.reader.list("events", before.namespace)
@@ -167,10 +168,7 @@ def shared_claim(scope: Scope) -> Iterator[Finding]:
         if not claims or all(is_pinned(workload, c) for c in claims.values()):
             continue
         volume, claim = next(iter(claims.items()))
-        name, change = (
-            claim["metadata"]["name"],
-            Patch.between(workload.obj, with_claim_templates(workload.obj, claims)),
-        )
+        name, change = (name_of(claim), Patch.between(workload.obj, with_claim_templates(workload.obj, claims)))
         yield Finding(
             subject=workload.ref,
             field=f"spec.template.spec.volumes[{volume}]",
@@ -205,7 +203,7 @@ def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
         yield Finding(
             subject=workload.ref,
             field=f"spec.template.spec.volumes[{volume}]",
-            message=f"it shares claim {claim['metadata']['name']}, which is {access_mode(claim)}, with {names}",
+            message=f"it shares claim {name_of(claim)}, which is {access_mode(claim)}, with {names}",
             evidence=("nothing keeps their pods on one node",),
             simulation=partial(_play_update, objects, shared),
             fix=fix,
@@ -229,7 +227,7 @@ def _play_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Tri
 
 def _fix(workload: AuditedWorkload, claim: Obj, change: Edit) -> Fix:
     """The change is shown only where no data is known. It is never written: manifests do not tell whether members run."""
-    name, title = claim["metadata"]["name"], "give each member a volume of its own, by volumeClaimTemplates"
+    name, title = name_of(claim), "give each member a volume of its own, by volumeClaimTemplates"
     caveat = f"the members then begin with empty volumes: keep claim {name} until its data is copied"
     if workload.obj["spec"].get("volumeClaimTemplates"):
         return Fix(f"use a ReadWriteMany claim for files that all share, or {title}", risk=caveat)
@@ -292,7 +290,7 @@ def set_as_deployment(scope: Scope) -> Iterator[Finding]:
         elif claim is not None and (
             workload.application.software.storage.second_server or not is_pinned(workload, claim)
         ):
-            name = claim["metadata"]["name"]
+            name = name_of(claim)
             yield _needs_set(
                 workload,
                 f"its {workload.replicas} pods share claim {name}, which is {access_mode(claim)}",
@@ -337,7 +335,7 @@ def _is_group(workload: AuditedWorkload) -> bool:
 
 
 def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
-    name, change = claim["metadata"]["name"], edit(workload.obj, RECREATE)
+    name, change = name_of(claim), edit(workload.obj, RECREATE)
     return Finding(
         subject=workload.ref,
         field="spec.strategy",
@@ -362,11 +360,7 @@ def _needs_set(
     """The StatefulSet is only played: the owner has to write it, as it needs a Service, settings for each member, and the data."""
     assert workload.application is not None
     spec = {k: workload.obj["spec"][k] for k in ("replicas", "selector", "template")}
-    meta = {
-        "name": workload.ref.name,
-        "namespace": workload.ref.namespace,
-        "annotations": workload.obj["metadata"].get("annotations") or {},
-    }
+    meta = {"name": workload.ref.name, "namespace": workload.ref.namespace, "annotations": annotations_of(workload.obj)}
     stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec}
     change = Patch.between(workload.obj, with_claim_templates(stateful_set, claims))
     title = "run it as a StatefulSet with a headless Service and volumeClaimTemplates"

@@ -12,6 +12,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS, has_class, is_default, requested_storage, storage_class_name
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.times import time_text
 from quorate.model.finding import Simulated, refuted
@@ -81,11 +82,7 @@ def with_nodes(trial: Trial, nodes: Iterable[Obj]) -> World:
     room = {"cpu": "4", "memory": "16Gi", "pods": "250"}
     plain = [
         {
-            "metadata": {
-                "name": n["metadata"]["name"],
-                "labels": n["metadata"].get("labels") or {},
-                "creationTimestamp": now,
-            },
+            "metadata": {"name": name_of(n), "labels": labels_of(n), "creationTimestamp": now},
             "spec": {"taints": lasting_taints(n)},
             "status": {"capacity": room, "allocatable": room, "conditions": [ready]},
         }
@@ -98,7 +95,7 @@ def with_classes(world: World, classes: Iterable[Obj]) -> World:
     """Replace the storage classes of the world, and return it."""
     client = world.client()
     for own in list(world.reader.list(CLASSES)):
-        client.delete(CLASSES, "", own["metadata"]["name"])
+        client.delete(CLASSES, "", name_of(own))
     for storage_class in classes:
         client.create(CLASSES, storage_class)
     return world
@@ -130,7 +127,7 @@ def started(trial: Trial, stateful_set: Obj, classes: Sequence[Obj]) -> World:
     """Return a world with these classes in which the set runs. Raises RehearsalError."""
     world = with_classes(trial.simulator.empty(1), classes)
     if (pod := first_start(world, stateful_set)) is not None:
-        raise RehearsalError(f"{pod['metadata']['name']} does not start in the simulated cluster")
+        raise RehearsalError(f"{name_of(pod)} does not start in the simulated cluster")
     return world
 
 
@@ -138,7 +135,7 @@ def bound_claim(trial: Trial, storage_class: Obj) -> tuple[World, Obj]:
     """Return a world with this class, and a claim that has a volume of it. Raises RehearsalError."""
     world = with_classes(trial.simulator.empty(), [simulated_class(storage_class, volumeBindingMode="Immediate")])
     client = world.client()
-    client.create(CLAIMS, plain_claim("data", storage_class=storage_class["metadata"]["name"]))
+    client.create(CLAIMS, plain_claim("data", storage_class=name_of(storage_class)))
     world.run_for(10 * SECOND)
     claim = client.get(CLAIMS, NAMESPACE, "data")
     if claim["status"].get("phase") != "Bound":

@@ -9,6 +9,7 @@ from quorate.diagnose.fixing.plan import Plan, PlanStep, forbidden_reason
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -27,7 +28,7 @@ def diff(old: Obj | None, new: Obj | None) -> str:
     if old is None and new is None:
         return ""
     obj = new or old or {}
-    label = f"{obj.get('kind')}/{obj['metadata']['name']}"
+    label = f"{obj.get('kind')}/{name_of(obj)}"
     if new is None:
         uid = (old or {}).get("metadata", {}).get("uid")
         return f"- {label} (uid {uid})\n"
@@ -56,7 +57,7 @@ CONTROLLER_FIELDS = {"Node": ("taints", "podCIDR", "podCIDRs", "providerID"), "P
 
 def find_drift(old: Obj, new: Obj | None) -> str | None:
     """Describe how the object has changed since the diagnosis; None if it has not. Status, labels and annotations are ignored."""
-    label = f"{old['kind']}/{old['metadata']['name']}"
+    label = f"{old['kind']}/{name_of(old)}"
     if new is None:
         return f"{label} is gone since it was diagnosed"
     meta, old_meta = new["metadata"], old["metadata"]
@@ -67,7 +68,7 @@ def find_drift(old: Obj, new: Obj | None) -> str | None:
     if (meta.get("ownerReferences") or []) != (old_meta.get("ownerReferences") or []):
         return f"{label} has other owners than when it was diagnosed"
     ignored = CONTROLLER_FIELDS.get(old["kind"], ())
-    old_spec, new_spec = ({k: v for k, v in (o.get("spec") or {}).items() if k not in ignored} for o in (old, new))
+    old_spec, new_spec = ({k: v for k, v in spec_of(o).items() if k not in ignored} for o in (old, new))
     if old_spec != new_spec:
         parts = ", ".join(sorted(k for k in old_spec.keys() | new_spec.keys() if old_spec.get(k) != new_spec.get(k)))
         return f"{label} has changed since it was diagnosed (spec: {parts}): run the command again"
@@ -85,7 +86,7 @@ def is_met(wait: Wait, obj: Obj | None) -> bool:
         case "observed":
             if obj is None:
                 return False
-            observed = (obj.get("status") or {}).get("observedGeneration") or 0
+            observed = status_of(obj).get("observedGeneration") or 0
             return int(observed) >= int(obj["metadata"].get("generation") or 0)
         case "replaced":
             if obj is None or obj["metadata"].get("uid") == wait.uid:

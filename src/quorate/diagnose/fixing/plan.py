@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.objects import metadata_of
 from quorate.model.fix import Action, Create, Delete, Evict, Patch, Wait
 
 # The plan of --fix: the actions of a fix, each with what must hold when executor.py sends it.
@@ -69,7 +70,7 @@ def forbidden_reason(remedy: str, action: Action) -> str | None:
     """Return why the action is never done automatically; None if it is allowed."""
     match action:
         case Patch(ref, body, "merge"):
-            if "finalizers" in (body.get("metadata") or {}):
+            if "finalizers" in metadata_of(body):
                 return f"the finalizers of {ref.label} guard what would be lost without them"
         case Patch(ref, body, "json"):
             if any(_touches_finalizers(op) for op in body):
@@ -82,7 +83,7 @@ def forbidden_reason(remedy: str, action: Action) -> str | None:
             if ref.resource not in (CLAIMS, "pods") and not action.orphan:
                 return f"deleting {ref.label} would delete its pods with it"
         case Create(ref, obj):
-            if (obj.get("metadata") or {}).get("ownerReferences"):
+            if metadata_of(obj).get("ownerReferences"):
                 return f"{ref.label} belongs to a controller that creates it"
         case _:
             pass

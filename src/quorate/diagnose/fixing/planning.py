@@ -12,7 +12,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS
-from quorate.kube.objects import WORKLOADS, controller_of
+from quorate.kube.objects import WORKLOADS, controller_of, namespace_of
 from quorate.kube.suggestions import nearest
 from quorate.model.command import command
 from quorate.model.evidence import Evidence, ListRequest
@@ -123,9 +123,7 @@ def _owner(case: Case, step: PlanStep) -> Owner | None:
     if resource == "pods":
         # A GitOps tool does not manage single pods. An operator replaces its pods in its own order.
         ref = controller_of(step.expected)
-        is_own_pod = case.kind == "Pod" or (
-            ref is not None and step.expected["metadata"].get("namespace", "") == case.namespace
-        )
+        is_own_pod = case.kind == "Pod" or (ref is not None and namespace_of(step.expected) == case.namespace)
         return operator if is_own_pod else None
     return owner_of_object(step.expected) or (operator if resource == CLAIMS else None)
 

@@ -23,7 +23,7 @@ from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, controller_of, metadata_of, owners_of, spec_of, status_of
 from quorate.kube.pod import claim_names, condition, is_finished, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
@@ -354,7 +354,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
 
 
 def _container(context: RemedyContext) -> tuple[int, Obj]:
-    containers: list[Obj] = list((context.case.template.get("spec") or {}).get("containers") or ())
+    containers: list[Obj] = list(spec_of(context.case.template).get("containers") or ())
     name = str(context.parameters.get("container") or "")
     for index, container in enumerate(containers):
         if container.get("name") == name or (not name and len(containers) == 1):
@@ -445,11 +445,7 @@ def _set(tree: Obj, path: list[str], value: Any, whole: str) -> Obj:
     child = tree.get(head)
     if isinstance(child, list):
         element, *inside = rest
-        names = [
-            str(item.get("name") or (item.get("metadata") or {}).get("name"))
-            for item in child
-            if isinstance(item, dict)
-        ]
+        names = [str(item.get("name") or metadata_of(item).get("name")) for item in child if isinstance(item, dict)]
         if element not in names or not inside:
             raise RemedyError(f"--set {whole}: {head} holds {', '.join(names) or 'nothing'}; write {head}.NAME.FIELD")
         return {
@@ -648,7 +644,7 @@ def _goes(pod: Obj) -> bool:
     ref = controller_of(pod)
     if ref is not None and ref.get("kind") == "DaemonSet":
         return False
-    if MIRROR in (pod["metadata"].get("annotations") or {}):
+    if MIRROR in annotations_of(pod):
         return False
     return not is_finished(pod) and not is_terminating(pod)
 
@@ -664,11 +660,9 @@ def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
             f"pod {pod_name} has an emptyDir volume, whose contents would be lost: allow it with --set emptydir=yes"
         )
     for budget in case.evidence.list("poddisruptionbudgets.policy", meta["namespace"]):
-        status = budget.get("status") or {}
+        status = status_of(budget)
         expected, required = int(status.get("expectedPods") or 0), int(status.get("desiredHealthy") or 0)
-        if 0 < expected <= required and selector((budget.get("spec") or {}).get("selector")).matches(
-            meta.get("labels")
-        ):
+        if 0 < expected <= required and selector(spec_of(budget).get("selector")).matches(meta.get("labels")):
             raise RemedyError(
                 f"budget {budget['metadata']['name']} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
                 f"{required} of {expected} pods"
@@ -710,7 +704,7 @@ def _suggest_quota(case: Case, finding: Hypothesis) -> Remedy | None:
         return None
     for quota in case.evidence.list("resourcequotas", case.namespace):
         hard = (quota["spec"].get("hard") or {}).get(limit)
-        used = ((quota.get("status") or {}).get("used") or {}).get(limit, "0")
+        used = (status_of(quota).get("used") or {}).get(limit, "0")
         if hard is not None and compare(used, hard) >= 0:
             return Remedy("quota", f"ResourceQuota/{quota['metadata']['name']}", ((limit, add(used, "1")),))
     return None
@@ -739,7 +733,7 @@ def _plan_quota(context: RemedyContext) -> Plan:
     raised = {k: v for k, v in limits.items() if compare(v, hard[k]) > 0}
     if not raised:
         raise RemedyError(f"quota {name} has room for the missing pods of {case.label}: raising it would not help")
-    used = (quota.get("status") or {}).get("used") or {}
+    used = status_of(quota).get("used") or {}
     summary = f"raise quota {name}: " + ", ".join(f"{k} from {hard[k]} to {v}" for k, v in sorted(raised.items()))
     step = PlanStep(summary, Patch(ObjectRef.of(quota), {"spec": {"hard": raised}}), quota)
     facts = tuple(
@@ -752,8 +746,8 @@ def _plan_quota(context: RemedyContext) -> Plan:
 def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:
     """Return the limits that all missing pods need, and at least the amount in the message of the refusal."""
     hard: dict[str, str] = quota["spec"].get("hard") or {}
-    used: dict[str, str] = (quota.get("status") or {}).get("used") or {}
-    pod: Obj = {"metadata": {"name": "", "namespace": case.namespace}, "spec": case.template.get("spec") or {}}
+    used: dict[str, str] = status_of(quota).get("used") or {}
+    pod: Obj = {"metadata": {"name": "", "namespace": case.namespace}, "spec": spec_of(case.template)}
     limits: dict[str, str] = {}
     for name, amount in usage("pods", pod).items():
         if name in hard and parse(amount) > 0:
@@ -781,9 +775,9 @@ def _plan_expand(context: RemedyContext) -> Plan:
     case = context.case
     claim = context.object("PersistentVolumeClaim", "persistentvolumeclaims", "claim")
     name, present = claim["metadata"]["name"], requested_storage(claim)
-    if claim["metadata"].get("deletionTimestamp"):
+    if is_terminating(claim):
         raise RemedyError(f"claim {name} is being deleted")
-    if (claim.get("status") or {}).get("phase") != "Bound":
+    if status_of(claim).get("phase") != "Bound":
         raise RemedyError(f"claim {name} is not bound: only a bound claim can grow")
     storage_class = case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(claim))
     if storage_class is None or not storage_class.get("allowVolumeExpansion"):
@@ -824,12 +818,12 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
     case = context.case
     claim = context.object("PersistentVolumeClaim", "persistentvolumeclaims", "claim")
     name = claim["metadata"]["name"]
-    if claim["metadata"].get("deletionTimestamp"):
+    if is_terminating(claim):
         raise RemedyError(f"claim {name} is being deleted already")
     for resource in ("pods", "persistentvolumes", *MOUNTING):
         if not case.evidence.was_read(resource, case.namespace):
             raise RemedyError(f"{resource} could not be read, so claim {name} may be in use")
-    owners = claim["metadata"].get("ownerReferences") or ()
+    owners = owners_of(claim)
     if owners:
         raise RemedyError(
             f"claim {name} is in use: {owners[0]['kind']}/{owners[0].get('name')} owns it, and deletes it with itself"
@@ -856,7 +850,7 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
 
 
 def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:
-    meta, status = claim["metadata"], claim.get("status") or {}
+    meta, status = claim["metadata"], status_of(claim)
     size = (status.get("capacity") or {}).get("storage") or requested_storage(claim)
     state = f"it was created {meta.get('creationTimestamp') or 'at an unknown time'}, and is {status.get('phase') or 'of unknown phase'}"
     out = [f"claim {meta['name']} holds {size} of class {storage_class_name(claim) or '(none)'}", state]

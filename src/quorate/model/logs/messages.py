@@ -7,6 +7,7 @@ from itertools import takewhile
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.objects import status_of, uid_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
@@ -144,7 +145,7 @@ def messages_of(evidence: Evidence, pod: Obj, container: str) -> tuple[LogMessag
     The log of the last crash counts, or that of the present run if there was none or its log is gone. What has been overcome
     later in the same log is left out: a server that was not there yet, a lock that was waited for.
     """
-    key = f"log messages of {pod['metadata']['uid']}/{container}"
+    key = f"log messages of {uid_of(pod)}/{container}"
     if key not in evidence.cache:
         evidence.cache[key] = messages_in(evidence, log_of(evidence, pod, container), is_ready(pod))
     found: tuple[LogMessage, ...] = evidence.cache[key]
@@ -154,7 +155,7 @@ def messages_of(evidence: Evidence, pod: Obj, container: str) -> tuple[LogMessag
 def log_of(evidence: Evidence, pod: Obj, container: str) -> Sequence[LogLine]:
     """Return the log that tells most: of the run that crashed last, with its termination message, or else of the present one."""
     recent: dict[tuple[str, str], list[LogLine]] = evidence.cache.setdefault("recent logs", {})
-    key = pod["metadata"]["uid"], container
+    key = uid_of(pod), container
     if key not in recent:
         lines = _log_of(evidence, pod, container)
         kept = evidence.cache.get("recent lines", 0) + len(lines)
@@ -187,7 +188,7 @@ def _log_of(evidence: Evidence, pod: Obj, container: str) -> list[LogLine]:
 
 
 def _statuses(pod: Obj) -> Iterable[Obj]:
-    status = pod.get("status") or {}
+    status = status_of(pod)
     return (*(status.get("containerStatuses") or ()), *(status.get("initContainerStatuses") or ()))
 
 

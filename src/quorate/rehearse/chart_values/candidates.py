@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import labels_of, metadata_of, name_of
 from quorate.model.fix import Edit, Fix, nested
 
 # Values that may set a field, found by the keys that the chart has.
@@ -187,7 +188,7 @@ def release_of(stateful_set: Obj, template: str = "") -> Release | None:
     names = folders.split("/charts/")
     chart = chart or names[-1]
     containers = [c["name"] for c in stateful_set["spec"]["template"]["spec"]["containers"]]
-    texts = (_first(labels, COMPONENT), file, stateful_set["metadata"]["name"], "statefulset", *containers)
+    texts = (_first(labels, COMPONENT), file, name_of(stateful_set), "statefulset", *containers)
     whole = names[0] if len(names) > 1 else chart
     return Release(_first(labels, RELEASE) or chart, chart, whole, tuple(names[1:]), words_of(*texts), template)
 
@@ -197,5 +198,5 @@ def _first(labels: Mapping[str, str], names: Sequence[str]) -> str:
 
 
 def set_labels(stateful_set: Obj) -> dict[str, str]:
-    template = stateful_set["spec"]["template"].get("metadata") or {}
-    return {**(template.get("labels") or {}), **(stateful_set["metadata"].get("labels") or {})}
+    template = metadata_of(stateful_set["spec"]["template"])
+    return {**(template.get("labels") or {}), **labels_of(stateful_set)}

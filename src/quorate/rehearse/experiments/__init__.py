@@ -8,6 +8,7 @@ from quorate.drills.drill import Drill
 from quorate.drills.drill_file import parse_steps
 from quorate.kube import Obj
 from quorate.kube.config import Field
+from quorate.kube.objects import name_of
 from quorate.model.workload import title_of
 from quorate.rehearse.experiments import chaos_mesh, chaos_toolkit, krkn, litmus
 from quorate.rehearse.experiments.faults import Experiment, steps_of
@@ -49,7 +50,7 @@ def drills_of(documents: Sequence[Document], stateful_sets: Sequence[Obj]) -> tu
     drills: list[Drill] = []
     warnings: list[str] = []
     definitions = {
-        d.value["metadata"]["name"]: d.value
+        name_of(d.value): d.value
         for d in documents
         if litmus.reads(d.value) and d.value.get("kind") == "ChaosExperiment"
     }

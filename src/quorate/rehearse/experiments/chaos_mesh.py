@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import EPOCH, MINUTE, Duration
+from quorate.kube.objects import metadata_of, spec_of
 from quorate.rehearse.experiments.faults import Experiment, Fault, PodSelector, seconds
 
 GROUP = "chaos-mesh.org/"
@@ -20,8 +21,8 @@ def reads(document: Any) -> bool:
 
 def convert(obj: Obj, source: str) -> Experiment:
     """Return the experiment. Without namespaces it chooses pods in its own."""
-    meta = obj.get("metadata") or {}
-    found = _experiment(Experiment(str(meta.get("name") or obj["kind"]), source), obj["kind"], obj.get("spec") or {})
+    meta = metadata_of(obj)
+    found = _experiment(Experiment(str(meta.get("name") or obj["kind"]), source), obj["kind"], spec_of(obj))
     own = (meta["namespace"],) if meta.get("namespace") else ()
     faults = (replace(f, pods=replace(f.pods, namespaces=f.pods.namespaces or own)) for f in found.faults)
     return replace(found, faults=tuple(faults))

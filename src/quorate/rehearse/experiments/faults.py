@@ -7,6 +7,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.objects import labels_of
 from quorate.kube.selectors import Selector
 from quorate.kube.times import duration_text, parse_duration
 from quorate.model.workload import namespace_of
@@ -33,7 +34,7 @@ class PodSelector:
         meta, spec = stateful_set["metadata"], stateful_set["spec"]
         if self.namespaces and namespace_of(stateful_set) not in self.namespaces:
             return False
-        labels = dict((spec["template"].get("metadata") or {}).get("labels") or {})
+        labels = dict(labels_of(spec["template"]))
         names = [f"{meta['name']}-{ordinal}" for ordinal in range(spec.get("replicas", 1))]
         if not self.labels.matches(labels):
             return False

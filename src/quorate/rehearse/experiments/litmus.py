@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import SECOND
+from quorate.kube.objects import metadata_of, spec_of
 from quorate.rehearse.experiments.faults import Experiment, Fault, PodSelector, seconds
 
 GROUP = "litmuschaos.io/"
@@ -19,8 +20,8 @@ def convert(obj: Obj, source: str, definitions: Mapping[str, Obj]) -> Experiment
     """Return None for an object that runs nothing. `definitions`: the ChaosExperiments by name."""
     if obj["kind"] != "ChaosEngine":
         return None
-    spec = obj.get("spec") or {}
-    out = Experiment(str((obj.get("metadata") or {}).get("name") or "ChaosEngine"), source)
+    spec = spec_of(obj)
+    out = Experiment(str(metadata_of(obj).get("name") or "ChaosEngine"), source)
     info = spec.get("appinfo") or {}
     try:
         labels = selectors.parse(info.get("applabel") or "")
@@ -29,7 +30,7 @@ def convert(obj: Obj, source: str, definitions: Mapping[str, Obj]) -> Experiment
     pods = PodSelector((info["appns"],) if info.get("appns") else (), labels)
     for experiment in spec.get("experiments") or ():
         definition = ((definitions.get(experiment.get("name")) or {}).get("spec") or {}).get("definition") or {}
-        own = ((experiment.get("spec") or {}).get("components") or {}).get("env")
+        own = (spec_of(experiment).get("components") or {}).get("env")
         values = {e["name"]: str(e.get("value") or "") for e in (*(definition.get("env") or ()), *(own or ()))}
         out = out.then(_experiment(out, str(experiment.get("name")), values, pods))
     return out

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import name_of
 from quorate.model.fix import Edit
 from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import merged
@@ -23,7 +24,7 @@ def kustomization(changes: Sequence[Edit], manifests: Sequence[Manifest], base: 
     given = {_identity(m.obj) for m in manifests}
     resources, patches = [base or MANIFESTS], []
     for change in changes:
-        name = f"{change.new['kind'].lower()}-{change.new['metadata']['name']}.yaml"
+        name = f"{change.new['kind'].lower()}-{name_of(change.new)}.yaml"
         if change.old is None:
             resources.append(name)
             files[name] = _yaml([change.new])
