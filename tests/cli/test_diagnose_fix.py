@@ -209,6 +209,8 @@ subjects: [{kind: ServiceAccount, name: reader, namespace: default}]
 
 
 def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
+    cluster.apply(SET.replace("NOTE", "").replace("nginx", "etcd:3"))  # of a web server one pod is enough
+    cluster.wait_for("statefulset/web", "rollout", within="5m")
     code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--set", "to=5")
     assert code == 0 and "scale StatefulSet/web from 3 to 5" in out
     scaled = cluster.get("statefulset/web") or {}

@@ -26,7 +26,8 @@ Run = Callable[..., tuple[int, str, str]]
 needs_promtool = pytest.mark.skipif(program("promtool") is None, reason="no promtool here")
 SETS = [  # namespace, name, image, replicas; what it needs, its target
     ("a", "b-c", "etcd:3", 3, "majority", 99.9),
-    ("a-b", "c", "app:1", 2, "majority", 99.5),
+    ("a-b", "c", "etcd:3", 2, "majority", 99.5),
+    ("a-b", "d", "app:1", 2, "one", 99.9),
     ("no", "pg", "postgres:16", 2, "one", 99.9),
     ("no", "x" * 52, "postgres:16", 1, "one", 99.5),
     ("no", "z", "app:1", 0, "majority", 99.9),

@@ -127,7 +127,8 @@ def test_volumes_of_the_manifests_are_used(etcd, rehearse) -> None:
     assert rehearse([LOCAL, *local, *copy.deepcopy(etcd).docs()], "pod-delete").warnings == ()
     report = rehearse([*(volume(i, hostPath={"path": "/d"}) for i in range(3)), *etcd.docs()], "pod-delete")
     (warning,) = report.warnings
-    assert "PersistentVolume disk-0 (and 2 more) is a folder of whichever node runs the pod" in warning
+    assert "PersistentVolume disk-0: it is a folder of whichever node runs the pod" in warning
+    assert "so it is with 2 more" in warning
 
 
 # Members whose volumes are on the disks of the nodes: they wait for their node, and a replaced node takes the data with it.

@@ -89,9 +89,9 @@ def generate() -> Iterator[Generated]:
     """Every software at each size, with all members ready and with one; the budgets take turns, so each software meets most."""
     budgets = cycle(BUDGETS)
     for software, (_, quorums) in SOFTWARE.items():
-        for (replicas, quorum), is_whole in product(quorums.items(), (True, False)):
+        for (replicas, quorum), all_ready in product(quorums.items(), (True, False)):
             limit, allowed = next(budgets)
-            yield Generated(software, replicas, replicas if is_whole else 1, limit, quorum, allowed(replicas))
+            yield Generated(software, replicas, replicas if all_ready else 1, limit, quorum, allowed(replicas))
 
 
 GENERATED = list(generate())

@@ -237,7 +237,7 @@ def test_what_kube_state_metrics_alone_can_feed() -> None:
         (("--runbooks", "wiki/alerts"), "write a URL, https://..., not 'wiki/alerts'"),
         (("-o", "json"), "no such output format: json"),
         (("--label", "a=b"), "are for -o operator"),
-        (("-o", "operator", "--label", "ab"), "write KEY=VALUE"),
+        (("-o", "operator", "--label", "ab"), "write it as KEY=VALUE"),
     ],
 )
 def test_bad_input_is_one_line(words: tuple[str, ...], message: str) -> None:

@@ -5,9 +5,9 @@ from typing import Any
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from quorate.change import record
 from quorate.change.view import record_ref
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.monitoring import change_metrics
 from quorate.monitoring.change_metrics import CLAIMS, SETS, ChangeMetrics
 from quorate.monitoring.restore_drills import drill_namespace
@@ -128,7 +128,7 @@ def test_the_last_volume_snapshot_is_the_newest_ready_one() -> None:
 
 def test_planned_changes_and_drills_show_while_they_last() -> None:
     scraped, name, drill = ScrapedWorld(replicas=1), record_ref("prod", "db").name, drill_namespace("prod", "db")
-    scraped.create("v1", "ConfigMap", name, labels={record.LABEL: "resize"})
+    scraped.create("v1", "ConfigMap", name, labels={RECORD_LABEL: "resize"})
     scraped.create("v1", "Namespace", drill, "")
     scraped.create("v1", "Namespace", drill_namespace("other", "db"), "")
     assert scraped.values("quorate_planned_change", "kind") == {"resize": 1}

@@ -42,7 +42,7 @@ def test_the_report_is_in_the_summary(tmp_path: Path, inputs: dict[str, str], co
     if code == 2:
         assert "no such drill: no-such" in done.stderr and not summary
     else:
-        assert summary.startswith("## ❌ Rehearsal: fail") and "| node-drain | ❌ fail |" in summary
+        assert summary.startswith("## ❌ Rehearsal of etcd\n") and "| node-drain | ❌ fail |" in summary
 
 
 def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_path: Path) -> None:

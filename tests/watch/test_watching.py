@@ -153,7 +153,7 @@ def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
     cluster.advance("10m")
     with watcher(cluster, tmp_path) as found:
         problems = {workload.name: workload.problem for workload in found.first_step(300).changed}
-    assert problems["app"].cause == problems["etcd"].cause == "crash-out-of-memory"
+    assert problems["app"].check == problems["etcd"].check == "crash-out-of-memory"
 
 
 def test_the_example_deploys_and_its_role_suffices(tmp_path: Path) -> None:

@@ -67,8 +67,8 @@ def add_startup_probe(workload: Obj, container: Obj, allowed: Duration = LEAST_S
     """Return the edit with which no probe kills the container for so long. Its startup probe asks what its liveness probe does."""
     probe = container.get("startupProbe")
     if not probe:
-        asked = {k: v for k, v in container["livenessProbe"].items() if k in (*HANDLERS, "timeoutSeconds")}
-        probe = {**asked, "periodSeconds": STARTUP_PERIOD}
+        handler = {k: v for k, v in container["livenessProbe"].items() if k in (*HANDLERS, "timeoutSeconds")}
+        probe = {**handler, "periodSeconds": STARTUP_PERIOD}
     return edit_container(
         workload, container["name"], {"startupProbe": {**probe, "failureThreshold": allowed // period_of(probe)}}
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
@@ -139,7 +140,7 @@ def audit(
         check_formats(_named_check(explain)).print(output if output in ("json", "yaml") else "table", width=100)
         return 0
     if list_checks:
-        list_formats(checks).print(output if output in ("json", "yaml") else "table")
+        list_formats(checks).print(output if output in ("json", "yaml") else "table", UNLIMITED)
         return 0
     source.check()
     namespace = source.namespace or ""
@@ -275,7 +276,7 @@ def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:
     if changes := diff(combination):
         print_diff(f"\n{changes}", err=err)
     echo(err=err)
-    show(*summary(combination, is_written=not dry_run), err=err)
+    show(*summary(combination, is_written=not dry_run), err=err, width=min(shutil.get_terminal_size().columns, 120))
 
 
 def _print_policies(checks: Sequence[Check], are_named: bool, enforce: bool, namespace: str, output: str) -> None:

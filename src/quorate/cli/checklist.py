@@ -11,6 +11,7 @@ from quorate.cli.inputs import Source, monitoring_options, source_options
 from quorate.cli.options import output_option, software_option
 from quorate.cli.parsing import OneOf, argument, command, refuse_if
 from quorate.report.output import progress, warn
+from quorate.report.terminal import UNLIMITED
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
@@ -54,7 +55,7 @@ def checklist(list_name: str, source: Source, config: Path | None, output: str) 
     subject = subject_of(given.source, given.namespaces)
     refuse_if(not any(item.entries for item in filled.items), f"{subject}: no stateful workload with members was found")
     report = ChecklistReport(filled, subject, source.kubeconfig_options)
-    checklist_formats(report).print(output)
+    checklist_formats(report).print(output, UNLIMITED)
     return filled.exit_code
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from quorate.cli.options import Typed, listed, names_of, text_output, world_kubeconfig, zones
+from quorate.cli.options import Typed, listed, object_names, text_output, world_kubeconfig, zones
 from quorate.cli.parsing import Decorator, Group, argument, combined, command, flag, group, option, refuse_if
 from quorate.model.command import quorate
 from quorate.report import terminal
@@ -235,4 +235,4 @@ def _values_of(name: str, typed: Typed) -> Iterable[str]:
     typed = {**typed, "kubeconfig": kubeconfig, "context": context}
     if name == "zone":
         return zones(typed)
-    return names_of(listed(typed, RESOURCES.get(name) or f"{typed.get('resource') or WORKLOADS[0]}.apps"))
+    return object_names(listed(typed, RESOURCES.get(name) or f"{typed.get('resource') or WORKLOADS[0]}.apps"))

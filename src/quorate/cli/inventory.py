@@ -4,6 +4,7 @@ from quorate.cli.inputs import Source, source_options
 from quorate.cli.options import all_namespaces, output_option, software_option
 from quorate.cli.parsing import command
 from quorate.report.output import progress, warn
+from quorate.report.terminal import UNLIMITED
 
 EPILOG = """\
 Examples:
@@ -32,5 +33,5 @@ def inventory(source: Source, output: str) -> int:
         found = inventory_of(given)
     warn(*given.remarks)
     days = further_days(found.entries, source.kubeconfig_options)
-    inventory_formats(InventoryReport(found, days, subject_of(given.source, given.namespaces))).print(output)
+    inventory_formats(InventoryReport(found, days, subject_of(given.source, given.namespaces))).print(output, UNLIMITED)
     return 2 if found.gaps else 0

@@ -111,7 +111,7 @@ def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence
     return cluster.list(resource, namespace or (cluster.namespace if in_context else ""))
 
 
-def names_of(objects: Iterable[dict[str, Any]]) -> list[str]:
+def object_names(objects: Iterable[dict[str, Any]]) -> list[str]:
     return sorted(name_of(obj) for obj in objects)
 
 
@@ -145,7 +145,7 @@ def _complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> lis
             return [f"{word}/"] if resource else []
         # Only the server knows the names of custom resources.
         objects = listed(typed, resource or word, in_context=not typed.get("everywhere"))
-        return [f"{word}/{name}" for name in names_of(objects)]
+        return [f"{word}/{name}" for name in object_names(objects)]
 
     return candidates(find, ctx.params, prefix)
 
@@ -167,7 +167,7 @@ def cluster_options(namespace_help: str) -> Decorator:
             "-n",
             "--namespace",
             help=namespace_help,
-            complete=lambda typed: names_of(listed({**typed, "namespace": None}, "namespaces")),
+            complete=lambda typed: object_names(listed({**typed, "namespace": None}, "namespaces")),
         ),
         option(
             "--kubeconfig",

@@ -23,7 +23,7 @@ from quorate.cli.options import (
     kube_options,
     listed,
     listen_options,
-    names_of,
+    object_names,
     output_option,
     prometheus_option,
     silence_options,
@@ -448,10 +448,10 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
     if typed.get("event") == "zone-dies":
         return zones(typed)
     if typed.get("event") != "pod-deleted":
-        return names_of(listed(typed, "nodes"))
+        return object_names(listed(typed, "nodes"))
     pods = listed(typed, "pods")
     if typed.get("namespace"):
-        return names_of(pods)
+        return object_names(pods)
     return sorted(f"{pod['metadata'].get('namespace', 'default')}/{name_of(pod)}" for pod in pods)
 
 

@@ -131,7 +131,7 @@ class _Step(Section):
 
 
 class _Rule(Section):
-    says: Text
+    summary: Text = msgspec.field(name="says")
     id: str | int = ""
     checks: Texts = ()
     within: Any = None
@@ -145,12 +145,12 @@ class _Rule(Section):
 
 class _Widen(Section):
     within: Any = None
-    says: str = ""
+    summary: str = msgspec.field(name="says", default="")
     checks: Texts = ()
 
 
 class _Suspect(Section):
-    says: Text
+    summary: Text = msgspec.field(name="says")
     causes: Texts = ()
     truth: str = ""
 
@@ -201,10 +201,10 @@ def parse(text: str | bytes, where: str) -> Playbook:
         steps=tuple(Step(s.read(_Step).does.strip(), _checks(s)) for s in top["steps"].each()),
         rules=tuple(_rule(i, rule) for i, rule in enumerate(top["rules"].each(), 1)),
         widen_within=top["widen"]["within"].duration(HOUR),
-        widen_summary=book.widen.says.strip(),
+        widen_summary=book.widen.summary.strip(),
         widen_checks=_checks(top["widen"]),
         suspects=tuple(
-            Suspect(suspect.says.strip(), _causes(entry), suspect.truth.strip())
+            Suspect(suspect.summary.strip(), _causes(entry), suspect.truth.strip())
             for suspect, entry in zip(book.suspects, top["suspects"].each(), strict=True)
         ),
         mitigation=tuple(map(str.strip, listed(book.mitigation))),
@@ -221,4 +221,6 @@ def _causes(entry: Field) -> tuple[str, ...]:
 
 def _rule(number: int, entry: Field) -> Rule:
     rule, within = entry.read(_Rule), entry["within"].duration(30 * MINUTE)
-    return Rule(str(rule.id or number), rule.says.strip(), _checks(entry), within, _causes(entry), rule.pattern or "")
+    return Rule(
+        str(rule.id or number), rule.summary.strip(), _checks(entry), within, _causes(entry), rule.pattern or ""
+    )

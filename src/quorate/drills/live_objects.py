@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.names import SERVER_FIELDS
-from quorate.model.evidence import as_stored
+from quorate.model.evidence import without_empty_spec
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
 
@@ -89,7 +89,7 @@ def _is_template_claim(obj: Obj, claim_prefixes: set[tuple[str, str]]) -> bool:
 def without_server_fields(obj: Obj) -> Obj:
     """Return a live object as a manifest: without its status, its owners, and what was allocated or bound for it."""
     meta = _without(obj["metadata"], *SERVER_FIELDS, "finalizers", "ownerReferences")
-    out = {k: v for k, v in {**as_stored(obj), "metadata": meta}.items() if k != "status"}
+    out = {k: v for k, v in {**without_empty_spec(obj), "metadata": meta}.items() if k != "status"}
     spec = obj.get("spec")
     if not isinstance(spec, dict):
         return out

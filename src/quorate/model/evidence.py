@@ -265,7 +265,7 @@ def collect(objects: Iterable[Obj], into: Indexer | None = None) -> Indexer:
     return out
 
 
-def as_stored(obj: Obj) -> Obj:
+def without_empty_spec(obj: Obj) -> Obj:
     """Return an object without the empty spec that `collect` gives to all, which the API server refuses in a ConfigMap."""
     resource = api_resources.by_kind(str(obj.get("apiVersion")), str(obj.get("kind")))
     if obj.get("spec") != {} or resource is None or (known := type_of(resource)) is None or "spec" in known.fields:

@@ -53,12 +53,12 @@ def _folders_of_nodes(evidence: Evidence) -> Iterator[Finding]:
     """Find volumes whose data is not where the pod is after it was moved."""
     volumes = [v for v in evidence.list(VOLUMES) if v["spec"].get("hostPath") and not v["spec"].get("nodeAffinity")]
     if volumes:
-        others = f" (and {len(volumes) - 1} more)" if len(volumes) > 1 else ""
+        others = f"; so it is with {len(volumes) - 1} more" if len(volumes) > 1 else ""
         yield Finding(
             check="volume-on-any-node",
             subject=ObjectRef.of(volumes[0]),
-            message=f"it{others} is a folder of whichever node runs the pod: on another node the pod finds no data, which the "
-            "drills do not show",
+            message="it is a folder of whichever node runs the pod: on another node the pod finds no data, which the "
+            f"drills do not show{others}",
             fix=Fix("use local with nodeAffinity"),
         )
 

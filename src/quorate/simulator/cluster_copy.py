@@ -12,7 +12,7 @@ from quorate.kube.claims import with_annotations
 from quorate.kube.errors import StatusError
 from quorate.kube.times import without_null_times
 from quorate.kube.volume_snapshots import CONTENTS
-from quorate.model.evidence import Evidence, as_stored
+from quorate.model.evidence import Evidence, without_empty_spec
 from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
@@ -74,7 +74,7 @@ def _versions(entries: Iterable[tuple[str, Obj]]) -> Iterable[tuple[int, str, bo
 
 def simulated(resource: str, obj: Obj) -> Obj:
     """Return a live object as the simulated nodes and the simulated driver can serve it."""
-    obj = as_stored(obj)
+    obj = without_empty_spec(obj)
     if resource in ("statefulsets.apps", "controllerrevisions.apps"):
         # Otherwise a template that is written again would differ from its revision.
         return without_null_times(obj)

@@ -198,7 +198,7 @@ def configuration_of(stateful_set: Obj, objects: Sequence[Obj] = ()) -> Configur
     )
 
 
-def says(text: str, pattern: str) -> bool:
+def has_pattern(text: str, pattern: str) -> bool:
     """Whether a text has a pattern of an entry. One that is not set never matches."""
     return bool(pattern and re.search(pattern, text, re.IGNORECASE | re.MULTILINE))
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from math import prod
 
 from quorate.kube.config import listed
-from quorate.software.configuration import Configuration, accompanies, names_server, says
+from quorate.software.configuration import Configuration, accompanies, has_pattern, names_server
 from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Time, Wait, catalogue, settings_in
 
 UNKNOWN = "unknown"
@@ -65,7 +65,7 @@ class Recognised:
     @property
     def hands_over(self) -> bool:
         """Whether a preStop hook moves the leadership away before a member stops."""
-        return says(self.configuration.pre_stop, self.software.failover.switchover_if)
+        return has_pattern(self.configuration.pre_stop, self.software.failover.switchover_if)
 
     def manual_step(self, *after: str) -> ManualStep | None:
         """Return the first step that a person must do after one of these events, with this configuration."""

@@ -41,7 +41,10 @@ def shown() -> Shown:
     """What a panel shows at a minute. "plain": the world alone, without the label cluster. "crowded": with that label, the
     made-up exporters, and a second kube-state-metrics that is one scrape late."""
     groups = all_groups(alerts=select_rules(only=["QuorateQuorumLost", "QuorateMemberOnLostNode"]))
-    exprs = [*(query.expr for query in QUERIES), *(rule["expr"] for group in groups for rule in group["rules"])]
+    exprs = [
+        *(interpolated(query, "") for query in QUERIES),
+        *(rule["expr"] for group in groups for rule in group["rules"]),
+    ]
     samples = incident.play(known_metrics() & {selector.metric for expr in exprs for selector in selectors(expr)})
     plain = incident.scraped(samples)
     second = incident.scraped(samples, late=1, instance="second")
@@ -150,6 +153,6 @@ def test_each_selector_keeps_to_the_chosen_cluster() -> None:
 
 
 def test_metrics_of_kube_state_metrics_and_quorate_exist() -> None:
-    named = {selector.metric for query in QUERIES for selector in selectors(query.expr)}
+    named = {selector.metric for query in QUERIES for selector in selectors(interpolated(query, ""))}
     exported = known_metrics() | {ROLLOUTS, DELETED, ATTACH} | {family.name for family in JOINED}
     assert {metric for metric in named if re.match("kube_|quorate_", metric)} <= exported

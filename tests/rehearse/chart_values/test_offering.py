@@ -7,7 +7,9 @@ from pathlib import Path
 import pytest
 
 from quorate.drills.drill_file import drills
+from quorate.model.application import Application
 from quorate.model.manifests import Chart
+from quorate.model.workload import Workload
 from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix
@@ -166,7 +168,8 @@ def test_fixes_for_the_old_architecture_are_an_alternative(tmp_path: Path) -> No
         fix, proposal=Proposal("copies", (replace(fix.proposal.parts[0], check="spread"),), fix.proposal.fix)
     )
     (db,) = report.workloads
-    with_copies = replace(db, workloads=(*db.workloads, replace(db.workloads[0], name="copies")))
+    main = db.workloads[0].obj
+    with_copies = Application((*db.workloads, Workload({**main, "metadata": {**main["metadata"], "name": "copies"}})))
     both = replace(report, workloads=(with_copies,), fix_evaluation=replace(report.fix_evaluation, fixes=(fix, other)))
     assert what_to_do(both).startswith(
         "To do: apply fix 1 (or fix 2, if db is to stay as it is). Then every drill passes."

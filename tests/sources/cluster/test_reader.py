@@ -15,9 +15,9 @@ from quorate.sources.cluster.credentials import Credential, Credentials
 from quorate.sources.cluster.reader import UnreadError, read
 
 
-def cluster(asked: list[tuple[str, str]], **refusals: str) -> Any:
+def cluster(requested: list[tuple[str, str]], **refusals: str) -> Any:
     def listed(resource: str, namespace: str) -> list[Obj]:
-        asked.append((resource, namespace))
+        requested.append((resource, namespace))
         if resource in refusals:
             raise RequestError(refusals[resource])
         return []
@@ -26,10 +26,12 @@ def cluster(asked: list[tuple[str, str]], **refusals: str) -> Any:
 
 
 def test_each_list_is_asked_for_once_and_only_if_it_is_needed() -> None:
-    asked: list[tuple[str, str]] = []
+    requested: list[tuple[str, str]] = []
     events = ListRequest("events", only_if=lambda so_far: bool(so_far.list("pods")))
-    evidence = read(cluster(asked), [ListRequest("pods"), ListRequest("nodes"), ListRequest("pods"), events], "shop")
-    assert asked == [("pods", "shop"), ("nodes", "")]
+    evidence = read(
+        cluster(requested), [ListRequest("pods"), ListRequest("nodes"), ListRequest("pods"), events], "shop"
+    )
+    assert requested == [("pods", "shop"), ("nodes", "")]
     assert evidence.was_read("events", "shop") and not evidence.was_read("pods", "other")
 
 

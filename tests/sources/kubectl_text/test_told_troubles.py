@@ -7,7 +7,7 @@ import pytest
 
 from quorate.sources.kubectl_text.told_troubles import ToldTrouble, told_trouble, troubles
 
-PASTED = Path(__file__).parent / "pasted"
+PASTED = Path(__file__).parents[2] / "diagnose" / "pasted"
 
 
 @pytest.mark.parametrize("trouble", troubles(), ids=lambda t: t.name)

@@ -10,6 +10,7 @@ from tests.watch.notify.made_up import problem, workload
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH
 from quorate.model.command import grep
+from quorate.model.kubectl import kubectl
 from quorate.watch.notify.messages import mail_headers, slack_message, text_of
 from quorate.watch.notify.tracker import Tracker
 from quorate.watch.state import Workload
@@ -50,8 +51,9 @@ def test_a_log_line_pings_nobody_and_moves_no_cursor() -> None:
 
 
 def test_slack_gets_no_more_than_it_takes_and_no_half_command() -> None:
-    long = {"evidence": ("&" * 5000,) * 4, "commands": ("kubectl delete pod " + "x" * 4000,)}
-    many = [replace(workload(1, "quorum", name=f"db{i}"), problem=problem(f"c{i}", **long)) for i in range(100)]
+    deletion, evidence = kubectl("delete", "pod", "x" * 4000), ("&" * 5000,) * 4
+    long = [replace(problem(f"c{i}", command=deletion), evidence=evidence) for i in range(100)]
+    many = [replace(workload(1, "quorum", name=f"db{i}"), problem=long[i]) for i in range(100)]
     short = [workload(1, f"quorum because:c{i}", name=f"db{i}") for i in range(100)]
     shared = [workload(1, "quorum because:zone", name=f"db{i}") for i in range(100)]
     for workloads in (many[:1], many, short, shared):

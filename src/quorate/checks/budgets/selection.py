@@ -148,7 +148,8 @@ def selects_any(scope: Scope, budget: Obj) -> bool:
     """Whether it selects a pod or a pod template of the namespace, stateful or not."""
     templates = (template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource))
     pods = (pod["metadata"].get("labels") for pod in scope.list(PODS))
-    return any(matches(budget["spec"].get("selector"), labels) for labels in chain(templates, pods))
+    wanted = (budget.get("spec") or {}).get("selector")
+    return any(matches(wanted, labels) for labels in chain(templates, pods))
 
 
 # The selectors of budgets: those that select no pods, the workload for which each was meant, and the right one for it.

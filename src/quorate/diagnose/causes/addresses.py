@@ -42,7 +42,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, remove_field, set_env
 from quorate.model.logs.lines import lasting_lines
-from quorate.software.configuration import says
+from quorate.software.configuration import has_pattern
 from quorate.software.entry import Server, catalogue
 from quorate.software.servers import WITHOUT_DATA, at_port, runs_one_of
 
@@ -167,7 +167,7 @@ def localhost_refused(case: Case) -> Hypothesis | None:
             # On the network of the node, localhost is the node.
             return None if uses_host_network(problem.first.pod) else _assess(case, problem)
         for server in (entry.server for entry in catalogue().values() if problem.kind == "refused"):
-            if says(problem.text, server.socket):
+            if has_pattern(problem.text, server.socket):
                 return _at_socket(case, problem, server)
     return _by_settings(case)
 

@@ -35,7 +35,7 @@ from quorate.model.events import created_at
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy, Step, patch_container, restart, scale
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.software.configuration import says
+from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import images_where, runs_one_of
@@ -236,7 +236,9 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
     assessment.supports(0.5, f"{setting.where} says {name}", setting.holder)
     server = server_of(case, problem.message)
     settings = settings_of(case.evidence, server) if server is not None else ()
-    own = next((s for s in settings for e in catalogue().values() if says(s.key, e.server.database_variable)), None)
+    own = next(
+        (s for s in settings for e in catalogue().values() if has_pattern(s.key, e.server.database_variable)), None
+    )
     has = ""
     if own is not None and own.value != name and server is not None:
         has = f"; {label_of(server)} has {own.value}"

@@ -510,10 +510,10 @@ def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Hypot
 def _how_to_save(container: Obj) -> Save | None:
     """Return how its server saves, if its newest data is only in memory."""
     variables = {"", *(variable["name"] for variable in container.get("env") or ())}
-    ways = (
+    saves = (
         save for entry in catalogue().values() for save in entry.storage.save if runs_one_of(container, entry.images)
     )
-    return next((save for save in ways if save.if_set in variables), None)
+    return next((save for save in saves if save.if_set in variables), None)
 
 
 def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None, save: Save) -> Fix:

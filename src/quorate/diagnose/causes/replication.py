@@ -36,7 +36,7 @@ from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import may_say, messages_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import verb
-from quorate.software.configuration import says
+from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.servers import runs_one_of
 
@@ -164,7 +164,7 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     )
     claims = [f"PersistentVolumeClaim/{c}" for p in case.pods for c in claim_names(p.pod)[:1]]
     stopped = "all members were stopped, and none may start the group by itself"
-    if says(problem.text, bootstrap.unreached) and case.desired < 2:
+    if has_pattern(problem.text, bootstrap.unreached) and case.desired < 2:
         # The others may as well run and only not be reached.
         stopped = "it reaches no member that is at work. If all were stopped, none may start the group by itself"
     sentence = f"{problem.state}: {stopped}: {problem.text}"

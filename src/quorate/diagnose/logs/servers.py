@@ -21,7 +21,7 @@ from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import LogMessage, messages_of
 from quorate.model.pod_state import PodState
-from quorate.software.configuration import image_name, names_server, says
+from quorate.software.configuration import has_pattern, image_name, names_server
 from quorate.software.entry import Waiting, catalogue
 from quorate.software.log_phrases import built_in_files
 from quorate.software.servers import by_name, has_data, images_where, is_named_after, runs_one_of, usual_ports
@@ -236,7 +236,7 @@ def _refusal(case: Case, pod: PodState) -> LoggedProblem | None:
         return None  # It still had clients then.
     asks = spec.get("readinessProbe") or {}
     command = " ".join(map(str, (asks.get("exec") or {}).get("command") or ()))
-    if "tcpSocket" in asks or any(says(command, entry.health.without_login) for entry in catalogue().values()):
+    if "tcpSocket" in asks or any(has_pattern(command, entry.health.without_login) for entry in catalogue().values()):
         return None  # Such probes fill the log of a healthy server with refusals.
     probe = probe_of(case, pod, "readiness")
     output = probe.event.message if probe is not None and probe.event is not None else ""

@@ -21,7 +21,7 @@ from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step
 from quorate.model.unseen import UNNAMED
-from quorate.software.configuration import says
+from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.servers import WEB, client_programs, runs_one_of, usual_ports
 
@@ -213,10 +213,10 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             (get("configmap", "coredns", n="kube-system", o="yaml"),),
             0.6,
         )
-    is_client = any(says(context, entry.clients.redirected) for entry in catalogue().values())
+    is_client = any(has_pattern(context, entry.clients.redirected) for entry in catalogue().values())
     run_by_hand = rf"^\W{{0,4}}{client_programs()}\b.*\$\(kubectl\b"
     is_outside = (pod == UNNAMED or is_client) and bool(
-        _OUTSIDE.search(evidence.text) or says(evidence.text, run_by_hand)
+        _OUTSIDE.search(evidence.text) or has_pattern(evidence.text, run_by_hand)
     )
     if is_outside and host.split(".")[0] == place[1] and not is_client:
         return Clue(

@@ -55,7 +55,7 @@ from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Patch, set_labels
 from quorate.model.wording import verb
-from quorate.software.configuration import says
+from quorate.software.configuration import has_pattern
 from quorate.software.servers import entries_of
 
 # Which NetworkPolicy keeps the pods of one workload from those of another.
@@ -337,7 +337,7 @@ def _usual_peer_ports(evidence: Evidence, workload: Obj) -> Iterator[int]:
     for server in (entry.server for container in containers for entry in entries_of(container)):
         pattern = server.peer_ports_if
         if not pattern or any(
-            says(s.key + s.value, pattern) for s in settings_of(evidence, workload) if ".svc" not in s.value
+            has_pattern(s.key + s.value, pattern) for s in settings_of(evidence, workload) if ".svc" not in s.value
         ):
             yield from server.peer_ports
 

@@ -20,7 +20,7 @@ from quorate.model.events import Event
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
-from quorate.software.configuration import says
+from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.servers import WEB, at_port
 
@@ -389,4 +389,6 @@ def group_probe(case: Case, pods: list[PodState]) -> tuple[str, str] | None:
     words = (probe.get("exec") or {}).get("command") or [(probe.get("httpGet") or {}).get("path") or ""]
     command = " ".join(" ".join(map(str, words)).split())
     known = (one for entry in catalogue().values() for one in entry.health.group_probes)
-    return next(((command, one.instead) for one in known if len(command) < SHORT and says(command, one.read)), None)
+    return next(
+        ((command, one.instead) for one in known if len(command) < SHORT and has_pattern(command, one.read)), None
+    )

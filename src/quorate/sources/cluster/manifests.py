@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from quorate.kube.claims import is_default, storage_class_name
-from quorate.model.evidence import ListRequest, as_stored
+from quorate.model.evidence import ListRequest, without_empty_spec
 from quorate.model.manifests import Manifest
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError
@@ -24,7 +24,7 @@ def read_cluster(cluster: ClusterClient, namespace: str | None = None) -> list[M
     """
     namespace = namespace or cluster.namespace
     evidence = read(cluster, NEEDS, namespace)
-    objects = [as_stored(obj) for need in NEEDS for obj in evidence.list(need.resource)]
+    objects = [without_empty_spec(obj) for need in NEEDS for obj in evidence.list(need.resource)]
     if not any(obj["kind"] in ("StatefulSet", "Deployment", "Pod") for obj in objects):
         raise ClusterError(
             f"{cluster.source}: nothing runs in namespace {namespace}: choose another one (kubectl get sts,pod -A)"

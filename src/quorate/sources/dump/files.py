@@ -179,14 +179,14 @@ class _Unpacker:
     def _file(self, path: str, modified: float, content: IO[bytes]) -> DumpFile:
         """Keep all of a file that may hold objects, as the only one may under any name; of others the last MAX_TEXT bytes."""
         self.count += 1
-        is_whole = path.endswith(MANIFEST_SUFFIXES) or (self.count == 1 and not is_log(path))
-        blocks: deque[bytes] = deque(maxlen=None if is_whole else MAX_TEXT // BLOCK + 1)
+        keeps_all = path.endswith(MANIFEST_SUFFIXES) or (self.count == 1 and not is_log(path))
+        blocks: deque[bytes] = deque(maxlen=None if keeps_all else MAX_TEXT // BLOCK + 1)
         size = 0
         while block := content.read(BLOCK):
-            self._spend(unpacked=len(block), kept=len(block) if is_whole else 0)
+            self._spend(unpacked=len(block), kept=len(block) if keeps_all else 0)
             blocks.append(block)
             size += len(block)
-        if not is_whole and (is_log(path) or path.endswith(TEXT_SUFFIXES)):
+        if not keeps_all and (is_log(path) or path.endswith(TEXT_SUFFIXES)):
             self._spend(kept=min(size, LOG_TAIL if is_log(path) else MAX_TEXT))
         return DumpFile(path, modified, size, partial(_end_of, b"".join(blocks)))
 

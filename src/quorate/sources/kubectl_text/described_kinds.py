@@ -235,8 +235,10 @@ def node(section: Section) -> Obj:
     for row in _conditions_of_node(section):
         times = [*filter(None, map(described_time, row))] or [""]
         reason, *message = [cell for cell in row[2:] if not described_time(cell)] or [""]
-        told = given(lastHeartbeatTime=times[0], lastTransitionTime=times[-1], reason=reason, message=" ".join(message))
-        conditions.append({"type": row[0], "status": row[1], **told})
+        details = given(
+            lastHeartbeatTime=times[0], lastTransitionTime=times[-1], reason=reason, message=" ".join(message)
+        )
+        conditions.append({"type": row[0], "status": row[1], **details})
     taints = []
     for line in section.lines_of("Taints"):
         found = re.match(r"([^=:\s]+)(?:=([^:\s]*))?:(\w+)$", line)

@@ -22,6 +22,8 @@ function close() {
   return change({ opened: "" });
 }
 
+// "close" is fired later than Escape closes it: a drawing in between would open the dialog again.
+dialog.oncancel = close;
 dialog.onclose = () => state.opened && !dialog.open && close();
 // The dialog itself is hit only on its backdrop. Not a click: that also follows a selection that ends there.
 dialog.onmousedown = (event) => event.target === dialog && close();

@@ -2,7 +2,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.statefulset import decide
+from quorate.simulator.controllers.statefulset.decide import keeps_current, max_unavailable, pods_to_delete
 from quorate.simulator.controllers.statefulset.pods import Replica
 
 OLD, NEW = "r1", "r2"
@@ -38,11 +38,11 @@ def replicas(text: str) -> list[Replica]:
 )
 def test_one_at_a_time_from_the_top(make: Any, pods: str, partition: int, deleted: list[int]) -> None:
     found = make(updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": partition}})
-    assert [m.ordinal for m in decide.pods_to_delete(found, replicas(pods), NEW)] == deleted
+    assert [m.ordinal for m in pods_to_delete(found, replicas(pods), NEW)] == deleted
 
 
 def test_on_delete_deletes_nothing(make: Any) -> None:
-    assert decide.pods_to_delete(make(updateStrategy={"type": "OnDelete"}), replicas("ooo"), NEW) == []
+    assert pods_to_delete(make(updateStrategy={"type": "OnDelete"}), replicas("ooo"), NEW) == []
 
 
 @pytest.mark.parametrize(
@@ -63,12 +63,12 @@ def test_on_delete_deletes_nothing(make: Any) -> None:
 def test_max_unavailable(make: Any, pods: str, partition: int, policy: str, deleted: list[int]) -> None:
     strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": partition, "maxUnavailable": 2}}
     found = make(updateStrategy=strategy, podManagementPolicy=policy)
-    assert [m.ordinal for m in decide.pods_to_delete(found, replicas(pods), NEW)] == deleted
+    assert [m.ordinal for m in pods_to_delete(found, replicas(pods), NEW)] == deleted
 
 
 @pytest.mark.parametrize(("value", "number"), [(2, 2), ("50%", 2), ("10%", 1), ("100%", 5), (0, 1)])
 def test_max_unavailable_is_rounded_down_to_at_least_one(value: Any, number: int) -> None:
-    assert decide.max_unavailable(value, 5) == number
+    assert max_unavailable(value, 5) == number
 
 
 @pytest.mark.parametrize(
@@ -86,4 +86,4 @@ def test_which_missing_pods_get_the_current_revision(
     make: Any, strategy: Any, currents: int | None, kept: list[int]
 ) -> None:
     found = {**make(updateStrategy=strategy), "status": {"currentReplicas": currents} if currents is not None else {}}
-    assert [index for index in range(4) if decide.keeps_current(found, index)] == kept
+    assert [index for index in range(4) if keeps_current(found, index)] == kept

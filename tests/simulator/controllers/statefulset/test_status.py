@@ -4,8 +4,7 @@ import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.statefulset import decide
-from quorate.simulator.controllers.statefulset.decide import Counts
+from quorate.simulator.controllers.statefulset.decide import Counts, count, status_of, write
 from quorate.simulator.controllers.statefulset.pods import Replica, replica_from_pod
 
 
@@ -28,11 +27,11 @@ def pod(revision: str = "r1", **fields: Any) -> Replica:
     ],
 )
 def test_status_counts(members: list[Replica], expected: Counts) -> None:
-    assert decide.count(members, "r1", "r2") == expected
+    assert count(members, "r1", "r2") == expected
 
 
 def test_one_revision_counts_as_current_and_updated() -> None:
-    assert decide.count([pod()], "r1", "r1") == Counts(1, 1, 1, 1, 1)
+    assert count([pod()], "r1", "r1") == Counts(1, 1, 1, 1, 1)
 
 
 @pytest.mark.parametrize(
@@ -47,12 +46,12 @@ def test_one_revision_counts_as_current_and_updated() -> None:
     ],
 )
 def test_when_an_update_is_complete(make: Any, counts: Counts, spec: Any, current: str, currents: int | None) -> None:
-    made = decide.status_of(make(**spec), counts, "r1", "r2", 0)
+    made = status_of(make(**spec), counts, "r1", "r2", 0)
     assert (made["currentRevision"], made["updateRevision"], made.get("currentReplicas")) == (current, "r2", currents)
 
 
 def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
-    assert decide.status_of(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
+    assert status_of(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
         "observedGeneration": 1,
         "replicas": 0,
         "currentRevision": "r1",
@@ -64,12 +63,12 @@ def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
 
 def test_an_unchanged_status_is_not_written(make: Any) -> None:
     found = make()
-    made = decide.status_of(found, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)
-    assert decide.write(found, made) is not None
+    made = status_of(found, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)
+    assert write(found, made) is not None
     kept = {**made, "collisionCount": 7, "conditions": [{"type": "Mine"}]}
-    assert decide.write({**found, "status": kept}, made) is None
+    assert write({**found, "status": kept}, made) is None
     newer = {**found, "metadata": {**found["metadata"], "generation": 2}, "status": made}
-    assert decide.write(newer, decide.status_of(newer, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)) is not None
+    assert write(newer, status_of(newer, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)) is not None
 
 
 @pytest.mark.parametrize(
