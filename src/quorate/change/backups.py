@@ -127,12 +127,7 @@ def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | No
 
 def read_volume_snapshots(writer: ClusterWriter, namespace: str) -> list[Obj]:
     """Return those of a namespace; none if the cluster does not know VolumeSnapshots. Raises RequestError."""
-    try:
-        return writer.list(SNAPSHOTS, namespace)
-    except RequestError as error:
-        if error.code != 404:
-            raise
-        return []
+    return writer.list_if_allowed(SNAPSHOTS, namespace, (404,))
 
 
 def read_contents(writer: ClusterWriter, backup: Backup) -> dict[str, Obj]:

@@ -36,7 +36,6 @@ from quorate.model.evidence_time import latest_time
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for, commands_for
-from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
 # Backing up and deleting PersistentVolumeClaims that nobody uses. Before each write everything is looked at again.
@@ -63,13 +62,12 @@ def read_inventory(writer: ClusterWriter, namespace: str) -> Evidence:
 
     def read(*resources: str) -> Evidence:
         for resource in resources:
-            try:
-                lists[resource] = writer.list(resource, "" if resource in VELERO else namespace)
-            except RequestError as error:
-                if resource in (CLAIMS, PODS) or error.code not in (403, 404):
-                    raise
-                if error.code == 403 and resource not in VELERO:
-                    unread.append(UnreadResource(resource, namespace, FORBIDDEN))
+            passed = () if resource in (CLAIMS, PODS) else (403, 404)
+            found = writer.list_or_code(resource, "" if resource in VELERO else namespace, passed)
+            if isinstance(found, list):
+                lists[resource] = found
+            elif found == 403 and resource not in VELERO:
+                unread.append(UnreadResource(resource, namespace, FORBIDDEN))
         now = writer.server_time or latest_time(obj for listed in lists.values() for obj in listed)
         return Evidence.of_lists(lists, now, unread=tuple(unread))
 
@@ -119,12 +117,9 @@ def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
     name = claim.obj["metadata"]["name"]
     if not claim.obj["spec"].get("volumeName"):
         raise RefusedError(f"claim {name} has no volume, so there is nothing to back up")
-    try:
-        return choose_class(claim, writer.list(CLASSES, ""))
-    except RequestError as error:
-        if error.code != 404:
-            raise
-        raise RefusedError(f"this cluster has no VolumeSnapshots: back up claim {name} {ELSEWHERE}") from None
+    if isinstance(classes := writer.list_or_code(CLASSES, "", (404,)), int):
+        raise RefusedError(f"this cluster has no VolumeSnapshots: back up claim {name} {ELSEWHERE}")
+    return choose_class(claim, classes)
 
 
 def choose_class(claim: Claim, classes: Sequence[Obj]) -> str:

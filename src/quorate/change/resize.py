@@ -18,7 +18,7 @@ from quorate.kube.budgets import holds_orphans
 from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.names import SERVER_FIELDS
-from quorate.kube.objects import find_condition, is_controlled_by
+from quorate.kube.objects import field_at, find_condition, is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import FROZEN, is_unobserved, ordinals, parse_pod_name, pod_name
@@ -347,7 +347,7 @@ def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
                     claim,
                     {"spec": {"resources": {"requests": {"storage": size}}}},
                 )
-            if compare(((claim.get("status") or {}).get("capacity") or {}).get("storage") or "0", size) < 0:
+            if compare(field_at(claim, "status", "capacity").get("storage") or "0", size) < 0:
                 return Wait(
                     f"until the volume of {meta['name']} has {size}",
                     15 * MINUTE,

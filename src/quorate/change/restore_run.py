@@ -100,12 +100,7 @@ def _is_new(volume: Obj, namespace: Obj | None) -> bool:
 
 def _listed(writer: ClusterWriter, resource: str) -> list[Obj]:
     """Return the objects of a resource that the cluster may not know."""
-    try:
-        return writer.list(resource, "")
-    except RequestError as error:
-        if error.code == 404 or (error.code == 403 and resource == RESTORES):
-            return []
-        raise
+    return writer.list_if_allowed(resource, "", (403, 404) if resource == RESTORES else (404,))
 
 
 def _is_of(content: Obj, name: str) -> bool:

@@ -9,6 +9,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
+from quorate.kube.objects import field_at
 from quorate.kube.pod import condition, is_ready, phase
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import PODS, claim_name, pod_name
@@ -108,7 +109,7 @@ def template_names(stateful_set: Obj) -> set[str]:
 def split_containers(stateful_set: Obj) -> list[Obj]:
     """Return the containers, first the one that keeps the data."""
     template, templates = stateful_set["spec"]["template"], template_names(stateful_set)
-    named = ((template.get("metadata") or {}).get("annotations") or {}).get(DEFAULT_CONTAINER)
+    named = field_at(template, "metadata", "annotations").get(DEFAULT_CONTAINER)
 
     def rank(container: Obj) -> bool:
         mounts = (*(container.get("volumeMounts") or ()), *(container.get("volumeDevices") or ()))
@@ -129,7 +130,7 @@ def _container(container: Obj, known: dict[str, dict[str, str]]) -> Obj:
 
 def _variable(variable: Obj, known: dict[str, dict[str, str]]) -> Obj:
     """Return the variable with the value of a label or annotation that the pod does not have."""
-    path = ((variable.get("valueFrom") or {}).get("fieldRef") or {}).get("fieldPath") or ""
+    path = field_at(variable, "valueFrom", "fieldRef").get("fieldPath") or ""
     match = _OF_METADATA.fullmatch(path)
     return variable if match is None else {"name": variable["name"], "value": known[match[1]].get(match[2], "")}
 
@@ -251,7 +252,7 @@ def unfinished_test(pod: Obj) -> Wait | Stop | None:
     if phase(pod) != "Failed":
         return _wait("until the isolation is tested", pod)
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    codes = [((s.get("state") or {}).get("terminated") or {}).get("exitCode") for s in statuses]
+    codes = [field_at(s, "state", "terminated").get("exitCode") for s in statuses]
     if CONNECTED in codes:
         return Stop(
             "this cluster does not enforce NetworkPolicies, so the restored member could join the others: nothing was restored; "

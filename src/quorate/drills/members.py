@@ -6,7 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, controller_of, field_at
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
@@ -25,27 +25,20 @@ DISK_FULL = "rehearsal.quorate.dev/disk-full"
 
 
 def has_power(node: Obj) -> bool:
-    annotations = node["metadata"].get("annotations")
-    return not annotations or annotations.get(DOWN) != "true"
+    return annotations_of(node).get(DOWN) != "true"
 
 
 def network_of(node: Obj) -> str:
     """Return the network of the node. Nodes of different networks cannot reach each other; the control plane is in ""."""
-    return _annotation(node, NETWORK)
+    return annotations_of(node).get(NETWORK, "")
 
 
 def is_hung(pod: Obj) -> bool:
-    annotations = pod["metadata"].get("annotations")
-    return annotations is not None and annotations.get(HUNG) == "true"
+    return annotations_of(pod).get(HUNG) == "true"
 
 
 def is_disk_full(pod: Obj) -> bool:
-    return _annotation(pod, DISK_FULL) == "true"
-
-
-def _annotation(obj: Obj, name: str) -> str:
-    annotations = obj["metadata"].get("annotations")
-    return str(annotations[name]) if annotations and name in annotations else ""
+    return annotations_of(pod).get(DISK_FULL) == "true"
 
 
 def zone_of(node: Obj | None) -> str:
@@ -57,7 +50,7 @@ def zone_of(node: Obj | None) -> str:
 
 def hosts_of_volume(volume: Obj) -> list[str]:
     """Return the host names of the nodes to which a PersistentVolume is limited; [] if it is not limited to nodes."""
-    terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    terms = field_at(volume, "spec", "nodeAffinity", "required").get("nodeSelectorTerms") or ()
     expressions = (e for term in terms for e in term.get("matchExpressions") or ())
     return [host for e in expressions if (e["key"], e["operator"]) == (HOSTNAME, "In") for host in e["values"]]
 
@@ -220,8 +213,7 @@ class Members:
         return is_terminating(pod) and parse_time(pod["metadata"]["deletionTimestamp"]) <= self.world.now
 
     def _answers(self, pod: Obj) -> bool:
-        started = self._started_at(pod)
-        return started is not None and started <= self.world.now and not is_hung(pod)
+        return self.is_running(pod) and not is_hung(pod)
 
     def _waits_for_person(self, pod: Obj) -> bool:
         return self._started_by_hand is not None and self._process(pod) not in self._started_by_hand
@@ -257,8 +249,7 @@ class Members:
         return self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))
 
     def _has_power(self, pod: Obj) -> bool:
-        node = self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))
-        return node is not None and has_power(node)
+        return (node := self._node(pod)) is not None and has_power(node)
 
     def _loss(self, name: str, pod: Obj | None) -> Loss:
         """How a member was lost that has just stopped to take part."""
@@ -295,7 +286,7 @@ def _last_container_start(pod: Obj) -> Instant | None:
 def container_starts(pod: Obj) -> list[str]:
     """When each container has started; "" for one that does not run."""
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    return [((s.get("state") or {}).get("running") or {}).get("startedAt") or "" for s in statuses]
+    return [field_at(s, "state", "running").get("startedAt") or "" for s in statuses]
 
 
 def revision_of(pod: Obj) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from quorate.kube import Obj
+from quorate.kube.claims import VOLUME_ATTACHMENTS
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
@@ -20,7 +20,6 @@ from quorate.watch.state import Alert, AlertSeverity, Member, Workload
 
 # The alerts that need no Prometheus. They have the names, severities and waits of the rules for it.
 
-ATTACHMENTS = "volumeattachments.storage.k8s.io"
 BURN, BLIND = "QuorateErrorBudgetBurn", "QuorateWatchBlind"
 RULES: dict[str, tuple[AlertSeverity, Duration]] = {
     "QuorateQuorumLost": ("critical", 3 * MINUTE),
@@ -37,10 +36,6 @@ BLIND_AFTER = 180.0
 
 Condition = tuple[str, Instant | None, str]
 """(alert, since when it holds if the objects tell that, summary)."""
-
-
-def volume_of_attachment(attachment: Obj) -> Iterable[str]:
-    return filter(None, [(attachment["spec"].get("source") or {}).get("persistentVolumeName")])
 
 
 def conditions(objects: Indexer, group: Group, members: Iterable[Member], service: Service) -> Iterator[Condition]:
@@ -69,7 +64,7 @@ def conditions(objects: Indexer, group: Group, members: Iterable[Member], servic
 
 def _unattached_since(objects: Indexer, group: Group, member: Member, claim_name: str) -> Instant | None:
     claim = objects.get(CLAIMS, group.namespace, claim_name) or {"spec": {}}
-    for attachment in objects.indexed(ATTACHMENTS, "volume", claim["spec"].get("volumeName") or ""):
+    for attachment in objects.indexed(VOLUME_ATTACHMENTS, "volume", claim["spec"].get("volumeName") or ""):
         if attachment["spec"].get("nodeName") == member.node and not (attachment.get("status") or {}).get("attached"):
             return instant(attachment["metadata"].get("creationTimestamp"))
     return None

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from quorate.kube import Obj
 from quorate.monitoring.change_metrics import ChangeMetrics, ends_attaching
-from quorate.monitoring.metrics import CONTENT_TYPE, Exposition
+from quorate.monitoring.metrics import CONTENT_TYPE, Exposition, family_text
 from quorate.monitoring.metrics import all_metrics as shown_kinds
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.connection import ClusterError
@@ -64,22 +64,16 @@ class ClusterMetrics:
 
     def _reader_metrics(self) -> bytes:
         """Return metrics of the reflector itself, under kube-state-metrics' names, and the unreadable resources."""
-        out = []
-        for name, about, counts in (
-            ("list", "Number of total resource list calls.", self.reflector.attempts.lists),
-            ("watch", "Number of total resource watch calls.", self.reflector.attempts.watches),
-        ):
-            out.append(
-                f"# HELP kube_state_metrics_{name}_total {about}\n# TYPE kube_state_metrics_{name}_total counter\n"
-            )
-            for (resource, result), count in sorted(counts.copy().items()):
-                kind = kind_of(resource)
-                assert kind is not None, resource
-                label = f"*{kind.version}.{kind.kind}"
-                out.append(f'kube_state_metrics_{name}_total{{resource="{label}",result="{result}"}} {count}\n')
-        out.append("# HELP quorate_unread Resources that cannot be read.\n# TYPE quorate_unread gauge\n")
-        out += [f'quorate_unread{{resource="{resource}"}} 1\n' for resource in sorted(self.reflector.unread.copy())]
-        return "".join(out).encode()
+        attempts, out = self.reflector.attempts, b""
+        for name, counts in (("list", attempts.lists), ("watch", attempts.watches)):
+            samples = [
+                ((("resource", f"*{kind.version}.{kind.kind}"), ("result", result)), count)
+                for (resource, result), count in sorted(counts.copy().items())
+                if (kind := kind_of(resource))
+            ]
+            out += family_text(f"kube_state_metrics_{name}_total", f"Number of total resource {name} calls.", samples)
+        unread = [((("resource", resource),), 1) for resource in sorted(self.reflector.unread.copy())]
+        return out + family_text("quorate_unread", "Resources that cannot be read.", unread)
 
 
 def metrics_server(metrics: ClusterMetrics, host: str, port: int) -> "RouteServer":

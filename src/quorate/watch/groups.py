@@ -8,6 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.names import ZONE
+from quorate.kube.objects import has_condition
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
@@ -137,7 +138,7 @@ def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Gr
 
 def _may_be_removed(pod: Obj, is_present: bool, now: Instant) -> bool:
     """Whether it was deleted as an operator does that: not evicted, and not stuck."""
-    if (condition(pod, "DisruptionTarget") or {}).get("status") == "True":
+    if has_condition(pod, "DisruptionTarget"):
         return False
     deadline = instant(pod["metadata"].get("deletionTimestamp"))
     return not is_present or (deadline is not None and now < deadline + MINUTE)

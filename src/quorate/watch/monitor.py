@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget
+from quorate.kube.claims import VOLUME_ATTACHMENTS, by_volume
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.pod import condition, is_ready, is_terminating
@@ -20,13 +21,23 @@ from quorate.model.events import instant
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
-from quorate.watch.alerts import ATTACHMENTS, volume_of_attachment
 from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, Part, node_of, parts_in, parts_of, workloads_of_pod
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload, workload_id
 from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between
 
-RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services", "namespaces")
+RESOURCES = (
+    SETS,
+    DEPLOYMENTS,
+    "pods",
+    CLAIMS,
+    BUDGETS,
+    "nodes",
+    VOLUME_ATTACHMENTS,
+    "configmaps",
+    "services",
+    "namespaces",
+)
 
 Change = tuple[str, Obj | None, Obj | None]
 """(resource, old object, new object)."""
@@ -67,7 +78,7 @@ class Monitor:
         self._default = [Objective("", period=period)]
         self.objects = Indexer()
         self.objects.add_index("pods", groups.INDEX, workloads_of_pod)
-        self.objects.add_index(ATTACHMENTS, "volume", volume_of_attachment)
+        self.objects.add_index(VOLUME_ATTACHMENTS, "volume", by_volume)
         self._objectives: dict[str, list[Objective]] = {}
         for objective in objectives:
             if (of := objective.availability) is not None:
@@ -194,7 +205,7 @@ class Monitor:
         elif resource == "nodes" and (old is None or new is None or node_of(old) != node_of(new)):
             self._step.nodes = ()
             yield from self._of_pods("node", name)
-        elif resource == ATTACHMENTS:
+        elif resource == VOLUME_ATTACHMENTS:
             yield from self._of_pods("node", obj["spec"].get("nodeName") or "", only_unready=True)
         elif resource == CLAIMS:
             yield from self._of_pods("claim", f"{namespace}/{name}")

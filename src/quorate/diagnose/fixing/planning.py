@@ -19,7 +19,6 @@ from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
 from quorate.model.fix import Evict, Remedy, Wait
 from quorate.model.kubectl import shell_lines
-from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
 # Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names.
@@ -207,11 +206,8 @@ def _read_more(
     for list_request in dict.fromkeys((*list_requests, *FOR_EVERY_FIX)):
         if evidence.was_read(list_request.resource, namespace) and list_request.scope != "everywhere":
             continue
-        try:
-            found = writer.list(list_request.resource, namespace if list_request.scope == "namespace" else "")
-        except RequestError as error:
-            if error.code not in (403, 404):
-                raise
+        found = writer.list_or_code(list_request.resource, namespace if list_request.scope == "namespace" else "")
+        if isinstance(found, int):
             resources.discard(list_request.resource)  # objects of one namespace say nothing about the others
             continue
         for obj in found:

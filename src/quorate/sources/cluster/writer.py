@@ -1,6 +1,7 @@
 """The one way to change a cluster, live or simulated: the actions of a fix or a change as requests, with their preconditions."""
 
 import time
+from collections.abc import Container
 from typing import Any, Protocol
 from urllib.parse import quote
 
@@ -76,14 +77,19 @@ class ClusterWriter:
         code, body = self.transport.request("GET", _path(ref), {}, "", b"")
         return None if code == 404 else without_null_times(_decode(code, body))
 
-    def list_if_allowed(self, resource: str, namespace: str) -> list[Obj]:
-        """Return none if the user may not list them, or the cluster does not serve them."""
+    def list_if_allowed(self, resource: str, namespace: str, passed: Container[int] = (403, 404)) -> list[Obj]:
+        """Return none if the user may not list them (403), or the cluster does not serve them (404)."""
+        found = self.list_or_code(resource, namespace, passed)
+        return [] if isinstance(found, int) else found
+
+    def list_or_code(self, resource: str, namespace: str, passed: Container[int] = (403, 404)) -> list[Obj] | int:
+        """Return the objects, or the status of a refusal that is among those `passed`: then they are unknown."""
         try:
             return self.list(resource, namespace)
         except RequestError as error:
-            if error.code not in (403, 404):
+            if error.code not in passed:
                 raise
-            return []
+            return error.code
 
     def list(self, resource: str, namespace: str) -> list[Obj]:
         kind = _kind(resource)

@@ -7,6 +7,7 @@ from quorate.kube.indexer import Indexer
 from quorate.kube.objects import WORKLOADS, controller_of, hash_label
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
+from quorate.model.leaders import LEASES
 from quorate.model.unseen import AT_LEAST
 
 # Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets.
@@ -128,8 +129,6 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
 
 
 # Lists of a dump that lack objects: people send a set and its one sick pod.
-
-LEASES = "leases.coordination.k8s.io"
 
 
 def partial_pod_lists(objects: Indexer) -> Iterator[UnreadResource]:

@@ -8,7 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import WORKLOADS
+from quorate.kube.objects import WORKLOADS, field_at, status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
@@ -22,7 +22,6 @@ from quorate.sources.kubectl_text.fields import (
     new_object,
     of_kind,
     scheduled_status,
-    status_of,
     statuses_of,
 )
 
@@ -175,7 +174,7 @@ def _owner_by_name(by_key: dict[Key, Obj], obj: Obj, namespace: str) -> Obj | No
     found = by_key.get(("Deployment", namespace, deployment)) if _HASH.match(hashed) else None
     if found is None:
         return next((o for kind in _NAMED_AFTER if (o := by_key.get((kind, namespace, base)))), None)
-    labels = ((found.get("spec") or {}).get("selector") or {}).get("matchLabels") or {}
+    labels = field_at(found, "spec", "selector").get("matchLabels") or {}
     meta = obj["metadata"]
     meta["labels"] = {**labels, "pod-template-hash": hashed, **(meta.get("labels") or {})}
     return new_object("ReplicaSet", base)

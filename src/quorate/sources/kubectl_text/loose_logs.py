@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from quorate.kube import Obj
+from quorate.kube.objects import status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
 from quorate.model.operator_status import complaints
@@ -18,7 +19,7 @@ from quorate.sources.kubectl_text.content import (
     only_custom_resource,
     pod_of_custom_resource,
 )
-from quorate.sources.kubectl_text.fields import bare_pod, status_of
+from quorate.sources.kubectl_text.fields import bare_pod
 from quorate.sources.kubectl_text.sentences import PASSED, PASSES
 
 # Lines that a program logged, pasted without the command that printed them, and what people write around them.

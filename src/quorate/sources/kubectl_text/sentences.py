@@ -7,6 +7,7 @@ from typing import NamedTuple
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
+from quorate.kube.objects import status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
 from quorate.model.redaction import may_be_secret
@@ -15,7 +16,7 @@ from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.content import base_name
 from quorate.sources.kubectl_text.events import event, is_kubelet_line, pod_in
-from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind, status_of, statuses_of
+from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind, statuses_of
 
 # Messages of events that were copied without their row: the words tell who wrote them, and why.
 

@@ -405,7 +405,7 @@ def _node(out: Obj, cells: Cells, now: Instant) -> None:
 
 def _claim(out: Obj, cells: Cells, now: Instant) -> None:
     out["spec"] = given(storageClassName=cells.get("STORAGECLASS"), volumeName=cells.get("VOLUME"))
-    _phase(out, cells)
+    _phase(out, cells, now)
 
 
 def _volume(out: Obj, cells: Cells, now: Instant) -> None:
@@ -417,19 +417,15 @@ def _volume(out: Obj, cells: Cells, now: Instant) -> None:
     }
     if name:
         out["spec"]["claimRef"] = {"kind": "PersistentVolumeClaim", "namespace": namespace, "name": name}
-    _phase(out, cells)
+    _phase(out, cells, now)
 
 
-def _phase(out: Obj, cells: Cells) -> None:
+def _phase(out: Obj, cells: Cells, now: Instant) -> None:
     """Set the phase. An object that is being deleted shows that in its place."""
     state = cells.get("STATUS", "")
     out["status"] = {"phase": "Bound" if state == "Terminating" and out["kind"] != "Namespace" else state}
     if state == "Terminating":
         out["metadata"]["deletionTimestamp"] = UNKNOWN
-
-
-def _namespace(out: Obj, cells: Cells, now: Instant) -> None:
-    _phase(out, cells)
 
 
 def _service(out: Obj, cells: Cells, now: Instant) -> None:
@@ -495,7 +491,7 @@ READERS: dict[str, Callable[[Obj, Cells, Instant], None]] = {
     "Node": _node,
     "PersistentVolumeClaim": _claim,
     "PersistentVolume": _volume,
-    "Namespace": _namespace,
+    "Namespace": _phase,
     "Service": _service,
     "HorizontalPodAutoscaler": _autoscaler,
     "PodDisruptionBudget": _budget,

@@ -13,6 +13,7 @@ from quorate.drills.deploy import Deployed
 from quorate.drills.drill import Step
 from quorate.drills.drill_file import drill_named
 from quorate.drills.errors import NotApplicableError, StepError
+from quorate.drills.live_objects import without_server_fields
 from quorate.drills.runner import DrillRunner, not_ready_reason
 from quorate.drills.sampling import INSTANCE, JOB, WORLD_TIME, Sampler, Scrape
 from quorate.drills.simulated_application import SimulatedApplication
@@ -21,7 +22,6 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
-from quorate.kube.names import SERVER_FIELDS
 from quorate.model.wording import short_duration
 from quorate.model.workload import REHEARSED, claims_of
 from quorate.simulator.checkpoint import Checkpoint
@@ -87,11 +87,9 @@ def delete_set(run: DrillRunner) -> None:
 
 
 def create_set(run: DrillRunner) -> None:
-    old = run.old_template
-    assert old is not None
-    meta = {k: v for k, v in old["metadata"].items() if k not in SERVER_FIELDS}
+    assert run.old_template is not None
     run.application.model.admits_empty = True
-    run.client.create(SETS, {**{k: v for k, v in old.items() if k != "status"}, "metadata": meta})
+    run.client.create(SETS, without_server_fields(run.old_template))
 
 
 def create_other_set(run: DrillRunner) -> None:

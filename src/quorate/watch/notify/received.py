@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+import msgspec
 import orjson
 
 from quorate.kube.clock import HOUR, Instant
@@ -141,10 +142,7 @@ def difference(known: Mapping[str, ReceivedAlert], webhook: Webhook, wall_time: 
 
 def load_alert(stored: bytes) -> ReceivedAlert:
     """Raises ValueError for what another version has stored."""
-    try:
-        return ReceivedAlert(**orjson.loads(stored))
-    except TypeError as error:
-        raise ValueError(f"not an alert: {error}") from None
+    return msgspec.json.decode(stored, type=ReceivedAlert)
 
 
 def _digest(value: object) -> str:

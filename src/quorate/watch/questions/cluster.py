@@ -9,6 +9,7 @@ from typing import get_args
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.names import ZONE
+from quorate.kube.objects import labels_of
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
@@ -133,8 +134,8 @@ class LiveCluster:
         if old is None:
             return False
         revision = next_revision(owner, name)
-        others = [pod for pod in owner.pods if object_labels(pod).get(REVISION) == revision]
-        if revision and others and object_labels(old).get(REVISION) != revision:
+        others = [pod for pod in owner.pods if labels_of(pod).get(REVISION) == revision]
+        if revision and others and labels_of(old).get(REVISION) != revision:
             return bool(node_of(old)) and not all(self.is_broken(pod) for pod in others)
         return not self.is_broken(old)
 
@@ -165,10 +166,6 @@ def next_revision(owner: Owner, name: str) -> str:
 
 def key_of(obj: Obj) -> PodKey:
     return obj["metadata"].get("namespace") or "default", obj["metadata"]["name"]
-
-
-def object_labels(obj: Obj) -> dict[str, str]:
-    return (obj.get("metadata") or {}).get("labels") or {}
 
 
 def node_of(pod: Obj) -> str:
@@ -236,7 +233,7 @@ def target_of(question: Question, cluster: LiveCluster, namespace: str = "") -> 
         key = _pod(f"{namespace}/{name}" if namespace and "/" not in name else name, cluster)
         return Target(Question(question.event, "/".join(key)), frozenset(), frozenset({key}))
     if question.event == "zone-dies":
-        zones = {node: zone for node, obj in cluster.nodes.items() if (zone := object_labels(obj).get(ZONE))}
+        zones = {node: zone for node, obj in cluster.nodes.items() if (zone := labels_of(obj).get(ZONE))}
         if not zones:
             raise QuestionError(f"there are no zones: no node has the label {ZONE}")
         nodes = frozenset(node for node, zone in zones.items() if zone == name)

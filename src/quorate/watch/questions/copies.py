@@ -10,8 +10,8 @@ from quorate.kube.budgets import BUDGETS, Budget, has_failed_sync, is_observed
 from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import ZONE
-from quorate.kube.objects import controller_reference
-from quorate.kube.pod import amounts, condition, host_ports, is_ready, is_terminating, phase, pod_requests
+from quorate.kube.objects import controller_reference, field_at, has_condition, labels_of
+from quorate.kube.pod import amounts, host_ports, is_ready, is_terminating, phase, pod_requests
 from quorate.kube.selectors import node_selector_matches, selector
 from quorate.kube.times import duration_text, time_text
 from quorate.model.evidence import Evidence
@@ -33,7 +33,6 @@ from quorate.watch.questions.cluster import (
     Target,
     key_of,
     node_of,
-    object_labels,
 )
 
 # Pods as the copy has them: all that decides where they run, and nothing that they would need to start.
@@ -45,7 +44,7 @@ PLACING = ("nodeSelector", "affinity", "tolerations", "topologySpreadConstraints
 CONTAINER, IMAGE = "main", "copy"
 
 
-def uid_of(*names: str) -> str:
+def uid_for(*names: str) -> str:
     return stable_uid("/".join(names))
 
 
@@ -74,7 +73,7 @@ def reduced_spec(spec: Obj) -> Obj:
 def template_of(pod: Obj, owner: str, start: Duration) -> Obj:
     """Return the template of the pods that take this one's place, and are ready after `start`."""
     annotations = {**_stopping(pod), PREFIX + "ready-after": duration_text(start)}
-    meta = {"labels": {**object_labels(pod), OWNER: owner}, "annotations": annotations}
+    meta = {"labels": {**labels_of(pod), OWNER: owner}, "annotations": annotations}
     return {"metadata": meta, "spec": reduced_spec(pod["spec"])}
 
 
@@ -86,9 +85,9 @@ def copy_of_pod(pod: Obj, serves: bool, now: Instant) -> Obj:
     meta = {
         "name": name,
         "namespace": namespace,
-        "uid": uid_of("pod", namespace, name),
+        "uid": uid_for("pod", namespace, name),
         "creationTimestamp": since,
-        "labels": object_labels(pod),
+        "labels": labels_of(pod),
         "annotations": annotations,
     }
     spec = reduced_spec(pod["spec"])
@@ -174,7 +173,7 @@ class Volumes:
     def copies(self, pod: Obj, claim: str, with_attachment: bool) -> tuple[Obj, Obj]:
         """Return (claim, volume). Without `with_attachment` the volume is free as soon as its pod is gone."""
         namespace, real = key_of(pod)[0], self._volume(pod, claim)
-        uid = uid_of("claim", namespace, claim)
+        uid = uid_for("claim", namespace, claim)
         modes = (real or {}).get("spec", {}).get("accessModes") or ["ReadWriteOnce"]
         driver = DISK_DRIVER if with_attachment and self._is_attached(real) else DRIVER
         spec = {
@@ -224,7 +223,7 @@ class Volumes:
         volume = self._volume(pod, claim)
         if volume is not None and (required := (volume["spec"].get("nodeAffinity") or {}).get("required")):
             return dict(required)
-        labels = object_labels(volume or self._nodes.get(node_of(pod)) or {})
+        labels = labels_of(volume or self._nodes.get(node_of(pod)) or {})
         zone = next((labels[label] for label in ZONE_LABELS if label in labels), "")
         terms = [
             {"matchExpressions": [{"key": key, "operator": "In", "values": zone.split("__")}]} for key in ZONE_LABELS
@@ -265,7 +264,7 @@ class _PodsByLabel:
         self._pods = list(pods)
         self._index: dict[tuple[str, str], list[Obj]] = defaultdict(list)
         for pod in self._pods:
-            for label in (("", key_of(pod)[0]), *object_labels(pod).items()):
+            for label in (("", key_of(pod)[0]), *labels_of(pod).items()):
                 self._index[label].append(pod)
 
     def select(self, spec: Obj | None, namespace: str | None) -> list[Obj]:
@@ -280,7 +279,7 @@ class _PodsByLabel:
         ]
         lists.append(self._pods if namespace is None else self._index.get(("", namespace), []))
         matches = selector(spec).matches
-        return [p for p in min(lists, key=len) if namespace in (None, key_of(p)[0]) and matches(object_labels(p))]
+        return [p for p in min(lists, key=len) if namespace in (None, key_of(p)[0]) and matches(labels_of(p))]
 
 
 def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: int | None = None) -> Selection:
@@ -365,7 +364,7 @@ def _deciding(played: dict[PodKey, Obj], others: list[Obj]) -> Iterator[Obj]:
 
 
 def _terms(pod: Obj, kind: str) -> list[Obj]:
-    return ((pod["spec"].get("affinity") or {}).get(kind) or {}).get(REQUIRED) or []
+    return field_at(pod, "spec", "affinity", kind).get(REQUIRED) or []
 
 
 def _scope(term: Obj, namespace: str) -> str | None:
@@ -404,7 +403,7 @@ def reduced(cluster: LiveCluster, selection: Selection, volumes: Volumes) -> Evi
 
 
 def label_of(owner: Owner) -> str:
-    return uid_of(owner.id)
+    return uid_for(owner.id)
 
 
 def start_of(cluster: LiveCluster, owner: Owner) -> Duration:
@@ -438,10 +437,10 @@ def _node(cluster: LiveCluster, node: Obj, taken: Counter[str]) -> Obj:
     room = amounts(status.get("allocatable") or status.get("capacity") or ROOMY)
     free = quantities({resource: max(0, amount - taken[resource]) for resource, amount in room.items()})
     # The simulated kubelet would end the pressure, and its taint would go with it.
-    pressures = [kind for kind in PRESSURES if (condition(node, kind) or {}).get("status") == "True"]
+    pressures = [kind for kind in PRESSURES if has_condition(node, kind)]
     taints = [*(spec.get("taints") or ()), *({"key": kind, "effect": "NoSchedule"} for kind in pressures)]
     is_noticed = name in cluster.dead and not is_ready(node) and status.get("conditions")
-    meta = {"name": name, "labels": object_labels(node), "annotations": {DOWN: "true"} if name in cluster.dead else {}}
+    meta = {"name": name, "labels": labels_of(node), "annotations": {DOWN: "true"} if name in cluster.dead else {}}
     conditions = status["conditions"] if is_noticed else healthy_conditions((), cluster.now)
     return {
         "metadata": meta,
@@ -468,7 +467,7 @@ def _owner_with_pods(cluster: LiveCluster, owner: Owner) -> Iterator[Entry]:
         yield (SETS if owner.is_set else "replicasets.apps"), controller
     for pod in owner.pods:
         copy = copy_of_pod(pod, cluster.serves(pod), cluster.now)
-        labels = {**object_labels(pod), OWNER: label}
+        labels = {**labels_of(pod), OWNER: label}
         if owner.is_set:
             labels[POD_NAME] = name_of(pod)
         copy["metadata"] |= {"labels": labels, "ownerReferences": references}
@@ -482,7 +481,7 @@ def _model(owner: Owner) -> Obj:
         return newest
     revision = (owner.obj.get("status") or {}).get("updateRevision")
     template = owner.obj["spec"]["template"]
-    model = next((pod for pod in owner.pods if object_labels(pod).get(REVISION) == revision), template)
+    model = next((pod for pod in owner.pods if labels_of(pod).get(REVISION) == revision), template)
     own = {name_of(claim) for claim in owner.obj["spec"].get("volumeClaimTemplates") or ()}
     spec = model.get("spec") or newest["spec"]
     volumes = [volume for volume in spec.get("volumes") or () if volume["name"] not in own]

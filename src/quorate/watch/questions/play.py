@@ -7,13 +7,14 @@ from quorate.drills.runner import shorten
 from quorate.drills.steps import EVICTION_RETRY, evict_until_gone
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.objects import labels_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
 from quorate.watch.groups import Part
-from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of, node_of, object_labels
+from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of, node_of
 from quorate.watch.questions.copies import (
     NEVER_READY,
     OWNER,
@@ -22,7 +23,7 @@ from quorate.watch.questions.copies import (
     priority_of,
     start_of,
     template_of,
-    uid_of,
+    uid_for,
 )
 from quorate.watch.state import workload_id
 
@@ -148,10 +149,10 @@ class Play:
             self.drained = self._world.now - self._start
 
     def _is_original(self, pod: Obj) -> bool:
-        return key_of(pod) in self._target.pods and pod["metadata"]["uid"] == uid_of("pod", *key_of(pod))
+        return key_of(pod) in self._target.pods and pod["metadata"]["uid"] == uid_for("pod", *key_of(pod))
 
     def _on_eviction(self, pod: Obj, refusal: str) -> None:
-        record, name = self.records[object_labels(pod)[OWNER]], name_of(pod)
+        record, name = self.records[labels_of(pod)[OWNER]], name_of(pod)
         if not refusal:
             record.refusals.pop(name, None)
             return
@@ -160,7 +161,7 @@ class Play:
         record.refusals[name] = refusal
 
     def _record_of(self, pod: Obj) -> Record | None:
-        return self.records.get(object_labels(pod).get(OWNER, ""))
+        return self.records.get(labels_of(pod).get(OWNER, ""))
 
     def _on_change(self, change: Any) -> None:
         if change.resource != "pods":
