@@ -8,6 +8,7 @@ from quorate.change.restored_pod import template_names
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, restores, source_claim
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
@@ -36,14 +37,14 @@ def newest_velero_backup(writer: ClusterWriter, namespace: str) -> Obj | None:
 
 
 def _contains_claims(backup: Obj, namespace: str) -> bool:
-    return (backup.get("status") or {}).get("phase") == "Completed" and includes_claims(backup["spec"], namespace)
+    return status_of(backup).get("phase") == "Completed" and includes_claims(backup["spec"], namespace)
 
 
 def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) -> tuple[ObjectRef, Obj]:
     """Return the Restore that creates the claims with these labels in namespace `target`, whose name it has."""
     meta = {"name": target, "namespace": backup["metadata"]["namespace"]}
     spec = {
-        "backupName": backup["metadata"]["name"],
+        "backupName": name_of(backup),
         "includedNamespaces": [source],
         "namespaceMapping": {source: target},
         "includedResources": ["persistentvolumeclaims", SNAPSHOTS, CONTENTS],
@@ -56,8 +57,8 @@ def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) ->
 
 def unfinished(restore: Obj) -> Wait | Stop | None:
     """Return what the claims wait for. `WaitingForPluginOperations`: they exist, and their data is on its way."""
-    status = restore.get("status") or {}
-    phase, name = status.get("phase") or "New", restore["metadata"]["name"]
+    status = status_of(restore)
+    phase, name = status.get("phase") or "New", name_of(restore)
     details_command = str(command("velero", "restore", "describe", name, details=True))
     if "Failed" in phase:
         errors = [status.get("failureReason"), *(status.get("validationErrors") or ())]
@@ -74,7 +75,7 @@ def missing_data(claim: Obj) -> Stop | None:
     if restores(claim) or REBOUND in selected:
         return None
     return Stop(
-        f"the backup has no VolumeSnapshot of claim {claim['metadata']['name']}; files of pods cannot be restored without the pods"
+        f"the backup has no VolumeSnapshot of claim {name_of(claim)}; files of pods cannot be restored without the pods"
     )
 
 
@@ -96,7 +97,7 @@ class Backup:
     def label(self) -> str:
         """Return e.g. "VolumeSnapshot/nightly"."""
         objects = [self.velero] if self.velero is not None else self.volume_snapshots.values()
-        return ", ".join(f"{o['kind']}/{o['metadata']['name']}" for o in objects)
+        return ", ".join(f"{o['kind']}/{name_of(o)}" for o in objects)
 
 
 def read_newest_backup(writer: ClusterWriter, view: SetView) -> Backup | None:

@@ -15,6 +15,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import labels_of, name_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS
 from quorate.kube.times import time_text
@@ -114,7 +115,7 @@ def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:
 
 def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
     """Return the VolumeSnapshotClass for the claim's volume. Raises RefusedError if it cannot be backed up, RequestError."""
-    name = claim.obj["metadata"]["name"]
+    name = name_of(claim.obj)
     if not claim.obj["spec"].get("volumeName"):
         raise RefusedError(f"claim {name} has no volume, so there is nothing to back up")
     if isinstance(classes := writer.list_or_code(CLASSES, "", (404,)), int):
@@ -124,7 +125,7 @@ def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
 
 def choose_class(claim: Claim, classes: Sequence[Obj]) -> str:
     """Return the VolumeSnapshotClass whose snapshots outlive the claim's volume, the default one first. Raises RefusedError."""
-    name, spec = claim.obj["metadata"]["name"], claim.volume["spec"] if claim.volume is not None else {}
+    name, spec = name_of(claim.obj), claim.volume["spec"] if claim.volume is not None else {}
     driver = (spec.get("csi") or {}).get("driver") or annotation(claim.obj, STORAGE_PROVISIONER)
     fitting = [c for c in classes if c["driver"] == driver]
     lasting = [c for c in fitting if (driver, (c.get("parameters") or {}).get("type", "")) not in LOST_WITH_VOLUME]
@@ -144,14 +145,11 @@ def backup_name(claim: Claim, seen: Evidence) -> str:
     """
     meta = claim.obj["metadata"]
     for snapshot in seen.list(SNAPSHOTS):
-        labels, begun = (
-            snapshot["metadata"].get("labels") or {},
-            instant(snapshot["metadata"]["creationTimestamp"]) or 0,
-        )
+        labels, begun = (labels_of(snapshot), instant(snapshot["metadata"]["creationTimestamp"]) or 0)
         is_fresh = not is_ready(snapshot) or seen.now - begun < FRESH
         is_trusted = (claim.exact or is_fresh) and not is_terminating(snapshot)
         if labels.get(SAVED_CLAIM) == meta["uid"] and claim.since and begun > claim.since and is_trusted:
-            return str(snapshot["metadata"]["name"])
+            return str(name_of(snapshot))
     return f"{meta['name'][:230]}-{re.sub('[^0-9]', '', time_text(seen.now))}"
 
 
@@ -175,8 +173,8 @@ def delete(writer: ClusterWriter, claim: Claim, show: Show) -> Done | Stop:
 
 
 def _decide_deletion(agreed: Claim, seen: Evidence) -> Decision:
-    name, uid = agreed.obj["metadata"]["name"], agreed.obj["metadata"]["uid"]
-    claim = next((c for c in claims_of(seen) if c.obj["metadata"]["uid"] == uid), None)
+    name, uid = name_of(agreed.obj), uid_of(agreed.obj)
+    claim = next((c for c in claims_of(seen) if uid_of(c.obj) == uid), None)
     if claim is None:
         return Done(f"claim {name} is deleted")
     if is_terminating(claim.obj):
@@ -262,9 +260,9 @@ class ClaimChange:
 
     def mark(self, until: Instant | None) -> int:
         """Note until when the claims are kept; None removes the notes."""
-        names = ", ".join(c.obj["metadata"]["name"] for c in self.claims)
+        names = ", ".join(name_of(c.obj) for c in self.claims)
         if until is not None and (used := [c for c in self.claims if c.users]):
-            return self.end("refused", *(f"{', '.join(c.users)} uses claim {c.obj['metadata']['name']}" for c in used))
+            return self.end("refused", *(f"{', '.join(c.users)} uses claim {name_of(c.obj)}" for c in used))
         for claim in self.claims:
             send(mark(claim, until), self.writer)
         if until is None:
@@ -299,8 +297,8 @@ class ClaimChange:
             else:
                 fate = "its volume and data are lost" + ("" if claim.volume else ", if its reclaim policy is Delete")
             steps.append(partial(delete, self.writer, claim))
-            fates += [f"{claim.obj['metadata']['name']}: {fate}"] if self.printer.output != "text" else []
-            text = f"delete claim {claim.obj['metadata']['name']} ({claim.size}): {fate}"
+            fates += [f"{name_of(claim.obj)}: {fate}"] if self.printer.output != "text" else []
+            text = f"delete claim {name_of(claim.obj)} ({claim.size}): {fate}"
             if claim.member:
                 text += f"\n  Note: if {claim.owner} gets a {claim.member} again, it starts on an empty volume"
             if release := helm_release(claim.obj):

@@ -6,6 +6,7 @@ from typing import Any
 from quorate.kube import quantity
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import Instant
+from quorate.kube.objects import name_of
 from quorate.kube.times import human_duration, parse_time, time_text
 from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
 from quorate.model.claim_usage import Claim, released_volumes
@@ -69,7 +70,7 @@ def _volume_row(volume: dict[str, Any], price: float) -> Row:
         "pod": "",
         "size": capacity(volume),
         "storageClass": storage_class_name(volume),
-        "volume": volume["metadata"]["name"],
+        "volume": name_of(volume),
         "reclaimPolicy": spec.get("persistentVolumeReclaimPolicy") or "",
         "lastBackup": None,
         "deleteAfter": None,

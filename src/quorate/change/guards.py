@@ -10,6 +10,7 @@ from quorate.change.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage
 from quorate.kube.names import repository
+from quorate.kube.objects import metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
 from quorate.kube.stateful_sets import ordinals, pod_name
@@ -67,7 +68,7 @@ def _members(view: SetView, obj: Obj) -> Iterator[str]:
 
 def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
     """Return the size by claim template for "200Gi" or "data=200Gi". Raises RefusedError."""
-    templates = [t["metadata"]["name"] for t in obj["spec"].get("volumeClaimTemplates") or ()]
+    templates = [name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()]
     out = {}
     for text in wanted:
         name, _, size = text.rpartition("=")
@@ -84,14 +85,14 @@ def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
         for template, size in out.items():
             claim = view.claim(template, ordinal)
             if claim is not None and is_growing(claim) and compare(requested_storage(claim), size) != 0:
-                name = claim["metadata"]["name"]
+                name = name_of(claim)
                 raise RefusedError(
                     f"claim {name} is still growing to {requested_storage(claim)}: wait for that, or see what its driver says "
                     f"({describe('pvc', name, n=view.namespace)})"
                 )
             if claim is not None and compare(requested_storage(claim), size) > 0:
                 raise RefusedError(
-                    f"claim {claim['metadata']['name']} has {requested_storage(claim)} already, and a volume never shrinks: "
+                    f"claim {name_of(claim)} has {requested_storage(claim)} already, and a volume never shrinks: "
                     "for smaller ones, let the software copy its data to new members"
                 )
     return out
@@ -108,7 +109,7 @@ def notes_on_sizes(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[s
 
 def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str]]) -> list[Obj]:
     """Return the further volumes, as replacement.py takes them, for (name, size, path). Raises RefusedError."""
-    templates = [t["metadata"]["name"] for t in obj["spec"].get("volumeClaimTemplates") or ()]
+    templates = [name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()]
     pod = obj["spec"]["template"]["spec"]
     containers = [
         c["name"]
@@ -154,7 +155,7 @@ def _identity(item: Any) -> Obj:
         return {}
     if "name" in item:
         return {"name": item["name"]}
-    return {"metadata": {"name": item["metadata"]["name"]}} if "name" in (item.get("metadata") or {}) else {}
+    return {"metadata": {"name": name_of(item)}} if "name" in metadata_of(item) else {}
 
 
 def check_repository(view: SetView, obj: Obj) -> None:
@@ -221,10 +222,10 @@ def notes_on_fields(view: SetView, fields: dict[str, str]) -> Iterator[str]:
 
 def notes_on_nodes(view: SetView, nodes: Iterable[Obj]) -> Iterator[str]:
     """Yield a note for each member on a cordoned node. That is no refusal, as nodes may stay cordoned for months."""
-    cordoned = {n["metadata"]["name"] for n in nodes if (n.get("spec") or {}).get("unschedulable")}
+    cordoned = {name_of(n) for n in nodes if spec_of(n).get("unschedulable")}
     for _, pod in sorted(view.pods.items()):
         if (node := pod["spec"].get("nodeName")) in cordoned:
-            yield f"{pod['metadata']['name']} runs on {node}, which is cordoned: if it is being drained, wait for the end of that"
+            yield f"{name_of(pod)} runs on {node}, which is cordoned: if it is being drained, wait for the end of that"
 
 
 def notes_on_driver(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[str]:
@@ -246,7 +247,7 @@ def notes_on_restarts(view: SetView, obj: Obj) -> Iterator[str]:
 
 def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:
     """Yield a note if a container with data gets another major version, or an older one: no simulation can try that."""
-    claims = {c["metadata"]["name"] for c in obj["spec"].get("volumeClaimTemplates") or ()}
+    claims = {name_of(c) for c in obj["spec"].get("volumeClaimTemplates") or ()}
     images = {c["name"]: c.get("image") or "" for c in obj["spec"]["template"]["spec"]["containers"]}
     for container in template["spec"]["containers"]:
         old_image, new_image = images.get(container["name"], ""), container.get("image") or ""

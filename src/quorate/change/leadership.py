@@ -5,6 +5,7 @@ from functools import partial
 
 from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.leaders import Leaders, leaders_among, leaders_of, lock_holders
 from quorate.model.workload import Workload
@@ -47,7 +48,7 @@ class KnownLeaders:
 
 
 def _subject(view: SetView, stated: str) -> tuple[str, ...]:
-    return stated, *(pod["metadata"]["uid"] for pod in view.pods.values())
+    return stated, *(uid_of(pod) for pod in view.pods.values())
 
 
 def read_leaders(writer: ClusterWriter, view: SetView, stated: str) -> Leaders:

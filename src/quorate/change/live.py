@@ -15,6 +15,7 @@ from quorate.change.run import MANAGER, Judge
 from quorate.change.trial import Rehearsal, begin_and_run, copy_of, rehearse_change
 from quorate.change.view import SetView, read_view
 from quorate.kube import Obj
+from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.model.command import get
@@ -184,11 +185,7 @@ class LiveChange:
         """Yield a note about the pods that were restarted although they were not in the copy of the cluster."""
         with suppress(RequestError):
             now = read_view(self.writer, before.namespace, before.name).pods
-            pods = [
-                p["metadata"]
-                for i, p in before.pods.items()
-                if i not in now or now[i]["metadata"]["uid"] != p["metadata"]["uid"]
-            ]
+            pods = [p["metadata"] for i, p in before.pods.items() if i not in now or uid_of(now[i]) != uid_of(p)]
             if names := [meta["name"] for meta in pods if meta["name"] not in planned]:
                 events = get("events", n=before.namespace)
                 yield f"not in the plan: {', '.join(names)} restarted or went away meanwhile ({events})"

@@ -7,6 +7,7 @@ from typing import Any
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
+from quorate.kube.objects import uid_of
 from quorate.model.command import quorate
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
 
@@ -72,14 +73,12 @@ class Do:
     @classmethod
     def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":
         """Return a merge patch of an object, provided that it is still as it was seen."""
-        return cls(
-            summary, Patch(ObjectRef.of(obj), body), obj["metadata"]["uid"], obj["metadata"]["resourceVersion"], **more
-        )
+        return cls(summary, Patch(ObjectRef.of(obj), body), uid_of(obj), obj["metadata"]["resourceVersion"], **more)
 
     @classmethod
     def delete(cls, summary: str, obj: Obj, **more: Any) -> "Do":
         """Return the deletion of an object, provided that no other one has taken its name."""
-        return cls(summary, Delete(ObjectRef.of(obj)), obj["metadata"]["uid"], **more)
+        return cls(summary, Delete(ObjectRef.of(obj)), uid_of(obj), **more)
 
 
 @dataclass(frozen=True, slots=True)

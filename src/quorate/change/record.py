@@ -14,6 +14,7 @@ from quorate.change.machine import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
 from quorate.errors import QuorateError
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of, uid_of
 from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.model.command import get
 from quorate.model.fix import Create
@@ -28,7 +29,7 @@ class DamagedRecordError(QuorateError):
 
 def kind_of(record: Obj) -> str:
     """Return the kind of the change that a ConfigMap records, e.g. "resize"."""
-    return str((record["metadata"].get("labels") or {}).get(RECORD_LABEL) or "")
+    return str(labels_of(record).get(RECORD_LABEL) or "")
 
 
 def load(record: Obj) -> Obj:
@@ -58,7 +59,7 @@ def parse(change: type[C], record: Obj, part: Obj | None = None) -> C:
     try:
         return change(**content)
     except TypeError:
-        name = record["metadata"]["name"]
+        name = name_of(record)
         raise DamagedRecordError(
             f"ConfigMap {name} was written by another version of quorate: end the change with that"
         ) from None
@@ -72,7 +73,7 @@ def _types_of(change: type) -> dict[str, type]:
 
 def reason_to_leave(first: Obj, present: Obj) -> str:
     """Return why a process that began with the record `first` must leave the set to somebody else; "" if it need not."""
-    if present["metadata"]["uid"] != first["metadata"]["uid"]:
+    if uid_of(present) != uid_of(first):
         return f"somebody else has ended this {kind_of(first)} meanwhile, and a {kind_of(present)} is under way"
     if load(present).get("aborting") and not load(first).get("aborting"):
         return f"somebody else aborts this {kind_of(first)}"

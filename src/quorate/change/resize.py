@@ -18,7 +18,16 @@ from quorate.kube.budgets import holds_orphans
 from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.names import SERVER_FIELDS
-from quorate.kube.objects import field_at, find_condition, is_controlled_by
+from quorate.kube.objects import (
+    conditions_of,
+    field_at,
+    find_condition,
+    is_controlled_by,
+    name_of,
+    owners_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import FROZEN, is_unobserved, ordinals, parse_pod_name, pod_name
@@ -49,9 +58,7 @@ def with_changes(manifest: Obj, sizes: dict[str, str], fields: Obj, added: Seque
     """
     for volume in added:
         manifest = _with_volume(manifest, volume)
-    templates = [
-        _with_size(t, sizes.get(t["metadata"]["name"])) for t in manifest["spec"].get("volumeClaimTemplates") or ()
-    ]
+    templates = [_with_size(t, sizes.get(name_of(t))) for t in manifest["spec"].get("volumeClaimTemplates") or ()]
     spec = {**manifest["spec"], **fields}
     return {**manifest, "spec": {**spec, "volumeClaimTemplates": templates} if templates else spec}
 
@@ -91,7 +98,7 @@ def without_mounts(template: Obj, names: Collection[str]) -> Obj:
 def lacks_volumes(pod: Obj, obj: Obj) -> bool:
     """Whether a running pod has no volume of a claim template of its set. It only gets one when it is made again."""
     names = {v["name"] for v in pod["spec"].get("volumes") or () if "persistentVolumeClaim" in v}
-    return any(t["metadata"]["name"] not in names for t in obj["spec"].get("volumeClaimTemplates") or ())
+    return any(name_of(t) not in names for t in obj["spec"].get("volumeClaimTemplates") or ())
 
 
 def _with_size(template: Obj, size: str | None) -> Obj:
@@ -124,7 +131,7 @@ def has_same_immutable_fields(obj: Obj, manifest: Obj) -> bool:
 
 
 def _templates(spec: Obj) -> list[tuple[Any, Any]]:
-    return [(t["metadata"]["name"], t["spec"]) for t in spec.get("volumeClaimTemplates") or ()]
+    return [(name_of(t), t["spec"]) for t in spec.get("volumeClaimTemplates") or ()]
 
 
 # Members that a drain could take while their set does not exist, so that nothing would bring them back.
@@ -153,11 +160,11 @@ def unless_drained(view: SetView, delete: Do, nodes: Sequence[Obj]) -> Do | Wait
 
 
 def _exposed(view: SetView, nodes: Sequence[Obj]) -> Iterator[str]:
-    drained = {n["metadata"]["name"]: state for n in nodes if (state := _drain_of(n.get("spec") or {}))}
+    drained = {name_of(n): state for n in nodes if (state := _drain_of(spec_of(n)))}
     for _, pod in sorted(view.pods.items()):
         node = pod["spec"].get("nodeName")
         if node in drained and not any(holds_orphans(b["spec"]) for b in view.budgets_of(pod)):
-            yield f"{pod['metadata']['name']} ({node} {drained[node]})"
+            yield f"{name_of(pod)} ({node} {drained[node]})"
 
 
 def _drain_of(spec: Obj) -> str:
@@ -337,7 +344,7 @@ def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
             if claim is None:
                 continue
             meta = claim["metadata"]
-            if (claim.get("status") or {}).get("phase") != "Bound":
+            if status_of(claim).get("phase") != "Bound":
                 if compare(requested_storage(claim), size) < 0:
                     return Wait(f"until claim {meta['name']} has a volume", hint=_why_it_lasts(claim, ""))
                 continue
@@ -357,8 +364,8 @@ def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
 
 
 def _why_it_lasts(claim: Obj, pod: str) -> str:
-    conditions = (claim.get("status") or {}).get("conditions") or ()
-    name, namespace = claim["metadata"]["name"], claim["metadata"]["namespace"]
+    conditions = conditions_of(claim)
+    name, namespace = name_of(claim), claim["metadata"]["namespace"]
     if find_condition(conditions, "FileSystemResizePending") is not None:
         return (
             f"its disk has grown, and its file system grows when {pod} starts again: this driver cannot do it while the pod runs. "
@@ -392,11 +399,7 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
             obj,
             {"spec": {"persistentVolumeClaimRetentionPolicy": keeping(obj["spec"])}},
         )
-    owned = sorted(
-        n
-        for n, c in view.claims.items()
-        if any(r["uid"] == meta["uid"] for r in c["metadata"].get("ownerReferences") or ())
-    )
+    owned = sorted(n for n, c in view.claims.items() if any(r["uid"] == meta["uid"] for r in owners_of(c)))
     if owned:
         return Wait(f"until {label} no longer owns {', '.join(owned)}")
     if meta["generation"] != change.generation or not change.replacing:
@@ -414,7 +417,7 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
     meta, spec, label = obj["metadata"], obj["spec"], view.ref.label
     names = [(pod_name(view.name, i), view.pods[i]) for i in ordinals(obj) if i in view.pods]
     strangers = [n for n, p in names if not is_controlled_by(p, obj)]
-    status = obj.get("status") or {}
+    status = status_of(obj)
     if strangers or is_unobserved(obj):
         return Wait(f"until {label} has adopted its pods")
     before = change.manifest["spec"]

@@ -29,6 +29,7 @@ from quorate.change.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import condition, config_references, is_terminating
 from quorate.kube.pod import is_ready as is_pod_ready
 from quorate.kube.quantity import compare, value
@@ -96,14 +97,14 @@ def plan_drill(
     pod["spec"]["serviceAccountName"] = ACCOUNT
     copies = list(_config_maps(writer, view.namespace, namespace, pod["spec"]))
     named, left_out = _secrets(writer, view, namespace, pod["spec"], secrets)
-    if pulling := [{"name": s["metadata"]["name"]} for _, s in named if s["type"] == "kubernetes.io/dockerconfigjson"]:
+    if pulling := [{"name": name_of(s)} for _, s in named if s["type"] == "kubernetes.io/dockerconfigjson"]:
         pod["spec"]["imagePullSecrets"] = pulling
     notes = list(notes_on_pod(stateful_set))
     if left_out:
         notes.append(
             f"Secrets are not copied ({', '.join(left_out)}): add --secret NAME for each without which it cannot start"
         )
-    member = new_object("Pod", PODS, namespace, pod["metadata"]["name"], spec=pod["spec"])
+    member = new_object("Pod", PODS, namespace, name_of(pod), spec=pod["spec"])
     isolated = [
         _namespace(writer, view.namespace, namespace),
         deny_all(namespace),
@@ -167,7 +168,7 @@ def _created(obj: Obj) -> Instant:
 
 def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | Stop | None:
     """Return what has to happen before the next object is created."""
-    if ref.kind == "Namespace" and (obj["metadata"].get("labels") or {}).get(DRILL) != drill.namespace:
+    if ref.kind == "Namespace" and labels_of(obj).get(DRILL) != drill.namespace:
         return Stop(f"namespace {ref.name} exists already, and is not that of a drill")
     if is_terminating(obj):
         return Stop(f"somebody else deletes {ref.label}")
@@ -199,7 +200,7 @@ def _member(drill: Drill, pod: Obj, now: Instant) -> Wait | Stop | None:
 def _namespace(writer: ClusterWriter, source: str, name: str) -> tuple[ObjectRef, Obj]:
     """The new namespace admits the same pods as the set's own."""
     original = writer.read(ObjectRef("Namespace", "", source)) or {"metadata": {}}
-    admitted = {k: v for k, v in (original["metadata"].get("labels") or {}).items() if k.startswith(POD_SECURITY)}
+    admitted = {k: v for k, v in labels_of(original).items() if k.startswith(POD_SECURITY)}
     labels = {**admitted, "app.kubernetes.io/managed-by": "quorate", DRILL: name}
     return new_object("Namespace", "namespaces", "", name, metadata={"labels": labels})
 
@@ -224,11 +225,11 @@ def _from_volume_snapshots(
     """Return the objects that restore the claims, and the nodes that can have them."""
     assert view.obj is not None
     contents = read_contents(writer, backup)
-    volumes = {v["metadata"]["name"]: v for v in writer.list("persistentvolumes", "")}
+    volumes = {name_of(v): v for v in writer.list("persistentvolumes", "")}
     classes = writer.list("storageclasses.storage.k8s.io", "")
     restored, terms = list[tuple[ObjectRef, Obj]](), list[Obj]()
     for template in view.obj["spec"]["volumeClaimTemplates"]:
-        name = template["metadata"]["name"]
+        name = name_of(template)
         content, source = contents[name], view.claim(name, backup.ordinal) or template
         storage_class = _class_for(source, classes, content["spec"]["driver"])
         volume = volumes.get(source["spec"].get("volumeName") or "")
@@ -250,7 +251,7 @@ def _from_velero(view: SetView, backup: Backup, namespace: str) -> list[tuple[Ob
     labels = view.obj["spec"]["selector"].get("matchLabels") or {}  # which claims of a StatefulSet have, too
     out = [restore_of(backup.velero, view.namespace, namespace, labels)]
     for template in view.obj["spec"]["volumeClaimTemplates"]:
-        name = claim_name(template["metadata"]["name"], view.name, backup.ordinal)
+        name = claim_name(name_of(template), view.name, backup.ordinal)
         out.append(new_object("PersistentVolumeClaim", CLAIMS, namespace, name, spec=template["spec"]))
     return out
 
@@ -275,7 +276,7 @@ def _volume_snapshot(namespace: str, claim: str, content: Obj) -> Iterator[tuple
 def _class_for(source: Obj, classes: Sequence[Obj], driver: str) -> Obj:
     """Return the class of the claim, or another of the driver that has the data. Raises RefusedError."""
     name = source["spec"].get("storageClassName") or ((default_class(classes) or {}).get("metadata") or {}).get("name")
-    fitting = sorted((c for c in classes if c["provisioner"] == driver), key=lambda c: c["metadata"]["name"] != name)
+    fitting = sorted((c for c in classes if c["provisioner"] == driver), key=lambda c: name_of(c) != name)
     if not fitting:
         raise RefusedError(f"no StorageClass has the driver of the VolumeSnapshot, {driver}: create one")
     return fitting[0]
@@ -286,7 +287,7 @@ def _claim(namespace: str, name: str, source: Obj, storage_class: Obj, volume_sn
     spec = {
         "accessModes": source["spec"]["accessModes"],
         "volumeMode": volume_mode(source),
-        "storageClassName": storage_class["metadata"]["name"],
+        "storageClassName": name_of(storage_class),
         "resources": {"requests": {"storage": sizes[0] if compare(*sizes) > 0 else sizes[1]}},
         "dataSource": {"apiGroup": GROUP, "kind": KIND, "name": name},
     }

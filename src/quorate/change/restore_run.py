@@ -15,6 +15,7 @@ from quorate.change.run import Event, Judge, Show, run
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS
 from quorate.kube.times import human_duration, time_text
@@ -56,14 +57,14 @@ def read_leftovers(writer: ClusterWriter, namespace: str, set_name: str) -> Left
     """Raises RequestError."""
     name = drill_namespace(namespace, set_name)
     found = writer.read(ObjectRef("Namespace", "", name))
-    if found is not None and (found["metadata"].get("labels") or {}).get(DRILL) != name:
+    if found is not None and labels_of(found).get(DRILL) != name:
         return Leftovers(None)  # somebody else's
     all_volumes = writer.list("persistentvolumes", "")
     bound = [v for v in all_volumes if (v["spec"].get("claimRef") or {}).get("namespace") == name]
     disks = Counter(map(_disk, all_volumes))
     own = [v for v in bound if disks[_disk(v)] == 1 and _is_new(v, found)]
     contents = tuple(c for c in _listed(writer, CONTENTS) if _is_of(c, name))
-    restores = tuple(r for r in _listed(writer, RESTORES) if r["metadata"]["name"] == name)
+    restores = tuple(r for r in _listed(writer, RESTORES) if name_of(r) == name)
     return Leftovers(found, contents, restores, tuple(own), tuple(v for v in bound if v not in own))
 
 
@@ -84,7 +85,7 @@ def decide(leftovers: Leftovers) -> Decision:
         if not is_terminating(obj):
             return Do.delete(f"delete {ObjectRef.of(obj).label}", obj)
     if leftovers.namespace is not None:
-        name = leftovers.namespace["metadata"]["name"]
+        name = name_of(leftovers.namespace)
         return Wait(f"until namespace {name} is gone", 10 * MINUTE, str(get("namespace", name, o="yaml")))
     if leftovers:
         return Wait(until_all([ObjectRef.of(obj).label for obj in (*going, *leftovers.volumes)], "gone"), 10 * MINUTE)
@@ -95,7 +96,7 @@ def _is_new(volume: Obj, namespace: Obj | None) -> bool:
     """Whether the volume was made for a claim of the drill."""
     if namespace is not None:
         return bool(volume["metadata"]["creationTimestamp"] >= namespace["metadata"]["creationTimestamp"])
-    return bool(volume["metadata"]["name"].endswith(volume["spec"]["claimRef"].get("uid") or " "))
+    return bool(name_of(volume).endswith(volume["spec"]["claimRef"].get("uid") or " "))
 
 
 def _listed(writer: ClusterWriter, resource: str) -> list[Obj]:
@@ -105,13 +106,13 @@ def _listed(writer: ClusterWriter, resource: str) -> list[Obj]:
 
 def _is_of(content: Obj, name: str) -> bool:
     """Whether the drill has created the VolumeSnapshotContent, or Velero for it."""
-    labels = content["metadata"].get("labels") or {}
+    labels = labels_of(content)
     return name in (labels.get(DRILL), labels.get(OF_RESTORE), content_ref_of(content).get("namespace"))
 
 
 def _disk(volume: Obj) -> tuple[str, str] | str:
     csi = volume["spec"].get("csi")
-    return (csi["driver"], csi["volumeHandle"]) if csi else str(volume["metadata"]["name"])
+    return (csi["driver"], csi["volumeHandle"]) if csi else str(name_of(volume))
 
 
 def _patch(what: str, obj: Obj, field: str, value: str) -> Do:

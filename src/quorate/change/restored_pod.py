@@ -9,7 +9,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import field_at
+from quorate.kube.objects import field_at, metadata_of, name_of, status_of
 from quorate.kube.pod import condition, is_ready, phase
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import PODS, claim_name, pod_name
@@ -58,8 +58,8 @@ _OF_METADATA = lazy_regex(r"metadata\.(labels|annotations)\['(.+)'\]")
 
 def restored_pod(stateful_set: Obj, ordinal: int, node_terms: list[Obj]) -> Obj:
     """Return the pod without its namespace. `node_terms`: where its volumes can be; [] for anywhere."""
-    name, template = stateful_set["metadata"]["name"], stateful_set["spec"]["template"]
-    spec, meta = template["spec"], template.get("metadata") or {}
+    name, template = name_of(stateful_set), stateful_set["spec"]["template"]
+    spec, meta = template["spec"], metadata_of(template)
     labels = {**(meta.get("labels") or {}), POD_NAME: pod_name(name, ordinal), POD_INDEX: str(ordinal)}
     known = {"labels": labels, "annotations": meta.get("annotations") or {}}
     main, *_ = split_containers(stateful_set)
@@ -103,7 +103,7 @@ def notes_on_pod(stateful_set: Obj) -> Iterator[str]:
 
 
 def template_names(stateful_set: Obj) -> set[str]:
-    return {t["metadata"]["name"] for t in stateful_set["spec"].get("volumeClaimTemplates") or ()}
+    return {name_of(t) for t in stateful_set["spec"].get("volumeClaimTemplates") or ()}
 
 
 def split_containers(stateful_set: Obj) -> list[Obj]:
@@ -160,7 +160,7 @@ def combined_terms(some: list[Obj], others: list[Obj]) -> list[Obj]:
 
 def complaint(pod: Obj) -> str:
     """Return what the pod's status says against it; "" for nothing."""
-    status = pod.get("status") or {}
+    status = status_of(pod)
     for container in (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())):
         last = (container.get("lastState") or {}).get("terminated") or {}
         waiting = (container.get("state") or {}).get("waiting") or {}
@@ -245,13 +245,13 @@ def with_address(tester: Obj, listener: Obj) -> Obj:
 
 def unfinished_test(pod: Obj) -> Wait | Stop | None:
     """Return what the listener or the tester waits for; a Stop if the namespace is not isolated."""
-    if pod["metadata"]["name"] == LISTENER:
+    if name_of(pod) == LISTENER:
         return None if is_ready(pod) else _wait("until the isolation can be tested", pod)
     if phase(pod) == "Succeeded":
         return None
     if phase(pod) != "Failed":
         return _wait("until the isolation is tested", pod)
-    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    statuses = status_of(pod).get("containerStatuses") or ()
     codes = [field_at(s, "state", "terminated").get("exitCode") for s in statuses]
     if CONNECTED in codes:
         return Stop(
@@ -262,5 +262,5 @@ def unfinished_test(pod: Obj) -> Wait | Stop | None:
 
 
 def _wait(until: str, pod: Obj) -> Wait:
-    reason = complaint(pod) or f"pod {pod['metadata']['name']} is still {phase(pod) or 'Pending'}"
+    reason = complaint(pod) or f"pod {name_of(pod)} is still {phase(pod) or 'Pending'}"
     return Wait(until, 5 * MINUTE, f"{reason}; {WITHOUT_TEST}")

@@ -15,6 +15,7 @@ from quorate.change.view import SetView, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import HOUR, SECOND
+from quorate.kube.objects import name_of, status_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of, pod_name
 from quorate.kube.times import human_duration
@@ -217,11 +218,11 @@ def _open(view: SetView, members: list[int]) -> Do:
 def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None:
     """Rollouts of Kubernetes ask no budget. A pod that is not ready counts in none."""
     pod = view.pods[ordinal]
-    budget = next((b["metadata"]["name"] for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
+    budget = next((name_of(b) for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
     if not budget:
         return None
     hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; if it never allows that, add --ignore-budgets"
-    until = f"until PodDisruptionBudget/{budget} allows the restart of {pod['metadata']['name']}"
+    until = f"until PodDisruptionBudget/{budget} allows the restart of {name_of(pod)}"
     return Wait(until, plan.deadline * SECOND, hint)
 
 
@@ -234,7 +235,7 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
     is_new = obj["spec"]["template"] == change.new
     if not is_new and obj["spec"]["template"] != change.old:
         return finish(view, obj, change, Done(f"{label} gets the pod template that somebody else gave it meanwhile"))
-    status = obj.get("status") or {}
+    status = status_of(obj)
     updated = updated_members(view, change)
     # Once all members were updated, or the set was created again, the old revision is no longer the current one: a pod only comes
     # back with it if the set has the old template. With OnDelete that restarts nobody, so that the order stays ours.
@@ -289,7 +290,7 @@ def _until_reverted(view: SetView, change: Change) -> Wait:
 def begin(view: SetView, template: Obj, plan: Plan) -> Do:
     """Return the first write. guards.py has checked the view before."""
     assert view.obj is not None
-    spec, status = view.obj["spec"], view.obj.get("status") or {}
+    spec, status = view.obj["spec"], status_of(view.obj)
     fields = asdict(plan)
     change = Change(
         spec["template"], template, spec.get("updateStrategy") or {}, str(status.get("updateRevision") or ""), fields
@@ -423,7 +424,7 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
         return patch(view, f"hold {label} back", strategy=frozen)
     if updated_members(view, change) or partition != change.kept:
         return Stop(f"somebody else has given {label} its old pod template back")
-    if (obj.get("status") or {}).get("currentRevision") != change.revision:
+    if status_of(obj).get("currentRevision") != change.revision:
         # After updates with OnDelete the status has a revision from long ago, which lost members would get.
         if not is_on_delete(obj):
             return Wait(f"until the status of {label} has its present revision")
@@ -434,7 +435,7 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
 def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: bool) -> Check | Wait | Stop | None:
     """Return what these members still have to show, or the question to the user's checks; None if the rollout may go on."""
     plan, available, judged = Plan(**change.plan), int(obj["spec"].get("minReadySeconds") or 0), set(change.judged)
-    fresh = [i for i in new if i not in view.pods or view.pods[i]["metadata"]["uid"] not in judged]
+    fresh = [i for i in new if i not in view.pods or uid_of(view.pods[i]) not in judged]
     for ordinal in new:
         is_fresh = ordinal in fresh
         if waiting := _not_yet_good(view, change, ordinal, available if is_fresh else 0, is_fresh=is_fresh):
@@ -446,7 +447,7 @@ def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: 
             return waiting
     names = tuple(pod_name(view.name, i) for i in fresh)
     summary = f"note that {', '.join(names)} {'is' if len(names) == 1 else 'are'} good"
-    good = [view.pods[i]["metadata"]["uid"] for i in new]
+    good = [uid_of(view.pods[i]) for i in new]
     return Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
 
 
@@ -458,7 +459,7 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
         return Wait(until, Plan(**change.plan).deadline * SECOND, view.why(ordinal))
     if not is_fresh:
         return None
-    restarts = sum(int(c.get("restartCount") or 0) for c in (pod.get("status") or {}).get("containerStatuses") or ())
+    restarts = sum(int(c.get("restartCount") or 0) for c in status_of(pod).get("containerStatuses") or ())
     if restarts:
         name = pod_name(view.name, ordinal)
         return Stop(f"{name} has restarted {restarts} times with the new revision ({view.why(ordinal)})")

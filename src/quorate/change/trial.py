@@ -13,6 +13,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import labels_of, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import PODS, parse_pod_name
 from quorate.model.evidence import ListRequest
@@ -77,8 +78,8 @@ class Members:
 
     def __init__(self, world: World, view: SetView) -> None:
         self.namespace, self.name = view.namespace, view.name
-        self.first = {p["metadata"]["name"]: p["metadata"]["uid"] for p in view.pods.values()}
-        self.ready = {p["metadata"]["name"] for p in view.pods.values() if is_ready(p)}
+        self.first = {name_of(p): uid_of(p) for p in view.pods.values()}
+        self.ready = {name_of(p) for p in view.pods.values() if is_ready(p)}
         self.away, self.count = 0, len(self.ready)
         self.restarted: dict[str, None] = {}
         world.subscribe(self.on_change)
@@ -127,16 +128,13 @@ class RunningLabels:
     def __init__(self, world: World, view: SetView) -> None:
         self.world = world
         template = ((view.obj or {}).get("spec") or {}).get("template") or {}
-        given = (template.get("metadata") or {}).get("labels") or {}
-        self.labels = {
-            key_of(p): {k: v for k, v in (p["metadata"].get("labels") or {}).items() if k not in given}
-            for p in view.pods.values()
-        }
+        given = labels_of(template)
+        self.labels = {key_of(p): {k: v for k, v in labels_of(p).items() if k not in given} for p in view.pods.values()}
         world.subscribe(self.on_change)
 
     def on_change(self, change: Change) -> None:
         if change.resource == PODS and change.type == "ADDED":
-            key, has = key_of(change.new), change.new["metadata"].get("labels") or {}
+            key, has = key_of(change.new), labels_of(change.new)
             if lost := {k: v for k, v in self.labels.get(key, {}).items() if k not in has}:
                 self.world.loop.call_later(MILLISECOND, self._label, key, lost)
 
@@ -244,7 +242,7 @@ def send_first(writer: ClusterWriter, view: SetView, begin: Begin) -> Do:
                 raise
             # Another process runs the change, and has just noted its progress.
             view = read_view(writer, view.namespace, view.name)
-            if view.record is None or view.record["metadata"]["uid"] != first.uid:
+            if view.record is None or uid_of(view.record) != first.uid:
                 raise
         else:
             return first

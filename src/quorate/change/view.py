@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, labels_of, name_of, status_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import (
@@ -97,10 +97,10 @@ class SetView:
         templates = (self.obj or {}).get("spec", {}).get("volumeClaimTemplates") or ()
         for ordinal in members:
             for template in templates:
-                claim, pod = self.claim(template["metadata"]["name"], ordinal), pod_name(self.name, ordinal)
+                claim, pod = self.claim(name_of(template), ordinal), pod_name(self.name, ordinal)
                 if claim is not None and is_terminating(claim):
                     yield (
-                        f"claim {claim['metadata']['name']} is being deleted and only waits for the end of {pod}, whose restart "
+                        f"claim {name_of(claim)} is being deleted and only waits for the end of {pod}, whose restart "
                         "would lose its data: save the data first, or let the software copy it to a new member"
                     )
 
@@ -110,7 +110,7 @@ def statefulset_ref(namespace: str, name: str) -> ObjectRef:
 
 
 def claim_ref(claim: Obj) -> ObjectRef:
-    return ObjectRef("PersistentVolumeClaim", claim["metadata"]["namespace"], claim["metadata"]["name"])
+    return ObjectRef("PersistentVolumeClaim", claim["metadata"]["namespace"], name_of(claim))
 
 
 def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
@@ -120,16 +120,16 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     obj = writer.read(statefulset_ref(namespace, name))
     pods = {}
     for pod in writer.list(PODS, namespace):
-        set_name, ordinal = parse_pod_name(pod["metadata"]["name"])
+        set_name, ordinal = parse_pod_name(name_of(pod))
         if set_name == name and ordinal >= 0 and _may_belong(pod, obj, name):
             pods[ordinal] = pod
-    claims = {c["metadata"]["name"]: c for c in writer.list(CLAIMS, namespace)}
+    claims = {name_of(c): c for c in writer.list(CLAIMS, namespace)}
     budgets = tuple(writer.list_if_allowed(BUDGETS, namespace))
     return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets)
 
 
 def revision_of(pod: Obj) -> str:
-    return str((pod["metadata"].get("labels") or {}).get("controller-revision-hash") or "")
+    return str(labels_of(pod).get("controller-revision-hash") or "")
 
 
 def open_rollout(view: SetView) -> str:
@@ -137,7 +137,7 @@ def open_rollout(view: SetView) -> str:
     keeps the revision that was there first.
     """
     assert view.obj is not None
-    status = view.obj.get("status") or {}
+    status = status_of(view.obj)
     current, new = status.get("currentRevision"), status.get("updateRevision")
     if is_unobserved(view.obj):
         return "its newest fields were not seen by the controller yet"
@@ -153,7 +153,7 @@ def _may_belong(pod: Obj, obj: Obj | None, set_name: str) -> bool:
     owner = controller_of(pod)
     if owner is not None:
         return owner.get("kind") == "StatefulSet" and owner.get("name") == set_name
-    return obj is None or selector(obj["spec"]["selector"]).matches(pod["metadata"].get("labels"))
+    return obj is None or selector(obj["spec"]["selector"]).matches(labels_of(pod))
 
 
 def record_ref(namespace: str, set_name: str) -> ObjectRef:

@@ -10,6 +10,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import NO_PROVISIONER, has_class, requested_storage, storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.objects import spec_of
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import is_rehearsed, title_of
@@ -133,7 +134,7 @@ def _requested(pod_spec: Obj) -> dict[str, int]:
 
 
 def replicas_of(obj: Obj) -> int:
-    replicas = (obj.get("spec") or {}).get("replicas", 1) if obj["kind"] in REPLICATED else 0
+    replicas = spec_of(obj).get("replicas", 1) if obj["kind"] in REPLICATED else 0
     return replicas if isinstance(replicas, int) else 0
 
 

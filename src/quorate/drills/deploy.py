@@ -17,6 +17,7 @@ from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.decode import DecodeError, decode
 from quorate.kube.errors import StatusError
 from quorate.kube.names import ZONE, strings_in
+from quorate.kube.objects import metadata_of
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.ports import Writer
 from quorate.kube.regexes import lazy_regex
@@ -204,7 +205,7 @@ def with_default_delays(stateful_set: Obj) -> Obj:
     """Add DEFAULT_DELAYS to the pod template. Annotations that it already has keep their values."""
     try:
         template = stateful_set["spec"]["template"]
-        meta = template.get("metadata") or {}
+        meta = metadata_of(template)
         annotations = {**DEFAULT_DELAYS, **(meta.get("annotations") or {})}
         template = {**template, "metadata": {**meta, "annotations": annotations}}
         return {**stateful_set, "spec": {**stateful_set["spec"], "template": template}}

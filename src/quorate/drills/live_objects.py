@@ -1,13 +1,14 @@
 """Turns objects from a cluster (`kubectl get -o yaml`) back into manifests."""
 
 from collections.abc import Sequence
-from typing import Any
-
 from quorate.kube import Obj
 from quorate.kube.names import SERVER_FIELDS
+from quorate.kube.objects import metadata_of
 from quorate.model.evidence import without_empty_spec
-from quorate.model.manifests import Manifest, name_of
+from quorate.model.manifests import Manifest
+from quorate.model.manifests import name_of
 from quorate.model.workload import namespace_of
+from typing import Any
 
 NOT_REHEARSED = frozenset({"Event", "Node", "CSINode", "VolumeAttachment", "Lease", "CertificateSigningRequest"})
 """Kinds that describe the cluster from which the objects come. The simulated cluster has its own."""
@@ -75,7 +76,7 @@ def _claim_prefixes(obj: Obj) -> list[tuple[str, str]]:
     if obj.get("kind") != "StatefulSet" or not isinstance(obj.get("spec"), dict):
         return []
     templates = obj["spec"].get("volumeClaimTemplates") or ()
-    names = [(t.get("metadata") or {}).get("name") for t in templates if isinstance(t, dict)]
+    names = [metadata_of(t).get("name") for t in templates if isinstance(t, dict)]
     return [(namespace_of(obj), f"{name}-{name_of(obj)}-") for name in names]
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.kube import Obj
+from quorate.kube.objects import name_of
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.workload import is_rehearsed, namespace_of, pod_labels, title_of
@@ -58,7 +59,7 @@ def sets_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj
 def main_container(stateful_set: Obj) -> Obj:
     """Return the container that mounts the data, else the first one; not that of a Sentinel beside a server."""
     spec = stateful_set["spec"]
-    claims = [t["metadata"]["name"] for t in spec.get("volumeClaimTemplates") or ()]
+    claims = [name_of(t) for t in spec.get("volumeClaimTemplates") or ()]
     containers: list[Obj] = spec["template"]["spec"]["containers"]
     servers = [c for c in containers if not is_named_after(c["name"], watcher_names())] or containers
     has_data = (c for c in servers if any(m.get("name") in claims for m in c.get("volumeMounts") or ()))

@@ -6,7 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import annotations_of, controller_of, field_at
+from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, name_of, status_of, uid_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
@@ -42,7 +42,7 @@ def is_disk_full(pod: Obj) -> bool:
 
 
 def zone_of(node: Obj | None) -> str:
-    return "" if node is None else str((node["metadata"].get("labels") or {}).get(ZONE, ""))
+    return "" if node is None else str(labels_of(node).get(ZONE, ""))
 
 
 # Where the data of a pod is, and whether the next pod of the same name finds it again.
@@ -60,7 +60,7 @@ def data_identity(pod: Obj, volume_of_claim: Callable[[str], str]) -> str:
 
     `volume_of_claim` returns the name of a claim's volume, or "". Without volumes that outlive it, the data is the pod's own.
     """
-    uid = str(pod["metadata"]["uid"])
+    uid = str(uid_of(pod))
     found = []
     for volume in pod["spec"].get("volumes") or ():
         if "persistentVolumeClaim" in volume:
@@ -110,7 +110,7 @@ class Members:
             return {o: pod for o, pod in found.items() if pod is not None}
         out: dict[int, Obj] = {}
         for pod in self.all_pods(workload):
-            base, _, ordinal = pod["metadata"]["name"].rpartition("-")
+            base, _, ordinal = name_of(pod).rpartition("-")
             if base == workload.name and ordinal.isdecimal():
                 out[int(ordinal)] = pod
         return dict(sorted(out.items()))
@@ -128,11 +128,11 @@ class Members:
         reader, obj = self.world.reader, self._workload_object(workload)
         if obj is None:
             return []
-        uid = obj["metadata"]["uid"]
+        uid = uid_of(obj)
         if workload.kind == "StatefulSet":
             return reader.indexed("pods", "owner", uid)
         replica_sets = reader.indexed("replicasets.apps", "owner", uid)
-        pods = (p for r in replica_sets for p in reader.indexed("pods", "owner", r["metadata"]["uid"]))
+        pods = (p for r in replica_sets for p in reader.indexed("pods", "owner", uid_of(r)))
         return sorted(pods, key=_age)
 
     def further_pods(self) -> list[tuple[Workload, Obj]]:
@@ -140,7 +140,7 @@ class Members:
         if not self._deployments:
             return []
         members = set(self._pod_names.values())
-        return [(w, p) for w in self._deployments for p in self.all_pods(w) if p["metadata"]["name"] not in members]
+        return [(w, p) for w in self._deployments for p in self.all_pods(w) if name_of(p) not in members]
 
     def _assign_pods(self) -> None:
         """Let each member of a Deployment keep its pod while that runs; then another pod takes its place."""
@@ -157,7 +157,7 @@ class Members:
 
     def member_of(self, pod: Obj) -> str | None:
         """The name of the member that the pod is, or was; None for any other pod."""
-        workload, name = self.workload_of_pod(pod), pod["metadata"]["name"]
+        workload, name = self.workload_of_pod(pod), name_of(pod)
         if workload is None or workload.kind == "StatefulSet":
             return name if workload is not None else None
         return next((member for member, own in self._pod_names.items() if own == name), None)
@@ -203,9 +203,9 @@ class Members:
         workload, started = self.workload_of_pod(pod), self._containers_started_at(pod)
         if workload is None or workload.kind != "Deployment" or not workload.shared_claim or started is None:
             return ""  # pods of a StatefulSet have names, after which they can name their directories
-        key = (started, pod["metadata"]["name"])
+        key = (started, name_of(pod))
         running = [p for p in self.all_pods(workload) if not self._has_ended(p)]
-        others = ((at, p["metadata"]["name"]) for p in running if (at := self._containers_started_at(p)) is not None)
+        others = ((at, name_of(p)) for p in running if (at := self._containers_started_at(p)) is not None)
         return min((other for other in others if other < key), default=(0, ""))[1]
 
     def _has_ended(self, pod: Obj) -> bool:
@@ -220,7 +220,7 @@ class Members:
 
     def _process(self, pod: Obj) -> str:
         """The identity of the member's process: another one after each restart of its containers or its machine."""
-        return f"{pod['metadata']['uid']} {container_starts(pod)} {self._power_cuts.get(pod['metadata']['name'], 0)}"
+        return f"{uid_of(pod)} {container_starts(pod)} {self._power_cuts.get(name_of(pod), 0)}"
 
     def _volume(self, pod: Obj) -> str:
         """The identity of the member's data."""
@@ -231,7 +231,7 @@ class Members:
             return str((claim or {}).get("spec", {}).get("volumeName") or "")
 
         volume = data_identity(pod, volume_of_claim)
-        return f"{volume}/{pod['metadata']['name']}" if self.spec.loses_host_name else volume
+        return f"{volume}/{name_of(pod)}" if self.spec.loses_host_name else volume
 
     def awaits_node(self, pod: Obj) -> str:
         """The host name of the node that alone has the volumes of an unschedulable pod; "" if there is no such node."""
@@ -261,17 +261,17 @@ class Members:
             return "hung"
         if is_hung(pod):
             return "hung"
-        is_new = pod["metadata"]["uid"] != self._last_pods.get(name)
+        is_new = uid_of(pod) != self._last_pods.get(name)
         return "stopped" if is_terminating(pod) or is_new else "killed"
 
 
 def _is_deployed_by(pod: Obj, deployment: Workload) -> bool:
-    template = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    template = labels_of(pod).get("pod-template-hash")
     return (controller_of(pod) or {}).get("name") == f"{deployment.name}-{template}"
 
 
 def _age(pod: Obj) -> tuple[str, str]:
-    return pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]
+    return pod["metadata"]["creationTimestamp"], name_of(pod)
 
 
 @by_identity
@@ -285,15 +285,15 @@ def _last_container_start(pod: Obj) -> Instant | None:
 
 def container_starts(pod: Obj) -> list[str]:
     """When each container has started; "" for one that does not run."""
-    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    statuses = status_of(pod).get("containerStatuses") or ()
     return [field_at(s, "state", "running").get("startedAt") or "" for s in statuses]
 
 
 def revision_of(pod: Obj) -> str:
-    return str((pod["metadata"].get("annotations") or {}).get(REVISION, ""))
+    return str(annotations_of(pod).get(REVISION, ""))
 
 
 def revision_hash(pod: Obj) -> str:
     """The label that tells the revisions of a StatefulSet or Deployment apart."""
-    labels = pod["metadata"].get("labels") or {}
+    labels = labels_of(pod)
     return str(labels.get("controller-revision-hash") or labels.get("pod-template-hash") or "")

@@ -6,6 +6,7 @@ from typing import Any
 
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
+from quorate.kube.objects import spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
 from quorate.model.manifests import Manifest, is_custom, name_of
@@ -58,7 +59,7 @@ def _makes_pods(manifest: Manifest) -> bool:
 
 def _made_by_operator(manifest: Manifest) -> str:
     """An operator makes the pods in the namespace of the custom resource, unless this names another one."""
-    obj, spec = manifest.obj, manifest.obj.get("spec") or {}
+    obj, spec = manifest.obj, spec_of(manifest.obj)
     destination = spec.get("destination")
     target = spec.get("targetNamespace") or (destination.get("namespace") if isinstance(destination, dict) else None)
     namespace = target or namespace_of(obj)
@@ -88,11 +89,11 @@ def _play_by_hand(manifest: Manifest) -> str:
 
 def _replicas(obj: Obj) -> Any:
     """The replicas of a Deployment; None for other kinds."""
-    return (obj.get("spec") or {}).get("replicas", 1) if obj["kind"] == "Deployment" else None
+    return spec_of(obj).get("replicas", 1) if obj["kind"] == "Deployment" else None
 
 
 def _volumes(obj: Obj) -> list[Obj]:
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     pod_spec = spec if obj["kind"] == "Pod" else (spec.get("template") or {}).get("spec") or {}
     return list(pod_spec.get("volumes") or ())
 

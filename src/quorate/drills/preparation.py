@@ -20,6 +20,7 @@ from quorate.drills.live_objects import to_manifests
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
 from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
 from quorate.kube.names import HOSTNAME, ZONE
+from quorate.kube.objects import name_of
 from quorate.model.manifests import Manifest, latest
 from quorate.model.operator_sets import with_equivalent_sets
 from quorate.model.references import DRIVER
@@ -89,7 +90,7 @@ class WorldFactory:
         """Give the nodes and the default storage class what the manifests require."""
         client = world.client()
         for node in list(world.reader.list("nodes")):
-            name, number = node["metadata"]["name"], int(node["metadata"]["name"].rpartition("-")[2])
+            name, number = name_of(node), int(name_of(node).rpartition("-")[2])
             kinds = self.requirements.node_kinds or ({},)
             labels = {k: v for k, v in kinds[number // self.zones % len(kinds)].items() if v is not None}
             labels |= {

@@ -18,6 +18,7 @@ from quorate.drills.cluster import (
 from quorate.kube import Obj
 from quorate.kube.claims import NO_PROVISIONER, is_on_nodes
 from quorate.kube.names import HOSTNAME, REGION, ZONE
+from quorate.kube.objects import name_of
 from quorate.model.manifests import Manifest, identity_namespace
 from quorate.model.references import DRIVER, EXISTS, merge_keys, referenced_objects, until_malformed
 
@@ -287,7 +288,7 @@ def _add_missing_objects(out: ClusterRequirements, running: frozenset[str]) -> N
     added: dict[tuple[str, str, str], Manifest] = {}
     for manifest in out.manifests:
         for obj, assumption in until_malformed(referenced_objects(manifest.obj)):
-            key = (obj["kind"], obj["metadata"]["name"], identity_namespace(obj))
+            key = (obj["kind"], name_of(obj), identity_namespace(obj))
             if key in existing or (obj["kind"] == "StorageClass" and key[1] in classes_with_volumes):
                 continue
             if key in added:

@@ -11,6 +11,7 @@ from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME
+from quorate.kube.objects import name_of, status_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import partition_of
 from quorate.kube.times import parse_duration
@@ -51,21 +52,23 @@ def not_ready_reason(application: SimulatedApplication) -> str:
     )
     for pod in not_ready:
         if owner := application.locked_out_by(pod):
-            return f"Pod {pod['metadata']['name']} cannot start, as {owner} still runs on the data of claim {workload.shared_claim}"
+            return (
+                f"Pod {name_of(pod)} cannot start, as {owner} still runs on the data of claim {workload.shared_claim}"
+            )
     for obj in (*not_ready, stateful_set):
         message = _last_warning(warnings, obj)
         if message.startswith(("FailedAttachVolume", "FailedMount")):
-            own = {p["metadata"]["name"] for p in (*pods.values(), *further)}
-            others = (p for p in world.reader.list("pods", workload.namespace) if p["metadata"]["name"] not in own)
+            own = {name_of(p) for p in (*pods.values(), *further)}
+            others = (p for p in world.reader.list("pods", workload.namespace) if name_of(p) not in own)
             message = _volume_in_use(obj, others) or message
         if message:
-            return f"{obj['kind']} {obj['metadata']['name']}: {message}"
+            return f"{obj['kind']} {name_of(obj)}: {message}"
     message = _last_claim_warning(warnings, application)
     if message:
         return message
     if not_ready:
-        phase = (not_ready[0].get("status") or {}).get("phase", "Pending")
-        return f"Pod {not_ready[0]['metadata']['name']} is {phase} and not ready, and no event gives a reason"
+        phase = status_of(not_ready[0]).get("phase", "Pending")
+        return f"Pod {name_of(not_ready[0])} is {phase} and not ready, and no event gives a reason"
     not_serving = [name for name in pods if not application.serves(name)]
     if not_serving:
         return f"{not_serving[0]} runs, but does not serve"
@@ -77,7 +80,7 @@ def _is_scheduled(pod: Obj) -> bool:
 
 
 def _last_warning(warnings: list[Obj], obj: Obj) -> str:
-    own = [e for e in warnings if e["involvedObject"].get("uid") == obj["metadata"]["uid"]]
+    own = [e for e in warnings if e["involvedObject"].get("uid") == uid_of(obj)]
     if obj["kind"] == "Pod" and _is_scheduled(obj):
         own = [e for e in own if e["reason"] != "FailedScheduling"]  # it has a node now
     own = [e for e in own if not e["message"].endswith("context deadline exceeded")] or own  # it does not say why
@@ -92,9 +95,7 @@ def _volume_in_use(pod: Obj, strangers: Iterable[Obj]) -> str:
     for other in strangers:
         used = set(claims_of(pod)).intersection(claims_of(other))
         if used and other["spec"].get("nodeName") != pod["spec"].get("nodeName"):
-            return (
-                f"it waits for the volume of claim {min(used)}, which {other['metadata']['name']} uses on another node"
-            )
+            return f"it waits for the volume of claim {min(used)}, which {name_of(other)} uses on another node"
     return ""
 
 
@@ -220,7 +221,7 @@ class DrillRunner:
             return ranked[1:2] or ranked
         if member == "broken":
             pods = self.member_pods()
-            return [name for name in ranked if pods[name]["metadata"]["uid"] in self.broken_pods]
+            return [name for name in ranked if uid_of(pods[name]) in self.broken_pods]
         if member == "random":
             return [self.rng.choice(ranked)]
         return ranked if member == "all" else [member] if member in ranked else ranked[:1]
@@ -239,7 +240,7 @@ class DrillRunner:
         zones = {self.zone(name) for name in self.nodes_of(members)}
         if members == "leader":
             zones = {self._worst_zone(*zones)}
-        return [n["metadata"]["name"] for n in self.world.reader.list("nodes") if zone_of(n) in zones]
+        return [name_of(n) for n in self.world.reader.list("nodes") if zone_of(n) in zones]
 
     def _worst_zone(self, of_leader: str) -> str:
         """The leader's zone, unless only the loss of another one leaves too few members."""
@@ -263,7 +264,7 @@ class DrillRunner:
 
     def _pod_name(self, member: str) -> str:
         pod = self.member_pods().get(member)
-        return str(pod["metadata"]["name"]) if pod is not None else member
+        return str(name_of(pod)) if pod is not None else member
 
     # -- members that hang
 
@@ -287,7 +288,7 @@ class DrillRunner:
         """Do nothing if the pod's containers have restarted meanwhile."""
         meta = pod["metadata"]
         now = self.world.reader.get("pods", meta["namespace"], meta["name"])
-        is_same = now is not None and now["metadata"]["uid"] == meta["uid"] and _started(now) == _started(pod)
+        is_same = now is not None and uid_of(now) == meta["uid"] and _started(now) == _started(pod)
         if is_same and meta["uid"] not in self.broken_pods:
             self.annotate("pods", meta["name"], HUNG, value, meta["namespace"])
 
@@ -338,7 +339,7 @@ class DrillRunner:
 
     def _is_observed(self) -> bool:
         obj = self.workload_object()
-        observed = (obj.get("status") or {}).get("observedGeneration")
+        observed = status_of(obj).get("observedGeneration")
         return bool(observed == obj["metadata"]["generation"])
 
     def _are_all_ready(self) -> bool:

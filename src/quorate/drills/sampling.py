@@ -8,6 +8,7 @@ from functools import lru_cache
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import name_of, uid_of
 from quorate.monitoring.family import Family, ResourceMetrics
 from quorate.monitoring.kinds import all_metrics
 from quorate.monitoring.metrics import format_labels
@@ -96,7 +97,7 @@ class Sampler:
         rows = {}
         for metrics, families in _families(self.scrape.metrics):
             for obj in self.world.reader.list(metrics.resource):
-                key = metrics.resource, obj["metadata"]["uid"]
+                key = metrics.resource, uid_of(obj)
                 row = self._rows.get(key)
                 rows[key] = row = row if row is not None and row[0] is obj else (obj, self._row(metrics, families, obj))
                 found.update(row[1])
@@ -129,7 +130,7 @@ class Sampler:
         if not metrics & {UP, *KUBELET_METRICS}:
             return
         for node in self.world.reader.list("nodes"):
-            name = node["metadata"]["name"]
+            name = name_of(node)
             target = f'instance="{name}:10250",job="{KUBELET_JOB}",metrics_path="/metrics",node="{name}"'
             text = _kubelet_page(self.world, node)
             if UP in metrics:

@@ -28,6 +28,7 @@ from quorate.drills.unavailability import Unavailability, UnavailableMember
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import name_of, uid_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.application import Application
 from quorate.model.replication import Member
@@ -164,8 +165,8 @@ class SimulatedApplication(Members):
             elif change.type == "DELETED" and not is_terminating(new):
                 self._deletion_causes[name] = unavailability.DELETED
             if change.type == "DELETED":
-                self._reported_ready.pop(new["metadata"]["uid"], None)
-                self._failing_since.pop(new["metadata"]["uid"], None)
+                self._reported_ready.pop(uid_of(new), None)
+                self._failing_since.pop(uid_of(new), None)
         elif resource == "nodes":
             if old is not None and old["metadata"].get("annotations") == new["metadata"].get("annotations"):
                 return
@@ -211,7 +212,7 @@ class SimulatedApplication(Members):
         """Set the readiness of the pod. Return when a probe that has begun to fail makes it unready."""
         if member.workload.probe_tells is None:
             return None
-        uid = pod["metadata"]["uid"]
+        uid = uid_of(pod)
         if self._probe_passes(member, pod):
             self._failing_since.pop(uid, None)
             self._report_ready(member.workload, pod, True)
@@ -247,7 +248,7 @@ class SimulatedApplication(Members):
             case "leader":
                 return self._leads(member.name)
             case "joined":
-                has_joined = self._reported_ready.get(pod["metadata"]["uid"], False) or not self.model.formed
+                has_joined = self._reported_ready.get(uid_of(pod), False) or not self.model.formed
                 return has_joined or member.workload.ordered or not self.members_isolated
             case "group" if not member.workload.ordered:
                 return self.serves(member.name) and self.model.available
@@ -297,19 +298,19 @@ class SimulatedApplication(Members):
 
     def _member_state(self, name: str, pod: Obj | None, resolvable: bool) -> MemberState:
         if pod is not None and self._takes_part(pod) and (resolvable or not self.model.formed):
-            if name not in self._losses and pod["metadata"]["uid"] != self._last_pods.get(name, pod["metadata"]["uid"]):
+            if name not in self._losses and uid_of(pod) != self._last_pods.get(name, uid_of(pod)):
                 self._schedule_update()  # one pod has stopped, and another one takes its place at the same instant
                 self._losses[name] = self._loss(name, pod)
                 return MemberState(False, loss=self._losses[name])
             self._losses.pop(name, None)
-            self._last_pods[name] = pod["metadata"]["uid"]
+            self._last_pods[name] = uid_of(pod)
             return self._running_state(name, pod)
         if name not in self._losses:
             self._losses[name] = self._loss(name, pod)
         return MemberState(False, loss=self._losses[name])
 
     def _running_state(self, name: str, pod: Obj) -> MemberState:
-        node, power_cuts = self._node(pod), self._power_cuts.get(pod["metadata"]["name"], 0)
+        node, power_cuts = self._node(pod), self._power_cuts.get(name_of(pod), 0)
         last = self._states.get(name)
         if last is not None and last[0] is pod and last[1] is node and last[2] == power_cuts:
             return last[3]
@@ -317,7 +318,7 @@ class SimulatedApplication(Members):
             True,
             self._volume(pod) if self._holds_data else None,
             self._process(pod),
-            address=pod["metadata"]["uid"],
+            address=uid_of(pod),
             segment=network_of(node) if node is not None else "",
             zone=zone_of(node),
         )
@@ -347,7 +348,7 @@ class SimulatedApplication(Members):
             return UnavailableMember(name, self._deletion_causes.get(name, unavailability.STARTING))
         node = self._node(pod)
         if node is not None and not has_power(node):
-            return UnavailableMember(name, "power", node["metadata"]["name"], zone_of(node))
+            return UnavailableMember(name, "power", name_of(node), zone_of(node))
         return UnavailableMember(name, self._cause(name, pod, node))
 
     def _cause(self, name: str, pod: Obj, node: Obj | None) -> str:
@@ -371,7 +372,7 @@ class SimulatedApplication(Members):
 
     def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
         """Set the annotation from which the simulated kubelet takes the result of the readiness probe."""
-        name, uid = pod["metadata"]["name"], pod["metadata"]["uid"]
+        name, uid = name_of(pod), uid_of(pod)
         if self._reported_ready.get(uid) == ready or workload.probe_tells is None:
             return
         try:

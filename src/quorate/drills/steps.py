@@ -21,7 +21,7 @@ from quorate.kube.claims import PROVISIONED_BY, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import annotations_of, controller_of, labels_of, name_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import micro_time_text, parse_duration
@@ -121,20 +121,20 @@ def cut_network(run: DrillRunner, around: Members = "leader", zone_of: Members =
 def restore_network(run: DrillRunner) -> None:
     """Connect all nodes again."""
     for node in list(run.world.reader.list("nodes")):
-        if NETWORK in (node["metadata"].get("annotations") or {}):
-            run.annotate("nodes", node["metadata"]["name"], NETWORK, None)
+        if NETWORK in annotations_of(node):
+            run.annotate("nodes", name_of(node), NETWORK, None)
 
 
 def registry_down(run: DrillRunner) -> None:
     """No image registry can be reached: a container starts only where its node has the image, and not with pull policy Always."""
     for node in list(run.world.reader.list("nodes")):
-        run.annotate("nodes", node["metadata"]["name"], REGISTRY_DOWN, "*")
+        run.annotate("nodes", name_of(node), REGISTRY_DOWN, "*")
 
 
 def registry_up(run: DrillRunner) -> None:
     """The image registries can be reached again."""
     for node in list(run.world.reader.list("nodes")):
-        run.annotate("nodes", node["metadata"]["name"], REGISTRY_DOWN, None)
+        run.annotate("nodes", name_of(node), REGISTRY_DOWN, None)
 
 
 def hang(run: DrillRunner, of: Members = "leader") -> None:
@@ -175,8 +175,8 @@ def slow_start(run: DrillRunner, takes: Time = "5m") -> None:
 
 def _end(run: DrillRunner, annotation: str) -> None:
     for name, pod in run.member_pods().items():
-        is_broken = annotation == HUNG and pod["metadata"]["uid"] in run.broken_pods
-        if annotation in (pod["metadata"].get("annotations") or {}) and not is_broken:
+        is_broken = annotation == HUNG and uid_of(pod) in run.broken_pods
+        if annotation in annotations_of(pod) and not is_broken:
             run.annotate_pod(name, annotation, None)
 
 
@@ -237,7 +237,7 @@ def _replace_claim(run: DrillRunner, workload: Workload) -> None:
     run.client.delete(CLAIMS, namespace, name)
     for pod in run.application.all_pods(workload):
         if not is_terminating(pod):
-            run.client.delete("pods", namespace, pod["metadata"]["name"])
+            run.client.delete("pods", namespace, name_of(pod))
     if not run.wait(lambda: run.world.reader.get(CLAIMS, namespace, name) is None, "10m"):
         raise StepError(f"claim {name} is still in use 10m after it was deleted")
     spec = {k: v for k, v in old["spec"].items() if k != "volumeName"}
@@ -247,15 +247,15 @@ def _replace_claim(run: DrillRunner, workload: Workload) -> None:
 
 def _provide_disk(run: DrillRunner, claim: Obj) -> None:
     """Add an empty volume like that of the claim if somebody made it by hand and there is no other one of its class."""
-    volumes = {v["metadata"]["name"]: v for v in run.world.reader.list("persistentvolumes")}
+    volumes = {name_of(v): v for v in run.world.reader.list("persistentvolumes")}
     old = volumes.get(claim["spec"].get("volumeName", ""))
-    if old is None or PROVISIONED_BY in (old["metadata"].get("annotations") or {}):
+    if old is None or PROVISIONED_BY in annotations_of(old):
         return
     is_same = (
         storage_class_name(v) == storage_class_name(old) for v in volumes.values() if not v["spec"].get("claimRef")
     )
     if not any(is_same):
-        meta = {"name": f"{old['metadata']['name']}-new", "labels": old["metadata"].get("labels") or {}}
+        meta = {"name": f"{name_of(old)}-new", "labels": labels_of(old)}
         spec = {k: v for k, v in old["spec"].items() if k != "claimRef"}
         run.client.create("persistentvolumes", {**old, "metadata": meta, "spec": spec, "status": {}})
 
@@ -402,7 +402,7 @@ def evict_until_gone(
     while pods := left():
         for pod in (pod for pod in pods if not is_terminating(pod)):
             try:
-                client.evict(pod["metadata"]["namespace"], pod["metadata"]["name"])
+                client.evict(pod["metadata"]["namespace"], name_of(pod))
                 on_answer(pod, "")
             except StatusError as error:
                 if error.reason not in ("NotFound", "Conflict"):
@@ -427,14 +427,14 @@ def evict_all(run: DrillRunner, nodes: list[str], deadline: Instant) -> str | No
         return [pod for name in nodes for pod in _evictable(run, name)]
 
     def on_answer(pod: Obj, refusal: str) -> None:
-        name = pod["metadata"]["name"]
+        name = name_of(pod)
         refusals[name] = refusal and f"{name} cannot be evicted: {refusal}"
         if refusal and refusals[name] not in run.log.refused_evictions:
             run.log.refused_evictions.append(refusals[name])
 
     if not (remaining := evict_until_gone(run.world, run.client, left, deadline, on_answer)):
         return None
-    names = [pod["metadata"]["name"] for pod in remaining]
+    names = [name_of(pod) for pod in remaining]
     waiting = f"{join_words(sorted(names))} after {short_duration(run.world.now - started)}"
     if budget := _prohibitive_budget(run, remaining):
         number = f"all {budget.pods} pods" if budget.pods > 1 else "its only pod"
@@ -469,8 +469,8 @@ def delete_node(run: DrillRunner, name: str) -> Obj:
 
 def add_node(run: DrillRunner, old: Obj) -> None:
     """Register a new node of the same size, with the same labels."""
-    numbers = [int(n["metadata"]["name"].rpartition("-")[2]) for n in run.world.reader.list("nodes")]
-    run.last_node = max([run.last_node, int(old["metadata"]["name"].rpartition("-")[2]), *numbers]) + 1
+    numbers = [int(name_of(n).rpartition("-")[2]) for n in run.world.reader.list("nodes")]
+    run.last_node = max([run.last_node, int(name_of(old).rpartition("-")[2]), *numbers]) + 1
     name = f"node-{run.last_node}"
     labels = {**old["metadata"]["labels"], HOSTNAME: name}
     addresses = [{"type": "InternalIP", "address": internal_ip(name)}, {"type": "Hostname", "address": name}]
@@ -572,7 +572,7 @@ def update(run: DrillRunner, revision: Revision = "good") -> None:
 def revert(run: DrillRunner) -> None:
     """Change the pod template back to what it was before the last update."""
     assert run.old_template is not None
-    old = ((run.old_template.get("metadata") or {}).get("annotations") or {}).get(REVISION)
+    old = annotations_of(run.old_template).get(REVISION)
     run.revision = None
     run.patch_revision(old)
 

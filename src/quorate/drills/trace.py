@@ -7,6 +7,7 @@ from quorate.drills.timeline import Timeline, timeline_data
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.objects import name_of
 from quorate.kube.times import micro_time_text
 from quorate.simulator.world import World
 
@@ -41,8 +42,7 @@ class Trace:
         pods = [
             p
             for p in self._pods
-            if p["metadata"]["namespace"] == namespace
-            and members.get(p["metadata"]["name"], p["metadata"]["name"]) in timeline.members
+            if p["metadata"]["namespace"] == namespace and members.get(name_of(p), name_of(p)) in timeline.members
         ]
         result = {
             "apiVersion": "quorate.dev/v1",

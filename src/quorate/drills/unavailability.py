@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from quorate.drills.members import revision_of
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import labels_of, name_of, status_of
 from quorate.kube.pod import condition
 from quorate.model.wording import join_words
 
@@ -42,14 +43,14 @@ def deletion_cause(pod: Obj, stateful_set: Obj | None) -> str:
     if disruption is not None and disruption.get("reason") == "EvictionByEvictionAPI":
         return EVICTED
     if stateful_set is not None and disruption is None:
-        spec, status = stateful_set["spec"], stateful_set.get("status") or {}
+        spec, status = stateful_set["spec"], status_of(stateful_set)
         if stateful_set.get("kind") == "Deployment":
             if revision_of(pod) != revision_of(spec["template"]):
                 return UPDATED
             return SCALED_DOWN if status.get("replicas", 0) > spec["replicas"] else DELETED
-        revision = (pod["metadata"].get("labels") or {}).get("controller-revision-hash")
+        revision = labels_of(pod).get("controller-revision-hash")
         first_ordinal = (spec.get("ordinals") or {}).get("start") or 0
-        ordinal = pod["metadata"]["name"].rpartition("-")[2]
+        ordinal = name_of(pod).rpartition("-")[2]
         if ordinal.isdigit() and int(ordinal) >= first_ordinal + (spec.get("replicas") or 0):
             return SCALED_DOWN
         # The controller deletes pods before it writes the new updateRevision to the status.

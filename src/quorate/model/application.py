@@ -11,6 +11,7 @@ from functools import cached_property
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget, budgets_selecting, is_healthy, refusal
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.objects import name_of
 from quorate.kube.times import duration_text
 from quorate.model.grouping import grouped
 from quorate.model.replication import (
@@ -217,9 +218,9 @@ class Application:
         evict     they are evicted, not deleted, so the rules of the Eviction API apply
         budgets   False if PodDisruptionBudgets have no say, as in a scale-down
         """
-        seen = {pod["metadata"]["name"]: pod for workload in self.workloads for pod in workload.pods}
+        seen = {name_of(pod): pod for workload in self.workloads for pod in workload.pods}
         member_of = {m.name: m.name for m in self.members if m.name not in self.pods}
-        member_of |= {pod["metadata"]["name"]: member for member, pod in self.pods.items()}
+        member_of |= {name_of(pod): member for member, pod in self.pods.items()}
         if strangers := [name for name in pods if name not in member_of and name not in seen]:
             return Decision(False, f"{join_words(strangers)} is no known member of {self.title}")
         unseen = {m.name for m in self.members if not m.workload.pods_read and m.name not in self.pods}
@@ -268,7 +269,7 @@ class Application:
         main = self.workloads[0]
         if main.quorum is not None or main.kind == "Deployment":
             return False
-        unread = main.config_map_names - {o["metadata"]["name"] for o in main.configuration if o["kind"] == "ConfigMap"}
+        unread = main.config_map_names - {name_of(o) for o in main.configuration if o["kind"] == "ConfigMap"}
         return not self.is_known or (bool(unread) and depends_on_config_maps(main.obj))
 
     def _data_loss(self) -> str:

@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, is_healthy, refusal
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import config_references
 from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, selector
 from quorate.model.application import Application, Decision, applications_of
@@ -40,7 +40,7 @@ def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, bu
                 return Decision(False, f"the quorum of StatefulSet {owner['name']} is not known")
         by_application.setdefault(application, []).append(pod)
     decisions = [
-        application.can_lose([pod["metadata"]["name"] for pod in own], budgets=False)
+        application.can_lose([name_of(pod) for pod in own], budgets=False)
         for application, own in by_application.items()
         if application is not None
     ]
@@ -73,7 +73,7 @@ class Namespace:
         found += [self._observed(create(o), True) for o in equivalent_sets(sources, sets) if _is_complete(o)]
         names = {w.name for w in found}  # reports name workloads without their kind
         for obj in self._list(RESOURCES["Deployment"]):
-            if _is_complete(obj) and obj["metadata"]["name"] not in names:
+            if _is_complete(obj) and name_of(obj) not in names:
                 found += self._if_stateful(create(obj))
         return [w for w in found if w.replicas <= MOST_MEMBERS]
 
@@ -85,9 +85,9 @@ class Namespace:
         if obj["kind"] == "Pod":
             if (owner := self._workload_of_pod(obj)) is None:
                 is_operated = (controller_of(obj) or {}).get("kind") not in (None, "ReplicaSet", "DaemonSet", "Job")
-                return self._by_pod.get(obj["metadata"]["name"]) if is_operated else None
+                return self._by_pod.get(name_of(obj)) if is_operated else None
             obj = owner
-        key = obj["kind"], obj["metadata"]["name"]
+        key = obj["kind"], name_of(obj)
         if key not in self._alone:
             self._alone[key] = self._application_of_workload(obj) if key[0] in RESOURCES else None
         return self._alone[key]
@@ -107,7 +107,7 @@ class Namespace:
 
     @cached_property
     def _by_pod(self) -> dict[str, Application]:
-        return {pod["metadata"]["name"]: a for a in self.applications for w in a.workloads for pod in w.pods}
+        return {name_of(pod): a for a in self.applications for w in a.workloads for pod in w.pods}
 
     def _workload_of_pod(self, pod: Obj) -> Obj | None:
         owner = owner_of(pod)
@@ -127,11 +127,11 @@ class Namespace:
             return workload
         workload.is_live, workload.pods_read = True, self.evidence.was_read("pods", self.name)
         workload.pods = pods = self._pods_of(workload)
-        by_pods = (b for pod in pods for b in self.budget_index.matching(pod["metadata"].get("labels") or {}))
+        by_pods = (b for pod in pods for b in self.budget_index.matching(labels_of(pod)))
         workload.role_budgets = list({id(b): b for b in by_pods if b not in workload.budgets}.values())
         if workload.kind == "StatefulSet":
             members = {o: workload.pods_by_member.get(workload.pod_name(o)) for o in workload.ordinals[:MOST_MEMBERS]}
-            names = {o: pod["metadata"]["name"] if pod else workload.pod_name(o) for o, pod in members.items()}
+            names = {o: name_of(pod) if pod else workload.pod_name(o) for o, pod in members.items()}
             workload.leaders = leaders_of(names, pods, self._lock_holders)
         if is_equivalent:
             is_own = re.compile(rf"(?:^|-){re.escape(workload.name)}-\d+$").search
@@ -141,7 +141,7 @@ class Namespace:
     def _pods_of(self, workload: Workload) -> Sequence[Obj]:
         if workload.is_stateful_set:
             return self.evidence.owned("pods", workload.obj)
-        named = (pod for pod in self._list("pods") if pod["metadata"]["name"].startswith(f"{workload.name}-"))
+        named = (pod for pod in self._list("pods") if name_of(pod).startswith(f"{workload.name}-"))
         return [pod for pod in named if matches(workload.obj["spec"].get("selector"), pod["metadata"].get("labels"))]
 
     def _context(self, workload: Workload) -> list[Obj]:
@@ -161,9 +161,7 @@ class Namespace:
     @cached_property
     def _unused_claims(self) -> list[str]:
         used = {name for pod in self._list("pods") for name in claims_of(pod)}
-        return [
-            name for claim in self._list("persistentvolumeclaims") if (name := claim["metadata"]["name"]) not in used
-        ]
+        return [name for claim in self._list("persistentvolumeclaims") if (name := name_of(claim)) not in used]
 
     @cached_property
     def budget_index(self) -> SelectorIndex:
@@ -171,21 +169,19 @@ class Namespace:
 
     @cached_property
     def service_index(self) -> SelectorIndex:
-        selectors = (((s.get("spec") or {}).get("selector"), s) for s in self._list("services"))
+        selectors = ((spec_of(s).get("selector"), s) for s in self._list("services"))
         return SelectorIndex((of_labels(labels), service) for labels, service in selectors if labels)
 
 
 def _with_selectors(budgets: Iterable[Obj]) -> Iterator[tuple[Selector, Obj]]:
     for budget in budgets:
         with suppress(KeyError, ValueError):  # the check "schema" reports invalid selectors
-            yield selector((budget.get("spec") or {}).get("selector")), budget
+            yield selector(spec_of(budget).get("selector")), budget
 
 
 def _is_complete(obj: Obj) -> bool:
     """Whether it has what the API server requires, as far as checks rely on it. The check "schema" reports the others."""
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     containers = ((spec.get("template") or {}).get("spec") or {}).get("containers")
-    has_names = all(
-        (t.get("metadata") or {}).get("name") and t.get("spec") for t in spec.get("volumeClaimTemplates") or ()
-    )
+    has_names = all(metadata_of(t).get("name") and t.get("spec") for t in spec.get("volumeClaimTemplates") or ())
     return bool(spec.get("selector") and containers and has_names)

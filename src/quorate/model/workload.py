@@ -12,6 +12,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import budgets_selecting
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.names import strings_in
+from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import config_references, is_finished
 from quorate.kube.selectors import matches
 from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
@@ -108,7 +109,7 @@ class Workload:
     ) -> None:
         self.obj, self.context, self.judgement, self.is_equivalent = obj, context, judgement, is_equivalent
         self.kind: str = obj["kind"]
-        self.name: str = obj["metadata"]["name"]
+        self.name: str = name_of(obj)
         self.namespace, self.title = namespace_of(obj), title_of(obj)
         self.is_live = self.pods_read = self.watches = self.is_copied = False
         self.pods: Sequence[Obj] = ()
@@ -128,7 +129,7 @@ class Workload:
 
     @property
     def pod_spec(self) -> Obj:
-        return self.obj["spec"]["template"].get("spec") or {}
+        return spec_of(self.obj["spec"]["template"])
 
     @property
     def pod_labels(self) -> dict[str, str]:
@@ -159,7 +160,7 @@ class Workload:
     @cached_property
     def pods_by_member(self) -> dict[str, Obj]:
         """Its pods by the names of the members. An operator's pg-1, pg-3 and pg-4 are pg-1 to pg-3 here."""
-        pods = {p["metadata"]["name"]: p for p in self.pods if not is_finished(p)}
+        pods = {name_of(p): p for p in self.pods if not is_finished(p)}
         if not self.is_equivalent:
             return pods
         numbered = {int(n): p for name, p in pods.items() if (n := name.removeprefix(f"{self.name}-")).isdecimal()}
@@ -199,7 +200,7 @@ class Workload:
     @property
     def claim_templates(self) -> tuple[str, ...]:
         """The names of its volumeClaimTemplates; a member's data is on all of them."""
-        return tuple(t["metadata"]["name"] for t in self.obj["spec"].get("volumeClaimTemplates") or ())
+        return tuple(name_of(t) for t in self.obj["spec"].get("volumeClaimTemplates") or ())
 
     @cached_property
     def shared_claim(self) -> str:
@@ -359,7 +360,7 @@ class Workload:
         return ""
 
     def _annotation(self, key: str) -> str | None:
-        value = (self.obj["metadata"].get("annotations") or {}).get(key)
+        value = annotations_of(self.obj).get(key)
         return None if value is None else str(value)
 
     @property
@@ -445,7 +446,7 @@ def _is_group(software: Software) -> bool:
 def is_rehearsed(obj: Obj) -> bool:
     """Whether the object's pods are members of an application in a simulation."""
     if obj["kind"] == "Deployment":
-        return REHEARSED in (obj["metadata"].get("annotations") or {})
+        return REHEARSED in annotations_of(obj)
     return bool(obj["kind"] == "StatefulSet")
 
 
@@ -459,9 +460,9 @@ def as_rehearsed(obj: Obj) -> Obj:
 
 def with_template(obj: Obj, pods: Iterable[Obj] = ()) -> Obj:
     """Return the workload with a template. One of its pods stands for it where it was not read, as in pasted text."""
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     template = spec.get("template") or {}
-    if (template.get("spec") or {}).get("containers"):
+    if spec_of(template).get("containers"):
         return obj
     pod: Obj = next(iter(pods), {})
     return {**obj, "spec": {**spec, "template": {**template, "spec": {"containers": [], **pod.get("spec", {})}}}}
@@ -472,12 +473,12 @@ def title(namespace: str, name: str) -> str:
 
 
 def title_of(obj: Obj) -> str:
-    return title(namespace_of(obj), obj["metadata"]["name"])
+    return title(namespace_of(obj), name_of(obj))
 
 
 def namespace_of(obj: Obj) -> str:
     """Return the namespace in a manifest, by default "default"."""
-    return (obj.get("metadata") or {}).get("namespace") or "default"
+    return metadata_of(obj).get("namespace") or "default"
 
 
 def namespace_field(obj: Obj) -> Obj:
@@ -487,13 +488,13 @@ def namespace_field(obj: Obj) -> Obj:
 
 def pod_labels(obj: Obj) -> dict[str, str]:
     """Return the labels of the pods that a controller makes."""
-    template = (obj.get("spec") or {}).get("template")
-    return ((template.get("metadata") or {}).get("labels") or {}) if isinstance(template, dict) else {}
+    template = spec_of(obj).get("template")
+    return labels_of(template) if isinstance(template, dict) else {}
 
 
 def selects(service: Obj, labels: Mapping[str, str]) -> bool:
     """Whether a Service selects pods with these labels. One without a selector selects none."""
-    selector = (service.get("spec") or {}).get("selector")
+    selector = spec_of(service).get("selector")
     return bool(selector) and matches({"matchLabels": selector}, labels)
 
 
@@ -518,7 +519,7 @@ def named_claims(obj: Obj) -> list[str]:
 
 def claims_of(pod: Obj) -> list[str]:
     """Return the PVCs that a pod or a pod template mounts and that outlive it."""
-    sources = (volume.get("persistentVolumeClaim") or {} for volume in (pod.get("spec") or {}).get("volumes") or ())
+    sources = (volume.get("persistentVolumeClaim") or {} for volume in spec_of(pod).get("volumes") or ())
     return [str(source["claimName"]) for source in sources if source.get("claimName")]
 
 

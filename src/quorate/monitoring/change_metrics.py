@@ -8,6 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import is_terminating, status_of
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.metrics import family_text
 from quorate.simulator.runtime.controller import Key
@@ -34,7 +35,7 @@ class Rollout:
 
 def follow(rollout: Rollout, stateful_set: Obj) -> tuple[Rollout, tuple[Result, ...]]:
     """Return the rollout after a change of its set, and the results that the change brings."""
-    status = stateful_set.get("status") or {}
+    status = status_of(stateful_set)
     revision, current = status.get("updateRevision") or "", status.get("currentRevision") or ""
     results: tuple[Result, ...] = ()
     if not rollout.revision:
@@ -51,7 +52,7 @@ def follow(rollout: Rollout, stateful_set: Obj) -> tuple[Rollout, tuple[Result, 
 
 
 def _is_rolled_out(stateful_set: Obj) -> bool:
-    status, wanted = stateful_set.get("status") or {}, stateful_set["spec"].get("replicas", 1)
+    status, wanted = status_of(stateful_set), stateful_set["spec"].get("replicas", 1)
     return all(status.get(field, 0) == wanted for field in ("replicas", "updatedReplicas", "readyReplicas"))
 
 
@@ -152,4 +153,4 @@ def ends_attaching(resource: str, old: Obj | None, new: Obj | None) -> bool:
 
 def _is_deleted(old: Obj, new: Obj | None) -> bool:
     """A claim with finalizers gets a deletionTimestamp first. If it just vanishes, the right to list claims may have been lost."""
-    return not old["metadata"].get("finalizers") if new is None else bool(new["metadata"].get("deletionTimestamp"))
+    return not old["metadata"].get("finalizers") if new is None else is_terminating(new)

@@ -7,6 +7,7 @@ from functools import lru_cache
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import name_of
 from quorate.kube.ports import Reader
 from quorate.monitoring.family import Labels, ResourceMetrics, Sample, seconds, text
 from quorate.monitoring.kinds import all_metrics
@@ -41,7 +42,7 @@ def _last_volume_snapshots(reader: Reader) -> Iterator[Sample]:
 
 
 def _running_drills(reader: Reader) -> Iterator[Sample]:
-    names = {name for obj in reader.list("namespaces") if (name := obj["metadata"]["name"]).startswith(DRILL_PREFIX)}
+    names = {name for obj in reader.list("namespaces") if (name := name_of(obj)).startswith(DRILL_PREFIX)}
     for namespace, name in map(key_of, reader.list("statefulsets.apps") if names else ()):
         if drill_namespace(namespace, name) in names:
             yield (("namespace", namespace), ("statefulset", name)), 1

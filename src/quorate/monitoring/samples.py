@@ -6,7 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import SECOND
 from quorate.kube.cron import ScheduleError, parse
-from quorate.kube.objects import conditions_of
+from quorate.kube.objects import conditions_of, labels_of, name_of, namespace_of, owners_of
 from quorate.kube.quantity import scaled_value
 from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.kube.times import parse_time
@@ -14,7 +14,7 @@ from quorate.monitoring.family import Sample, decimal, in_states, resource_amoun
 
 
 def planned_change(obj: Obj) -> Iterable[Sample]:
-    name, kind = obj["metadata"]["name"], (obj["metadata"].get("labels") or {}).get(RECORD_LABEL)
+    name, kind = name_of(obj), labels_of(obj).get(RECORD_LABEL)
     return (
         [((("statefulset", name.removeprefix(RECORD_PREFIX)), ("kind", kind)), 1)]
         if kind and name.startswith(RECORD_PREFIX)
@@ -172,7 +172,7 @@ def lease_owner(obj: Obj) -> Iterable[Sample]:
         labels = (
             ("owner_kind", ref.get("kind", "")),
             ("owner_name", ref.get("name", "")),
-            ("namespace", obj["metadata"].get("namespace", "")),
+            ("namespace", namespace_of(obj)),
             ("lease_holder", text(obj, "spec.holderIdentity")),
         )
         yield labels, 1
@@ -214,7 +214,7 @@ def node_info(obj: Obj) -> Iterable[Sample]:
 
 
 def node_roles(obj: Obj) -> Iterable[Sample]:
-    labels = obj["metadata"].get("labels") or {}
+    labels = labels_of(obj)
     return [((("role", name.removeprefix(ROLE)),), 1) for name in labels if name.startswith(ROLE)]
 
 
@@ -255,7 +255,7 @@ def _statuses(field: str, obj: Obj) -> list[Obj]:
 
 
 def pod_info(obj: Obj) -> Iterable[Sample]:
-    refs = obj["metadata"].get("ownerReferences") or ()
+    refs = owners_of(obj)
     controller: Obj = next((ref for ref in refs if ref.get("controller")), {})
     labels = (
         ("host_ip", text(obj, "status.hostIP")),
@@ -292,7 +292,7 @@ def pod_claims(read_only: bool, obj: Obj) -> Iterable[Sample]:
     for volume in value_at(obj, "spec.volumes") or ():
         claim = volume.get("persistentVolumeClaim")
         if not claim and "ephemeral" in volume:
-            claim = {"claimName": f"{obj['metadata']['name']}-{volume['name']}"}
+            claim = {"claimName": f"{name_of(obj)}-{volume['name']}"}
         if claim:
             labels = (("volume", volume["name"]), ("persistentvolumeclaim", claim["claimName"]))
             yield labels, int(bool(claim.get("readOnly"))) if read_only else 1

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import owners_of
 from quorate.kube.times import human_duration
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.sources.alertmanager import Alertmanager
@@ -39,7 +40,7 @@ def sets_on(nodes: Collection[str], pods: Iterable[Obj]) -> set[SetKey]:
         (pod["metadata"]["namespace"], owner["name"])
         for pod in pods
         if pod["spec"].get("nodeName") in nodes
-        for owner in pod["metadata"].get("ownerReferences") or ()
+        for owner in owners_of(pod)
         if owner["kind"] == "StatefulSet"
     }
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from quorate.kube.claims import VOLUME_ATTACHMENTS
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import Indexer
+from quorate.kube.objects import status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.command import Command
@@ -65,7 +66,7 @@ def conditions(objects: Indexer, group: Group, members: Iterable[Member], servic
 def _unattached_since(objects: Indexer, group: Group, member: Member, claim_name: str) -> Instant | None:
     claim = objects.get(CLAIMS, group.namespace, claim_name) or {"spec": {}}
     for attachment in objects.indexed(VOLUME_ATTACHMENTS, "volume", claim["spec"].get("volumeName") or ""):
-        if attachment["spec"].get("nodeName") == member.node and not (attachment.get("status") or {}).get("attached"):
+        if attachment["spec"].get("nodeName") == member.node and not status_of(attachment).get("attached"):
             return instant(attachment["metadata"].get("creationTimestamp"))
     return None
 

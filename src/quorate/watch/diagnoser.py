@@ -11,6 +11,7 @@ from itertools import islice
 from quorate.diagnose.api import Diagnosis, DiagnosisRequest, DiagnosisResult, Target, TargetError, diagnose_cluster
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import name_of
 from quorate.model.events import about_of
 from quorate.model.leaders import LEASES
 from quorate.model.workload import RESOURCES
@@ -114,7 +115,7 @@ def narrowed_to(names: Iterable[str]) -> Callable[[str, list[Obj]], list[Obj]]:
     def narrow(resource: str, objects: list[Obj]) -> list[Obj]:
         if resource == "events":
             return [*filter(is_needed, objects)]
-        return [obj for obj in objects if is_own(obj["metadata"]["name"])] if resource in _OF_WORKLOADS else objects
+        return [obj for obj in objects if is_own(name_of(obj))] if resource in _OF_WORKLOADS else objects
 
     return narrow
 

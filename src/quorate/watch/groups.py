@@ -8,7 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.names import ZONE
-from quorate.kube.objects import has_condition
+from quorate.kube.objects import finalizers_of, has_condition, labels_of, name_of, spec_of, status_of
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
@@ -69,7 +69,7 @@ class Group:
 
 
 def _runs(pod: Obj) -> bool:
-    containers = (pod.get("status") or {}).get("containerStatuses") or ()
+    containers = status_of(pod).get("containerStatuses") or ()
     is_running = phase(pod) == "Running" and all("running" in (c.get("state") or {}) for c in containers)
     return is_running and not is_terminating(pod)
 
@@ -103,13 +103,13 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
     if owner is None:
         return None
     spec = owner["spec"]
-    takes_pods = "foregroundDeletion" in (owner["metadata"].get("finalizers") or ())
+    takes_pods = "foregroundDeletion" in finalizers_of(owner)
     wanted = 0 if ends or (is_terminating(owner) and (takes_pods or not pods)) else spec.get("replicas", 1)
     if kind == "Deployment":
         if not claims_of(spec.get("template") or {}):
             return None
         return Group(kind, namespace, name, owner, wanted, tuple(pod for pod in pods if not is_finished(pod)))
-    start, present = ordinals(owner).start, {pod["metadata"]["name"] for pod in pods}
+    start, present = ordinals(owner).start, {name_of(pod) for pod in pods}
     # Somebody may ask for a million replicas by mistake.
     names = (f"{name}-{ordinal}" for ordinal in range(start, start + min(wanted, len(pods) + 100)))
     surplus = sum(is_ready(pod) and not start <= _ordinal(pod) < start + wanted for pod in pods)
@@ -117,11 +117,11 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
 
 
 def _ordinal(pod: Obj) -> int:
-    return ordinal_of(pod["metadata"]["name"]) or 0
+    return ordinal_of(name_of(pod)) or 0
 
 
 def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Group | None:
-    present = {pod["metadata"]["name"] for pod in found.pods}
+    present = {name_of(pod) for pod in found.pods}
     missing = tuple(
         name
         for name, (pod, at) in sorted(gone.items())
@@ -130,7 +130,7 @@ def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Gr
     if not present and not missing:
         return None
     last_first = sorted((*found.pods, *(gone[name][0] for name in missing)), key=_ordinal, reverse=True)
-    leaving = len([*takewhile(lambda pod: _may_be_removed(pod, pod["metadata"]["name"] in present, now), last_first)])
+    leaving = len([*takewhile(lambda pod: _may_be_removed(pod, name_of(pod) in present, now), last_first)])
     if not present and leaving == len(missing):  # It may have been deleted or put to sleep; that must not wake anybody.
         return found
     return Group(found.kind, found.namespace, found.name, None, len(last_first), found.pods, missing, leaving=leaving)
@@ -211,8 +211,8 @@ def needs_of(application: Application) -> Needs:
 
 
 def node_of(node: Obj) -> Node:
-    zone = (node["metadata"].get("labels") or {}).get(ZONE, "")
-    return Node(node["metadata"]["name"], zone, is_ready(node), bool((node.get("spec") or {}).get("unschedulable")))
+    zone = labels_of(node).get(ZONE, "")
+    return Node(name_of(node), zone, is_ready(node), bool(spec_of(node).get("unschedulable")))
 
 
 def members_of(objects: Indexer, group: Group) -> tuple[Member, ...]:
@@ -234,12 +234,12 @@ def members_of(objects: Indexer, group: Group) -> tuple[Member, ...]:
 def revisions_of(group: Group) -> Revisions:
     if group.kind != "StatefulSet" or group.owner is None:
         return Revisions()
-    status = group.owner.get("status") or {}
+    status = status_of(group.owner)
     return Revisions(status.get("currentRevision", ""), status.get("updateRevision", ""), partition_of(group.owner))
 
 
 def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
-    meta, spec, status = pod["metadata"], pod["spec"], pod.get("status") or {}
+    meta, spec, status = pod["metadata"], pod["spec"], status_of(pod)
     labels, node = meta.get("labels") or {}, objects.get("nodes", "", spec.get("nodeName") or "")
     containers = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
     state = _state(pod)
@@ -272,14 +272,14 @@ def _reason(pod: Obj, node: Obj | None, containers: list[Obj]) -> str:
         return str(scheduled.get("reason") or "")
     states = (state for container in containers for state in (container.get("state") or {}).values())
     reasons = (state.get("reason") for state in states if state.get("reason") != "Completed")
-    return str((pod.get("status") or {}).get("reason") or next(filter(None, reasons), ""))
+    return str(status_of(pod).get("reason") or next(filter(None, reasons), ""))
 
 
 def _volume(objects: Indexer, group: Group, name: str) -> Volume:
     claim = objects.get(CLAIMS, group.namespace, name)
     if claim is None:
         return Volume(name, "Missing")
-    status = claim.get("status") or {}
+    status = status_of(claim)
     sizes = status.get("capacity") or (claim["spec"].get("resources") or {}).get("requests") or {}
-    state = "Terminating" if claim["metadata"].get("deletionTimestamp") else status.get("phase") or "Pending"
+    state = "Terminating" if is_terminating(claim) else status.get("phase") or "Pending"
     return Volume(name, state, str(sizes.get("storage", "")))

@@ -15,6 +15,7 @@ from quorate.checks.storage.claims import own_volumes
 from quorate.kube import Obj
 from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND
+from quorate.kube.objects import conditions_of, name_of
 from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
 from quorate.kube.times import human_duration
 from quorate.model.evidence import Evidence, ListRequest, UnreadResource
@@ -172,12 +173,12 @@ def _attach_latency(cluster: _Cluster) -> Found:
 def _pending(cluster: _Cluster) -> Found:
     for workload in cluster.workloads:
         for pod in workload.pods:
-            conditions = (pod.get("status") or {}).get("conditions") or ()
+            conditions = conditions_of(pod)
             since = next((c.get("lastTransitionTime") for c in conditions if c["type"] == "PodScheduled"), None)
             if not pod["spec"].get("nodeName"):
-                yield _value(workload, cluster.now - _created(pod), pod["metadata"]["name"])
+                yield _value(workload, cluster.now - _created(pod), name_of(pod))
             elif since:
-                yield _value(workload, seconds(since) - _created(pod), pod["metadata"]["name"])
+                yield _value(workload, seconds(since) - _created(pod), name_of(pod))
 
 
 def _disk_usage(cluster: _Cluster) -> Found:
@@ -196,7 +197,7 @@ def _disk_usage(cluster: _Cluster) -> Found:
 
 def _restore_time(cluster: _Cluster) -> Found:
     drilled = False
-    for history in (obj for obj in cluster.evidence.list("configmaps") if obj["metadata"]["name"] == HISTORY):
+    for history in (obj for obj in cluster.evidence.list("configmaps") if name_of(obj) == HISTORY):
         for name, result in newest_results(history):
             times = [result[f] for f in ("readySeconds", "verifiedSeconds") if type(result.get(f)) is int]
             has_failed, drilled = result.get("verdict") == "failed" or not times, True

@@ -13,6 +13,7 @@ from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.claims import VOLUME_ATTACHMENTS, by_volume
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
+from quorate.kube.objects import labels_of, name_of, namespace_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import SelectorIndex, selector
 from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
@@ -168,14 +169,14 @@ class Monitor:
             if (tracker := self._trackers.get(id)) is None:
                 continue
             if parts_of(id)[0] not in OWNERS and new is None:
-                tracker.gone[pod["metadata"]["name"]] = pod, now
+                tracker.gone[name_of(pod)] = pod, now
             if (new is None or is_terminating(new)) and old is not None and not is_terminating(old):
                 if self._is_drained(pod):
                     tracker.service.plan(f"{pod['spec']['nodeName']} is drained", now)
             elif ready and not was_ready and (kind := self._change_of(id)):
-                if pod["metadata"]["name"] not in tracker.restarted:  # To crash and recover is no progress.
+                if name_of(pod) not in tracker.restarted:  # To crash and recover is no progress.
                     tracker.service.plan(f"quorate {kind} runs", now)
-                tracker.restarted.add(pod["metadata"]["name"])
+                tracker.restarted.add(name_of(pod))
             for concerned in (tracker, *self._others(tracker)) if ready != was_ready else ():
                 self._due[concerned.id] = 0
                 if (group := self._group(concerned, now)) is not None:
@@ -194,12 +195,12 @@ class Monitor:
         """Return the kind of the change that is recorded for a workload; "" if there is none."""
         kind, namespace, name = parts_of(id)
         record = self.objects.get("configmaps", namespace, RECORD_PREFIX + name) if kind == "StatefulSet" else None
-        return str((record["metadata"].get("labels") or {}).get(RECORD_LABEL) or "") if record is not None else ""
+        return str(labels_of(record).get(RECORD_LABEL) or "") if record is not None else ""
 
     def _concerned(self, resource: str, old: Obj | None, new: Obj | None, now: Instant) -> Iterator[str]:
         obj = new or old
         assert obj is not None
-        namespace, name = obj["metadata"].get("namespace", ""), obj["metadata"]["name"]
+        namespace, name = namespace_of(obj), name_of(obj)
         if resource in (SETS, DEPLOYMENTS):
             yield workload_id("StatefulSet" if resource == SETS else "Deployment", namespace, name)
         elif resource == "nodes" and (old is None or new is None or node_of(old) != node_of(new)):
@@ -215,7 +216,7 @@ class Monitor:
             yield from self._of_budget(namespace, old, new)
         elif resource == "services" and (old is None or new is None) and not self._is_first:
             sets = self.objects.list(SETS, namespace)
-            yield from (f"{namespace}/{s['metadata']['name']}" for s in sets if s["spec"].get("serviceName") == name)
+            yield from (f"{namespace}/{name_of(s)}" for s in sets if s["spec"].get("serviceName") == name)
         elif resource == "configmaps" and name.startswith(RECORD_PREFIX):
             id = workload_id("StatefulSet", namespace, name.removeprefix(RECORD_PREFIX))
             if id in self._trackers and new is not None and (kind := self._change_of(id)):
@@ -235,7 +236,7 @@ class Monitor:
             self._budgets.pop(namespace, None)
         selectors = [selector(budget["spec"].get("selector")) for budget in (old, new) if budget is not None]
         for pod in self.objects.list("pods", namespace) if not self._is_first else ():
-            if any(s.matches(pod["metadata"].get("labels") or {}) for s in selectors):
+            if any(s.matches(labels_of(pod)) for s in selectors):
                 yield from workloads_of_pod(pod)
 
     # -- applications
@@ -353,10 +354,8 @@ class Monitor:
             listed = self.objects.list(BUDGETS, group.namespace)
             self._budgets[group.namespace] = SelectorIndex((selector(b["spec"].get("selector")), b) for b in listed)
         index = self._budgets[group.namespace]
-        labels = [(pod.get("metadata") or {}).get("labels") or {} for pod in group.pods or (group.template,)]
-        names = sorted({budget["metadata"]["name"] for each in labels for budget in index.matching(each)})
+        labels = [labels_of(pod) for pod in group.pods or (group.template,)]
+        names = sorted({name_of(budget) for each in labels for budget in index.matching(each)})
         current = filter(None, (self.objects.get(BUDGETS, group.namespace, name) for name in names))
-        budgets = (
-            DisruptionBudget(obj["metadata"]["name"], Budget(obj, group.wanted, group.ready).allowed) for obj in current
-        )
+        budgets = (DisruptionBudget(name_of(obj), Budget(obj, group.wanted, group.ready).allowed) for obj in current)
         return min(budgets, key=lambda budget: budget.allowed, default=None)

@@ -8,6 +8,7 @@ from quorate.diagnose.api import Diagnosis, as_findings
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
+from quorate.kube.objects import spec_of
 from quorate.model.command import KubeconfigOptions, quorate
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
@@ -206,7 +207,7 @@ class Tracker:
         if self.part is not None:
             return self.part
         obj = group.owner or stand_in(group.kind, group.namespace, group.name, group.wanted)
-        images = [container.get("image") for container in (group.template.get("spec") or {}).get("containers") or ()]
+        images = [container.get("image") for container in spec_of(group.template).get("containers") or ()]
         key = images, obj["metadata"].get("annotations"), obj["spec"].get("replicas")
         if self._alone is None or (images and self._alone[0] != key):
             self._alone = key, part_alone(obj, pods=group.pods)

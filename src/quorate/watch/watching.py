@@ -14,6 +14,7 @@ from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import name_of
 from quorate.model.replication import depends_on_config_maps
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.simulator.server.running import state_folder
@@ -57,7 +58,7 @@ class ConfigMapReader:
     def read(self, patience: float) -> None:
         """Read one namespace after the other, for so many seconds. What fails is tried again, unless it is forbidden."""
         for obj in filter(depends_on_config_maps, [self._changed.popleft() for _ in range(len(self._changed))]):
-            self._waiting.setdefault(obj["metadata"]["namespace"], {})[obj["metadata"]["name"]] = obj
+            self._waiting.setdefault(obj["metadata"]["namespace"], {})[name_of(obj)] = obj
         end = time.monotonic() + patience
         for namespace in [*self._waiting]:
             if time.monotonic() < end:
@@ -334,6 +335,6 @@ def _identity(cluster: ClusterClient, namespace: str) -> str:
     """Return a name for the folder of a cluster. Addresses and contexts get used again; the namespace kube-system does not."""
     key = cluster.source
     with suppress(RequestError, StopIteration):
-        meta = next(n["metadata"] for n in cluster.list("namespaces") if n["metadata"]["name"] == "kube-system")
+        meta = next(n["metadata"] for n in cluster.list("namespaces") if name_of(n) == "kube-system")
         key = f"{meta.get('uid')} {meta.get('creationTimestamp')}"
     return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{namespace}" if namespace else "")

@@ -2,9 +2,11 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-
-from quorate.kube.claims import is_default, storage_class_name
-from quorate.model.evidence import ListRequest, without_empty_spec
+from quorate.kube.claims import is_default
+from quorate.kube.claims import storage_class_name
+from quorate.kube.objects import name_of
+from quorate.model.evidence import ListRequest
+from quorate.model.evidence import without_empty_spec
 from quorate.model.manifests import Manifest
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError
@@ -33,7 +35,7 @@ def read_cluster(cluster: ClusterClient, namespace: str | None = None) -> list[M
         f"{cluster.source}: cannot list {u.resource} in namespace {namespace}: {u.message}; the rehearsal goes on without"
         for u in evidence.unread
     )
-    first, *others = (Manifest(f"{namespace}/{obj['metadata']['name']}", obj) for obj in objects)
+    first, *others = (Manifest(f"{namespace}/{name_of(obj)}", obj) for obj in objects)
     return _without_unused_classes([replace(first, warnings=warnings), *others])
 
 
@@ -44,8 +46,4 @@ def _without_unused_classes(manifests: Sequence[Manifest]) -> list[Manifest]:
         if manifest.obj["kind"] == "StatefulSet":
             claims += manifest.obj["spec"].get("volumeClaimTemplates") or ()
     used = {storage_class_name(claim) for claim in claims}
-    return [
-        m
-        for m in manifests
-        if m.obj["kind"] != "StorageClass" or m.obj["metadata"]["name"] in used or is_default(m.obj)
-    ]
+    return [m for m in manifests if m.obj["kind"] != "StorageClass" or name_of(m.obj) in used or is_default(m.obj)]

@@ -8,7 +8,7 @@ from dataclasses import replace
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import controller_of, name_of
 from quorate.kube.pod import claim_names, is_ready, phase
 from quorate.model.command import kubectl
 from quorate.model.evidence import (
@@ -162,7 +162,7 @@ def check_namespace(cluster: ClusterClient, evidence: Evidence, namespace: str) 
     if any(evidence.list(resource, namespace) for resource in evidence.objects.resources()):
         return
     with suppress(RequestError):
-        if namespace not in {n["metadata"]["name"] for n in cluster.list("namespaces")}:
+        if namespace not in {name_of(n) for n in cluster.list("namespaces")}:
             raise ClusterError(f"{cluster.source}: there is no namespace {namespace} (kubectl get namespaces)")
 
 

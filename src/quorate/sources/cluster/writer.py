@@ -10,6 +10,7 @@ import orjson
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import metadata_of
 from quorate.kube.times import without_null_times
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.sources.cluster.client import ClusterClient, path_of
@@ -133,7 +134,7 @@ def _guarded(patch: Patch, uid: str, version: str) -> Any:
     if patch.type == "json":
         return [{"op": "replace", "path": "/metadata/resourceVersion", "value": version}, *patch.body]
     guards = {"resourceVersion": version, **({"uid": uid} if uid else {})}
-    return {**patch.body, "metadata": {**(patch.body.get("metadata") or {}), **guards}}
+    return {**patch.body, "metadata": {**metadata_of(patch.body), **guards}}
 
 
 def _options(uid: str, version: str, dry_run: bool) -> Obj:

@@ -4,7 +4,16 @@ from collections.abc import Container, Iterable, Iterator
 
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
-from quorate.kube.objects import WORKLOADS, controller_of, hash_label
+from quorate.kube.objects import (
+    WORKLOADS,
+    controller_of,
+    hash_label,
+    labels_of,
+    name_of,
+    namespace_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
 from quorate.model.leaders import LEASES
@@ -39,7 +48,7 @@ def infer_workloads(objects: Indexer, read: Iterable[str], listed: Container[str
             continue
         if ref["kind"] == "Job" and is_finished(pod):
             continue  # It does not tell how its Job has ended.
-        namespace = pod["metadata"].get("namespace", "")
+        namespace = namespace_of(pod)
         if objects.get(WORKLOADS[ref["kind"]], namespace, ref["name"]) is not None:
             continue
         at = (namespace, ref.get("uid") or ref["name"])
@@ -58,14 +67,14 @@ def add_inferred_workloads(objects: Indexer, read: Iterable[str], listed: Contai
     inferred = infer_workloads(objects, read, listed)
     for workload in inferred:
         objects.apply(WORKLOADS[workload["kind"]], None, workload, 0)
-    labels = (f"{workload['kind']}/{workload['metadata']['name']}" for workload in inferred)
+    labels = (f"{workload['kind']}/{name_of(workload)}" for workload in inferred)
     return [f"{label} itself is not in the dump: its spec is inferred from its pods" for label in labels]
 
 
 def _note_size(workload: Obj, pods: list[Obj], are_all: bool) -> None:
     """Say of a StatefulSet that it may be larger: not all pods were read, or the last is not ready and holds up the next."""
-    last = f"{workload['metadata']['name']}-{workload['spec']['replicas'] - 1}"
-    if not are_all or not any(is_ready(p) for p in pods if p["metadata"]["name"] == last):
+    last = f"{name_of(workload)}-{workload['spec']['replicas'] - 1}"
+    if not are_all or not any(is_ready(p) for p in pods if name_of(p) == last):
         workload["status"][AT_LEAST] = True
 
 
@@ -74,7 +83,7 @@ def _workload_of(objects: Indexer, pod: Obj) -> Obj | None:
     ref = controller_of(pod)
     if ref is None or ref.get("kind") != "ReplicaSet":
         return ref
-    hashed = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    hashed = labels_of(pod).get("pod-template-hash")
     if not hashed or not ref["name"].endswith(f"-{hashed}") or objects.count("replicasets.apps"):
         return None
     return {"apiVersion": ref.get("apiVersion"), "kind": "Deployment", "name": ref["name"].removesuffix(f"-{hashed}")}
@@ -82,14 +91,14 @@ def _workload_of(objects: Indexer, pod: Obj) -> Obj | None:
 
 def _own_volumes(pod: Obj) -> list[Obj]:
     """Return the volumes that a member has from claim templates, and does not share: their claims are named after it."""
-    name, volumes = pod["metadata"]["name"], pod["spec"].get("volumes") or ()
+    name, volumes = name_of(pod), pod["spec"].get("volumes") or ()
     return [v for v in volumes if (v.get("persistentVolumeClaim") or {}).get("claimName") == f"{v.get('name')}-{name}"]
 
 
 def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
     newest = max(pods, key=lambda p: str(p["metadata"].get("creationTimestamp") or ""))
-    labels = {k: v for k, v in (newest["metadata"].get("labels") or {}).items() if k not in OWN_LABELS}
-    hashes = {(p["metadata"].get("labels") or {}).get(hash_label(ref["kind"])) for p in pods}
+    labels = {k: v for k, v in labels_of(newest).items() if k not in OWN_LABELS}
+    hashes = {labels_of(p).get(hash_label(ref["kind"])) for p in pods}
     spec: Obj = {
         "selector": {"matchLabels": labels},
         # The scheduler has set nodeName in the pod.
@@ -100,7 +109,7 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
     }
     status: Obj = {}
     if ref["kind"] == "StatefulSet":
-        ordinals = [int(n) for p in pods if (n := p["metadata"]["name"].rpartition("-")[2]).isdecimal()]
+        ordinals = [int(n) for p in pods if (n := name_of(p).rpartition("-")[2]).isdecimal()]
         spec["replicas"] = max(ordinals, default=-1) + 1
         if own := _own_volumes(newest):
             spec["volumeClaimTemplates"] = [{"metadata": {"name": v["name"]}, "spec": {}} for v in own]
@@ -108,7 +117,7 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
         if newest["spec"].get("subdomain"):
             spec["serviceName"] = newest["spec"]["subdomain"]
         if len(hashes) > 1:
-            status["updateRevision"] = (newest["metadata"].get("labels") or {}).get(hash_label(ref["kind"])) or ""
+            status["updateRevision"] = labels_of(newest).get(hash_label(ref["kind"])) or ""
     elif ref["kind"] == "Deployment":
         spec["replicas"] = max(1, sum(not is_finished(p) for p in pods))
     elif ref["kind"] == "Job":
@@ -140,10 +149,10 @@ def partial_pod_lists(objects: Indexer) -> Iterator[UnreadResource]:
         return
     for kind in ("StatefulSet", "ReplicaSet", "DaemonSet", "ReplicationController"):
         for obj in objects.list(WORKLOADS[kind]):
-            status = obj.get("status") or {}
+            status = status_of(obj)
             total = status.get("replicas") or status.get("currentNumberScheduled") or 0
-            found = len(objects.indexed("pods", "owner", obj["metadata"]["uid"]))
+            found = len(objects.indexed("pods", "owner", uid_of(obj)))
             if isinstance(total, int) and found < total:
-                name = f"{kind}/{obj['metadata']['name']}"
+                name = f"{kind}/{name_of(obj)}"
                 message = f"{found} of the {total} pods of {name} are among the data that was read"
-                yield UnreadResource("pods", obj["metadata"].get("namespace", ""), message)
+                yield UnreadResource("pods", namespace_of(obj), message)

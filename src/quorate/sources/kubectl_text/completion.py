@@ -8,7 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import WORKLOADS, field_at, status_of
+from quorate.kube.objects import WORKLOADS, field_at, labels_of, name_of, namespace_of, owners_of, spec_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
@@ -97,11 +97,8 @@ def _link_owners(objs: Sequence[Obj], expected: Iterable[Key]) -> None:
     """
     by_key: dict[Key, Obj] = {(o["kind"], *key_of(o)): o for o in objs}
     mentioned = [(o, o.get("involvedObject") or {}) for o in objs if o["kind"] == "Event"]
-    mentioned += [(o, ref) for o in objs for ref in o["metadata"].get("ownerReferences") or () if isinstance(ref, dict)]
-    keys = [
-        *expected,
-        *((str(m.get("kind")), o["metadata"].get("namespace", ""), str(m.get("name"))) for o, m in mentioned),
-    ]
+    mentioned += [(o, ref) for o in objs for ref in owners_of(o) if isinstance(ref, dict)]
+    keys = [*expected, *((str(m.get("kind")), namespace_of(o), str(m.get("name"))) for o, m in mentioned)]
     for kind, namespace, name in (*keys, *implied(objs)):
         if kind in WORKLOADS:
             by_key.setdefault((kind, namespace, name), new_object(kind, name, namespace))
@@ -111,7 +108,7 @@ def _link_owners(objs: Sequence[Obj], expected: Iterable[Key]) -> None:
         if obj["kind"] in ("Pod", "ReplicaSet") and not meta.get("ownerReferences") and not meta.get("uid"):
             owner = _owner_by_name(by_key, obj, namespace)
             if owner is not None:
-                meta["ownerReferences"] = [controlled_by(owner["apiVersion"], owner["kind"], owner["metadata"]["name"])]
+                meta["ownerReferences"] = [controlled_by(owner["apiVersion"], owner["kind"], name_of(owner))]
         for ref in meta.get("ownerReferences") or ():
             if isinstance(ref, dict) and ref.get("kind") == "Job" and isinstance(obj.get("spec"), dict):
                 obj["spec"].setdefault("restartPolicy", "OnFailure")  # a Job allows no Always
@@ -130,7 +127,7 @@ _OF_DEPLOYMENT = lazy_regex(rf"(.+)-(?=[a-z]*\d){_SAFE}{{7,10}}-{_SAFE}{{5}}$")
 def implied(objs: Iterable[Obj]) -> Iterator[Key]:
     """Yield the workloads after which pods in trouble are named: web-6d4b75cb6d-x7k2p, or db-0 beside db-1."""
     found_pods = of_kind(objs, "Pod")
-    pods = {key_of(o): o.get("status") or {} for o in found_pods}
+    pods = {key_of(o): status_of(o) for o in found_pods}
     yield from _with_replaced_pod(found_pods)
     for (namespace, name), status in pods.items():
         containers = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
@@ -149,8 +146,8 @@ def _with_replaced_pod(pods: Iterable[Obj]) -> Iterator[Key]:
     """Yield the Deployments of which a table shows a single evicted pod beside ready ones: it was only left there."""
     groups: dict[Key, list[Obj]] = {}
     for pod in pods:
-        if (found := _OF_DEPLOYMENT.match(pod["metadata"]["name"])) is not None:
-            groups.setdefault(("Deployment", pod["metadata"].get("namespace", ""), found[1]), []).append(pod)
+        if (found := _OF_DEPLOYMENT.match(name_of(pod))) is not None:
+            groups.setdefault(("Deployment", namespace_of(pod), found[1]), []).append(pod)
     for key, group in groups.items():
         evicted = [p["status"] for p in group if status_of(p).get("reason") == "Evicted"]
         ready = [p for p in group if is_ready(p)]
@@ -160,11 +157,11 @@ def _with_replaced_pod(pods: Iterable[Obj]) -> Iterator[Key]:
 
 def _owner_by_name(by_key: dict[Key, Obj], obj: Obj, namespace: str) -> Obj | None:
     """Return the controller after which an object is named: db-0, web-6d4b75cb6d-x7k2p, agent-x7k2p, web-6d4b75cb6d."""
-    base, _, last = obj["metadata"]["name"].rpartition("-")
+    base, _, last = name_of(obj).rpartition("-")
     if obj["kind"] == "ReplicaSet":
         found = by_key.get(("Deployment", namespace, base))
         if found is not None:
-            obj["metadata"]["labels"] = {"pod-template-hash": last, **(obj["metadata"].get("labels") or {})}
+            obj["metadata"]["labels"] = {"pod-template-hash": last, **labels_of(obj)}
         return found
     if last.isdecimal() and len(last) < 5:
         return by_key.get(("StatefulSet", namespace, base))
@@ -250,7 +247,7 @@ def objects_of_events(objects: Sequence[Obj], listed: Container[str], now: Insta
 
     Pods have the state that their events tell, others only if the last of them is a warning.
     """
-    known = {(o["kind"], o["metadata"].get("namespace"), o["metadata"]["name"]) for o in objects}
+    known = {(o["kind"], o["metadata"].get("namespace"), name_of(o)) for o in objects}
     latest: dict[tuple[str, str | None, str], Obj] = {}
     for event in objects:
         about = event.get("involvedObject") or {}
@@ -263,9 +260,7 @@ def objects_of_events(objects: Sequence[Obj], listed: Container[str], now: Insta
             continue
         if key not in latest or str(event["lastTimestamp"]) >= str(latest[key]["lastTimestamp"]):
             latest[key] = event
-    out = [
-        p for p in pods_of_events(objects, now) if ("Pod", p["metadata"]["namespace"], p["metadata"]["name"]) in latest
-    ]
+    out = [p for p in pods_of_events(objects, now) if ("Pod", p["metadata"]["namespace"], name_of(p)) in latest]
     for (kind, namespace, name), event in latest.items():
         if kind == "Node" and (state := _NODE_STATES.get(event["reason"])) is not None:
             condition = {"type": state[0], "status": state[1], "lastTransitionTime": event["lastTimestamp"]}
@@ -414,7 +409,7 @@ def add_probes(objects: Iterable[Obj]) -> None:
         if not probes:
             continue
         statuses = statuses_of(pod)
-        containers = (pod.get("spec") or {}).get("containers") or []
+        containers = spec_of(pod).get("containers") or []
         if len(statuses) > 1 or any(c["name"] != UNNAMED_CONTAINER for c in (*statuses, *containers)):
             continue
         pod.setdefault("spec", {})["containers"] = [{"name": UNNAMED_CONTAINER, **next(iter(containers), {}), **probes}]

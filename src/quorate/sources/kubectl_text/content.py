@@ -7,6 +7,7 @@ from typing import NamedTuple
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import Instant
+from quorate.kube.objects import metadata_of, name_of, namespace_of, spec_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.evidence import LogKey
@@ -37,22 +38,22 @@ def in_question(kind: str, objects: Iterable[Obj], named: Sequence[tuple[str, st
 
     `named` are the (kind, name) in the sentences and commands of the text, `about` is the text itself.
     """
-    found = [o for o in objects if o["kind"] == kind and o["metadata"]["name"] != UNNAMED]
+    found = [o for o in objects if o["kind"] == kind and name_of(o) != UNNAMED]
     troubled = [o for o in found if _is_troubled(o)]
-    mentioned = [o for o in troubled if base_name(o["metadata"]["name"]) in about.lower()]
+    mentioned = [o for o in troubled if base_name(name_of(o)) in about.lower()]
     for group in (mentioned, troubled, found):
-        if group and len({base_name(o["metadata"]["name"]) for o in group}) == 1:
+        if group and len({base_name(name_of(o)) for o in group}) == 1:
             return group[0]
     names = {name for named_kind, name in named if named_kind == kind}
     if len(names) != 1:
         return None
     name = names.pop()
-    known = next((o for o in found if o["metadata"]["name"] == name), None)
+    known = next((o for o in found if name_of(o) == name), None)
     return known or (new_object(kind, name, apiVersion="v1") if not found else None)
 
 
 def _is_troubled(obj: Obj) -> bool:
-    status = obj.get("status") or {}
+    status = status_of(obj)
     if obj["kind"] != "Pod":
         return status.get("phase") not in (None, "Bound", "Available")
     containers = status.get("containerStatuses") or ()
@@ -67,7 +68,7 @@ def settle_names(objects: Sequence[Obj], named: Sequence[tuple[str, str]]) -> li
     Returns further events: what the scheduler says holds for every pod of the text that waits for a node.
     """
     more: list[Obj] = []
-    subjects = [(o.get("involvedObject") or {"kind": o["kind"], "name": o["metadata"]["name"]}) for o in objects]
+    subjects = [(o.get("involvedObject") or {"kind": o["kind"], "name": name_of(o)}) for o in objects]
     named = [*named, *((str(t["kind"]), str(t["name"])) for t in subjects if t["name"] != UNNAMED)]
     for obj, about in zip(objects, subjects, strict=True):
         if about["name"] != UNNAMED:
@@ -82,7 +83,7 @@ def settle_names(objects: Sequence[Obj], named: Sequence[tuple[str, str]]) -> li
             more += [_about(obj, o) for o in rest]
         if found is None and about["kind"] == "Pod":
             found = pod_in(str(obj.get("status")))
-        name = pods["name"] if pods is not None else found["metadata"]["name"] if found is not None else UNNAMED
+        name = pods["name"] if pods is not None else name_of(found) if found is not None else UNNAMED
         namespace = found["metadata"].get("namespace") if found is not None else None
         if pods is not None:
             place = _NAMESPACE.search(message)
@@ -100,9 +101,9 @@ def settle_names(objects: Sequence[Obj], named: Sequence[tuple[str, str]]) -> li
 
 def _can_be_about(event: Obj, obj: Obj) -> bool:
     """Whether an event fits the state of a pod: the scheduler speaks of those that wait for a node, a probe of those that run."""
-    if obj["kind"] != "Pod" or obj["metadata"]["name"] == UNNAMED:
+    if obj["kind"] != "Pod" or name_of(obj) == UNNAMED:
         return False
-    status = obj.get("status") or {}
+    status = status_of(obj)
     if event.get("reason") == "FailedScheduling":
         conditions = status.get("conditions") or ()
         is_scheduled = any(c["type"] == "PodScheduled" and c.get("status") == "True" for c in conditions)
@@ -116,7 +117,7 @@ def _can_be_about(event: Obj, obj: Obj) -> bool:
 def _about(event: Obj, pod: Obj) -> Obj:
     """Return the same event about another pod."""
     place = {k: v for k, v in pod["metadata"].items() if k in ("name", "namespace")}
-    name = event["metadata"]["name"].replace(UNNAMED, place["name"])
+    name = name_of(event).replace(UNNAMED, place["name"])
     return {
         **event,
         "metadata": {**event["metadata"], **place, "name": name},
@@ -136,7 +137,7 @@ def pod_of_log(log: UnnamedLog, objects: Iterable[Obj]) -> Obj:
     """Return the pod of the text to which a log belongs, or one that is not known but has the owner that the command names."""
     pods = of_kind(objects, "Pod")
     of_container = [p for p in pods if log.about and any(map(log.about.startswith, _container_ids(p)))]
-    of_name = [p for p in pods if log.about and log.about in (p["metadata"]["name"], base_name(p["metadata"]["name"]))]
+    of_name = [p for p in pods if log.about and log.about in (name_of(p), base_name(name_of(p)))]
     found = of_container or [p for p in of_name if _is_troubled(p)] or of_name
     if not found and log.command.tool in ("docker", "crictl", "nerdctl"):
         # Who looks for the log of a container on its node means the pod that is in trouble.
@@ -190,8 +191,8 @@ def only_custom_resource(objects: Sequence[Obj]) -> Obj | None:
 def pod_of_custom_resource(resource: Obj) -> Obj:
     """Return the pod, which is not known, that an operator runs for a custom resource, with the user that this gives it."""
     pod = bare_pod(resource["metadata"].get("namespace") or "default", UNNAMED)
-    pod["metadata"] |= _owned(resource["apiVersion"], resource["kind"], resource["metadata"]["name"])
-    if isinstance(security := (resource.get("spec") or {}).get("securityContext"), dict):
+    pod["metadata"] |= _owned(resource["apiVersion"], resource["kind"], name_of(resource))
+    if isinstance(security := spec_of(resource).get("securityContext"), dict):
         pod["spec"]["securityContext"] = security
     return pod
 
@@ -200,19 +201,19 @@ def adopt(objects: Sequence[Obj]) -> None:
     """Give the pod that is not known to the only workload of the text, if that has no other pods."""
     workloads = of_kind(objects, "Deployment", "StatefulSet", "DaemonSet")
     pods = of_kind(objects, "Pod")
-    if len(workloads) != 1 or len(pods) != 1 or pods[0]["metadata"]["name"] != UNNAMED:
+    if len(workloads) != 1 or len(pods) != 1 or name_of(pods[0]) != UNNAMED:
         return
     (workload,), meta = workloads, pods[0]["metadata"]
     if meta.get("ownerReferences"):
         return
-    whole_template = (workload.get("spec") or {}).get("template") or {}
-    template, pod_spec = whole_template.get("metadata") or {}, whole_template.get("spec") or {}
-    owned = _owned(workload["apiVersion"], workload["kind"], workload["metadata"]["name"])
+    whole_template = spec_of(workload).get("template") or {}
+    template, pod_spec = metadata_of(whole_template), spec_of(whole_template)
+    owned = _owned(workload["apiVersion"], workload["kind"], name_of(workload))
     meta |= {**owned, "namespace": workload["metadata"].get("namespace", "default")}
     if pod_spec.get("containers") and all(c["name"] == UNNAMED_CONTAINER for c in pods[0]["spec"]["containers"]):
         pods[0]["spec"] = pod_spec
     # A manifest that was cut off may have no template any more.
-    selector = (workload.get("spec") or {}).get("selector")
+    selector = spec_of(workload).get("selector")
     selected = selector.get("matchLabels") if isinstance(selector, dict) else None
     meta["labels"] = {**(template.get("labels") or selected or {}), **owned.get("labels", {})}
 
@@ -293,12 +294,12 @@ def merge(statements: Iterable[Statement], namespace: str = "") -> list[Obj]:
     by_name: dict[tuple[str, str], str] = {}
     for _, obj in known:
         if obj["metadata"].get("namespace"):
-            by_name.setdefault((obj["kind"], obj["metadata"]["name"]), obj["metadata"]["namespace"])
+            by_name.setdefault((obj["kind"], name_of(obj)), obj["metadata"]["namespace"])
     out: dict[Key, Statement] = {}
     for statement in known:
         obj = statement.obj
         _place(obj, by_name, default)
-        key = (obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
+        key = (obj["kind"], namespace_of(obj), name_of(obj))
         earlier = out.get(key)
         if earlier is None or (not statement.rank and _succeeds(obj, earlier.obj)):
             out[key] = statement
@@ -325,9 +326,7 @@ def _succeeds(row: Obj, other: Obj) -> bool:
 
 def _is_newer(row: Obj, other: Obj) -> bool:
     """Whether a row was printed after another of the same object: then it was older. People paste "now" above "before"."""
-    is_same = row["kind"] == "Node" or (
-        row["kind"] == "Pod" and not row["metadata"]["name"].rpartition("-")[2].isdecimal()
-    )
+    is_same = row["kind"] == "Node" or (row["kind"] == "Pod" and not name_of(row).rpartition("-")[2].isdecimal())
     created = [o["metadata"].get("creationTimestamp") for o in (row, other)]
     return is_same and all(created) and created[0] < created[1]
 

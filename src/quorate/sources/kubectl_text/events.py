@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.logs.quoted_errors import is_known
@@ -72,7 +73,7 @@ def logged_failures(lines: Iterable[str]) -> Iterator[Obj]:
     found = {}
     for line in lines:
         if (obj := failure_in(line)) is not None:
-            found[obj["kind"], obj["metadata"].get("namespace"), obj["metadata"]["name"]] = obj
+            found[obj["kind"], obj["metadata"].get("namespace"), name_of(obj)] = obj
     yield from found.values()
 
 
@@ -96,8 +97,8 @@ def without_twins(objects: Sequence[Obj]) -> list[Obj]:
     """Leave out custom resources without a group if another one has the same name: kubectl has several words for a kind."""
     first: dict[str, Obj] = {}
     for obj in sorted((o for o in objects if o["kind"] != "Event" and is_custom(o)), key=_is_unseen):
-        first.setdefault(obj["metadata"]["name"], obj)
-    return [o for o in objects if not _is_unseen(o) or first.get(o["metadata"]["name"]) is o]
+        first.setdefault(name_of(obj), obj)
+    return [o for o in objects if not _is_unseen(o) or first.get(name_of(o)) is o]
 
 
 def _is_unseen(obj: Obj) -> bool:
@@ -109,7 +110,7 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
 
     `seen` are custom resources of rows that report nothing. Returns those of which nothing else but events was read.
     """
-    known = {(o["kind"], o["metadata"]["name"]): o for o in objects if o["kind"] != "Event" and is_custom(o)}
+    known = {(o["kind"], name_of(o)): o for o in objects if o["kind"] != "Event" and is_custom(o)}
     events_by_object: dict[tuple[str, str], list[Obj]] = {}
     for event in objects:
         about = event.get("involvedObject") or {}
@@ -120,9 +121,7 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
             about |= {"apiVersion": only[0]["apiVersion"], "kind": only[0]["kind"], "name": meta["name"]}
             if meta.get("namespace"):
                 about["namespace"] = meta["namespace"]
-        if _is_unseen(about) and (
-            twin := next((o for o in known.values() if o["metadata"]["name"] == about["name"]), None)
-        ):
+        if _is_unseen(about) and (twin := next((o for o in known.values() if name_of(o) == about["name"]), None)):
             about |= {"apiVersion": twin["apiVersion"], "kind": twin["kind"]}
         events_by_object.setdefault((about["kind"], about["name"]), []).append(event)
     more = []
@@ -295,7 +294,7 @@ def event(about: Obj, type_: str, reason: str, age: str, message: str, source: s
     last = _moment(now, times["last"]) if times is not None else None
     first = _moment(now, times["first"]) if times is not None and times["first"] else last
     namespace = about["metadata"].get("namespace")
-    reference = {"kind": about["kind"], "apiVersion": about["apiVersion"], "name": about["metadata"]["name"]}
+    reference = {"kind": about["kind"], "apiVersion": about["apiVersion"], "name": name_of(about)}
     if namespace:
         reference["namespace"] = namespace
     name = f"{reference['name']}.{reason}.{sum(map(ord, message)) * 31 + len(message):x}"

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from quorate.kube import Obj
-from quorate.kube.objects import status_of
+from quorate.kube.objects import name_of, namespace_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
 from quorate.model.operator_status import complaints
@@ -258,11 +258,11 @@ def take_loose_log(found: list[Block], out: Pasted, *, alone: bool) -> None:
         and (not out.objects or has_owner or is_by_hand or any(map(LOG_LINE.match, text.split("\n"))))
     ):
         pod = bare_pod("", UNNAMED if out.objects else _program(f"{out.text if is_sentence else ''}\n{text}"))
-        if pod["metadata"]["name"] == OF_NO_POD.format(CLIENT):
+        if name_of(pod) == OF_NO_POD.format(CLIENT):
             text = _CUT.sub(r"Unable to connect to the server: \g<0>", text)
     # Beside other things, a sentence may as well quote kubectl: it counts if it is about a pod of the text.
     if pod is not None and (pod in out.objects or has_owner or not (is_sentence and out.objects)):
-        out.logs[pod["metadata"].get("namespace", ""), pod["metadata"]["name"], "", False] = text
+        out.logs[namespace_of(pod), name_of(pod), "", False] = text
 
 
 def _repeats_a_status(text: str, objects: Iterable[Obj]) -> bool:

@@ -8,6 +8,7 @@ from quorate.kube.api_resources import by_resource
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.network_policies import POLICIES
+from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.logs.quoted_errors import is_known
@@ -138,7 +139,7 @@ def _manifest(block: Block, out: Pasted) -> Iterator[Statement]:
                 obj = {**obj, "apiVersion": kind[0].api_version} if kind else None
             if obj is not None:  # of what was cut off in the middle only a word may be left
                 obj = {k: v for k, v in obj.items() if k not in ("spec", "status") or isinstance(v, dict)}
-            if obj is not None and isinstance(obj["metadata"].get("name"), str) and obj["metadata"]["name"]:
+            if obj is not None and isinstance(obj["metadata"].get("name"), str) and name_of(obj):
                 # A value that was cut may have another type.
                 yield Statement(3 if part is None else 2, well_formed(obj, lambda path: None) if cut else obj)
             if resource and not cut and part is None:
@@ -160,7 +161,7 @@ def _description(block: Block, out: Pasted) -> Iterator[Statement]:
         obj = new_object(requested.kind, section.get("Name"), section.get("Namespace"))
     if obj is not None and "name" not in obj["metadata"]:
         obj["metadata"] |= about["metadata"] if about is not None else {"name": UNNAMED}
-    if obj is None or not (NAME.match(obj["metadata"]["name"]) or obj["metadata"]["name"] == UNNAMED):
+    if obj is None or not (NAME.match(name_of(obj)) or name_of(obj) == UNNAMED):
         yield from (Statement(1, e) for e in described_events(events, about, out.now))
         return
     yield Statement(2, obj)
@@ -168,7 +169,7 @@ def _description(block: Block, out: Pasted) -> Iterator[Statement]:
     if resource:
         _list(out, resource[0].stored_resource, block.command)
     # What is not named may be by a message of the events.
-    subject = obj if obj["metadata"]["name"] != UNNAMED else None
+    subject = obj if name_of(obj) != UNNAMED else None
     made = described_events(events, subject, out.now)
     if subject is None and made:
         obj["metadata"] |= {k: v for k, v in made[0]["involvedObject"].items() if k in ("name", "namespace")}
@@ -309,7 +310,7 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     for block in found:
         read = list(read_block(block, out))
         block.is_understood = any(s.obj.get("reason") not in _CONSEQUENCES and not is_own(s.obj) for s in read)
-        if not namespace and any(_SYSTEM_POD.match(s.obj["metadata"]["name"]) for s in read if s.obj["kind"] == "Pod"):
+        if not namespace and any(_SYSTEM_POD.match(name_of(s.obj)) for s in read if s.obj["kind"] == "Pod"):
             for statement in read:
                 if not statement.obj["metadata"].get("namespace"):
                     statement.obj["metadata"]["namespace"] = "kube-system"
@@ -319,11 +320,9 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     named = {c.namespace for c in out.commands if c.namespace}
     is_told = any(s.obj["metadata"].get("namespace") for s in statements)
     out.objects = merge(statements, namespace or (named.pop() if len(named) == 1 and not is_told else ""))
-    if any(o["metadata"]["name"] != UNNAMED for o in out.objects):
+    if any(name_of(o) != UNNAMED for o in out.objects):
         # What somebody means to create is no subject beside what exists.
-        out.objects = [
-            o for o in out.objects if o["metadata"]["name"] != UNNAMED or o["kind"] == "Event" or o.get("status")
-        ]
+        out.objects = [o for o in out.objects if name_of(o) != UNNAMED or o["kind"] == "Event" or o.get("status")]
     if bare := [o for o in out.objects if o["kind"] == "NetworkPolicy" and "spec" not in o]:
         # A policy whose rules were not seen would seem to allow nothing.
         out.objects = [o for o in out.objects if o not in bare]
@@ -354,9 +353,9 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     only = namespace or (namespaces.pop() if len(namespaces) == 1 else "default")
     out.listed = {resource: {only if n == "?" else n for n in names} for resource, names in out.listed.items()}
     out.logs = {(space or only, pod, name, previous): log for (space, pod, name, previous), log in out.logs.items()}
-    known = {(o["metadata"].get("namespace"), o["metadata"]["name"]) for o in out.objects if o["kind"] == "Pod"}
+    known = {(o["metadata"].get("namespace"), name_of(o)) for o in out.objects if o["kind"] == "Pod"}
     out.objects += [bare_pod(*key) for key in dict.fromkeys(key[:2] for key in out.logs) if key not in known]
-    has_subject = any(o["kind"] in ("Pod", *LEADING) and o["metadata"]["name"] != "kubernetes" for o in out.objects)
+    has_subject = any(o["kind"] in ("Pod", *LEADING) and name_of(o) != "kubernetes" for o in out.objects)
     if alone and not has_subject and told_trouble(out.text) is not None:
         out.objects.append(bare_pod(only, UNNAMED))
     adopt(out.objects)

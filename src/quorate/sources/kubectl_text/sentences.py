@@ -7,7 +7,7 @@ from typing import NamedTuple
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
-from quorate.kube.objects import status_of
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
 from quorate.model.redaction import may_be_secret
@@ -207,7 +207,7 @@ def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> I
     """
     blocks = list(blocks)
     existing = list(objects)
-    known = {(o["kind"], o["metadata"]["name"]): o for o in existing if o["kind"] != "Event"}
+    known = {(o["kind"], name_of(o)): o for o in existing if o["kind"] != "Event"}
     found: dict[tuple[str, str], Obj] = {}
     for block in blocks:
         for line in block.lines if block.form == "text" and not block.is_understood else ():
@@ -230,11 +230,11 @@ def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> I
                 block.is_understood = True
             elif (forward := _FORWARD.search(line)) is not None:
                 about = _forwarded(blocks, known)
-                found[about["kind"], about["metadata"]["name"]] = event(
+                found[about["kind"], name_of(about)] = event(
                     about, "Warning", FORWARD_FAILED, "0s", forward[1], "kubectl", now
                 )
                 block.is_understood = True
-    services = {(o.get("spec") or {}).get("clusterIP"): o for o in existing if o["kind"] == "Service"}
+    services = {spec_of(o).get("clusterIP"): o for o in existing if o["kind"] == "Service"}
     for block in blocks:
         # The address of a Service answers no ping, and need not.
         pinged = set(_PINGED.findall(block.text))
@@ -258,7 +258,7 @@ def _owner(kind: APIResource, name: str, objects: Iterable[Obj]) -> Obj | None:
     """Return the workload of this name of which the text shows only pods."""
     if kind.kind not in ("StatefulSet", "Deployment", "DaemonSet"):
         return None
-    pods = (o["metadata"] for o in objects if o["kind"] == "Pod" and base_name(o["metadata"]["name"]) == name)
+    pods = (o["metadata"] for o in objects if o["kind"] == "Pod" and base_name(name_of(o)) == name)
     pod = next(pods, None)
     return new_object(kind.kind, name, pod.get("namespace")) if pod is not None else None
 
@@ -334,7 +334,7 @@ def tell_done(objects: Sequence[Obj], text: str) -> None:
         statuses = statuses_of(pod)
         running = [s for s in statuses if s["ready"]]
         is_table = all(s["name"] == UNNAMED_CONTAINER and "running" in s["state"] for s in statuses)
-        if pod["kind"] != "Pod" or not _OF_CRON_JOB.search(pod["metadata"]["name"]) or not is_table:
+        if pod["kind"] != "Pod" or not _OF_CRON_JOB.search(name_of(pod)) or not is_table:
             continue
         if len(running) != 1 or len(statuses) != 2:
             continue

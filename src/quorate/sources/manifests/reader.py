@@ -14,6 +14,7 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources, by_kind, resource_of
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Indexer
+from quorate.kube.objects import spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.command import kubectl
@@ -132,7 +133,7 @@ def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
     """Do what the autoscalers will. The manifest of an autoscaled workload should have no replicas, which apply would reset."""
     scaled = set()
     for autoscaler in objects.list("horizontalpodautoscalers.autoscaling"):
-        spec = autoscaler.get("spec") or {}
+        spec = spec_of(autoscaler)
         target, minimum = spec.get("scaleTargetRef") or {}, spec.get("minReplicas") or 1
         ref = ObjectRef(target.get("kind", ""), autoscaler["metadata"]["namespace"], target.get("name", ""))
         resource = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps"}.get(ref.kind, "")

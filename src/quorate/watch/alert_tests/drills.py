@@ -22,6 +22,7 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import annotations_of, name_of, status_of
 from quorate.model.wording import short_duration
 from quorate.model.workload import REHEARSED, claims_of
 from quorate.simulator.checkpoint import Checkpoint
@@ -117,7 +118,7 @@ def delete_service(run: DrillRunner) -> None:
 def forbid_evictions(run: DrillRunner) -> None:
     namespace = run.workload.namespace
     for old in budgets_selecting(run.world.reader.list(BUDGETS, namespace), _last_pod(run)["metadata"].get("labels")):
-        run.client.delete(BUDGETS, namespace, old["metadata"]["name"])
+        run.client.delete(BUDGETS, namespace, name_of(old))
     spec = {"maxUnavailable": 0, "selector": run.workload_object()["spec"]["selector"]}
     run.client.create(BUDGETS, _object("policy/v1", "PodDisruptionBudget", run.workload.name, namespace, spec))
 
@@ -162,7 +163,7 @@ def fail_attachment(run: DrillRunner) -> None:
     pod = _last_pod(run)
     run.annotate(CLAIMS, _last_claim(run), FAULT, "AttachFailed", run.workload.namespace)
     run.client.patch("nodes", "", pod["spec"]["nodeName"], {"spec": {"unschedulable": True}})
-    run.client.delete("pods", run.workload.namespace, pod["metadata"]["name"])
+    run.client.delete("pods", run.workload.namespace, name_of(pod))
 
 
 def fail_reclaim(run: DrillRunner) -> None:
@@ -197,14 +198,14 @@ def _last_claim(run: DrillRunner) -> str:
 def deployment_of(run: DrillRunner) -> Obj | None:
     """Return a Deployment of the workload's namespace that has pods and keeps no data."""
     found = run.world.reader.list(DEPLOYMENTS, run.workload.namespace)
-    plain = (d for d in found if REHEARSED not in (d["metadata"].get("annotations") or {}))
-    return next((d for d in plain if (d.get("status") or {}).get("availableReplicas")), None)
+    plain = (d for d in found if REHEARSED not in annotations_of(d))
+    return next((d for d in plain if status_of(d).get("availableReplicas")), None)
 
 
 def patch_deployment(run: DrillRunner, spec: Obj) -> None:
     if (deployment := deployment_of(run)) is None:
         raise NotApplicableError("no Deployment is ready in its namespace")
-    run.client.patch(DEPLOYMENTS, run.workload.namespace, deployment["metadata"]["name"], {"spec": spec})
+    run.client.patch(DEPLOYMENTS, run.workload.namespace, name_of(deployment), {"spec": spec})
 
 
 def update_deployment(run: DrillRunner, fault: str | None = None) -> None:
@@ -288,7 +289,7 @@ def play(task: PlayTask) -> PlayedDrill:
     pods = list(run.member_pods().values())
     invented = made_up.steady(
         run.workload.namespace,
-        [pod["metadata"]["name"] for pod in pods],
+        [name_of(pod) for pod in pods],
         list(dict.fromkeys(claim for pod in pods for claim in claims_of(pod))),
         task.jobs,
     )

@@ -9,7 +9,7 @@ from typing import get_args
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.names import ZONE
-from quorate.kube.objects import labels_of
+from quorate.kube.objects import labels_of, spec_of, status_of
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
@@ -96,7 +96,7 @@ class LiveCluster:
         self._parts: dict[str, dict[str, Part]] = {}
         for resource, kind in ((SETS, "StatefulSet"), (DEPLOYMENTS, "Deployment")):
             for obj in evidence.list(resource):
-                if (obj.get("spec") or {}).get("template"):
+                if spec_of(obj).get("template"):
                     owner = Owner(kind, *key_of(obj), obj)
                     self.owners[owner.id] = owner
         for pod in evidence.list("pods"):
@@ -161,7 +161,7 @@ def next_revision(owner: Owner, name: str) -> str:
     if owner.obj is None or name not in owner.ordinals:
         return ""
     is_held = owner.ordinals[name] in ordinals(owner.obj)[: partition_of(owner.obj)]
-    return str((owner.obj.get("status") or {}).get("currentRevision" if is_held else "updateRevision") or "")
+    return str(status_of(owner.obj).get("currentRevision" if is_held else "updateRevision") or "")
 
 
 def key_of(obj: Obj) -> PodKey:
@@ -183,7 +183,7 @@ def _is_dead(node: Obj) -> bool:
 
 
 def _containers(pod: Obj) -> Sequence[Obj]:
-    return (pod.get("status") or {}).get("containerStatuses") or ()
+    return status_of(pod).get("containerStatuses") or ()
 
 
 def _start_time(pod: Obj) -> Iterator[Duration]:

@@ -10,7 +10,15 @@ from quorate.kube.budgets import BUDGETS, Budget, has_failed_sync, is_observed
 from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import ZONE
-from quorate.kube.objects import controller_reference, field_at, has_condition, labels_of
+from quorate.kube.objects import (
+    controller_reference,
+    field_at,
+    has_condition,
+    labels_of,
+    metadata_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.pod import amounts, host_ports, is_ready, is_terminating, phase, pod_requests
 from quorate.kube.selectors import node_selector_matches, selector
 from quorate.kube.times import duration_text, time_text
@@ -125,7 +133,7 @@ def _running(ready: bool, since: str) -> Obj:
 def _stopping(pod: Obj) -> dict[str, str]:
     """Return the annotation for the time that the pod is known to need to stop."""
     sleeps = [lifecycle.hook_duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
-    time = max(sleeps, default=0) + behaviour({"metadata": pod.get("metadata") or {}}).stop_after
+    time = max(sleeps, default=0) + behaviour({"metadata": metadata_of(pod)}).stop_after
     return {PREFIX + "stop-after": duration_text(time)} if time else {}
 
 
@@ -217,7 +225,7 @@ class Volumes:
 
     def _volume(self, pod: Obj, claim: str) -> Obj | None:
         found = self._claims.get((key_of(pod)[0], claim)) or {}
-        return self._volumes.get((found.get("spec") or {}).get("volumeName") or "")
+        return self._volumes.get(spec_of(found).get("volumeName") or "")
 
     def _node_selector(self, pod: Obj, claim: str) -> Obj | None:
         volume = self._volume(pod, claim)
@@ -304,7 +312,7 @@ def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: i
     budgets = []
     if target.question.event == "node-drained" or preempting is not None:
         for budget in cluster.evidence.list(BUDGETS):
-            pods = everywhere.select((budget.get("spec") or {}).get("selector"), key_of(budget)[0])
+            pods = everywhere.select(spec_of(budget).get("selector"), key_of(budget)[0])
             if any(key_of(pod) in played for pod in pods):
                 budgets.append((budget, pods))
     others = [pod for key, pod in cluster.pods.items() if key not in played and node_of(pod)]
@@ -433,7 +441,7 @@ def _nodes(cluster: LiveCluster, copied: list[Obj]) -> Iterator[Entry]:
 
 
 def _node(cluster: LiveCluster, node: Obj, taken: Counter[str]) -> Obj:
-    name, spec, status = name_of(node), node.get("spec") or {}, node.get("status") or {}
+    name, spec, status = name_of(node), spec_of(node), status_of(node)
     room = amounts(status.get("allocatable") or status.get("capacity") or ROOMY)
     free = quantities({resource: max(0, amount - taken[resource]) for resource, amount in room.items()})
     # The simulated kubelet would end the pressure, and its taint would go with it.
@@ -479,7 +487,7 @@ def _model(owner: Owner) -> Obj:
     newest = max(owner.pods, key=lambda pod: pod["metadata"].get("creationTimestamp") or "")
     if owner.obj is None or not owner.is_set:
         return newest
-    revision = (owner.obj.get("status") or {}).get("updateRevision")
+    revision = status_of(owner.obj).get("updateRevision")
     template = owner.obj["spec"]["template"]
     model = next((pod for pod in owner.pods if labels_of(pod).get(REVISION) == revision), template)
     own = {name_of(claim) for claim in owner.obj["spec"].get("volumeClaimTemplates") or ()}
@@ -516,7 +524,7 @@ def _budgets(cluster: LiveCluster, selection: Selection) -> Iterator[Entry]:
             covered.add(owner.id)
             yield _budget(budget, budget["spec"]["selector"], _required(cluster, budget, pods))
     for owner in (cluster.owners[id] for id in by_role if id not in covered):
-        allowed = sum((budget.get("status") or {}).get("disruptionsAllowed") or 0 for budget in by_role[owner.id])
+        allowed = sum(status_of(budget).get("disruptionsAllowed") or 0 for budget in by_role[owner.id])
         yield _budget(by_role[owner.id][0], {"matchLabels": {OWNER: label_of(owner)}}, owner.wanted - max(1, allowed))
 
 
@@ -530,7 +538,7 @@ def _budget(real: Obj, selector: Obj, required: int) -> Entry:
 def _required(cluster: LiveCluster, budget: Obj, pods: list[Obj]) -> int:
     if has_failed_sync(budget):
         return len(pods)
-    if (budget.get("status") or {}).get("expectedPods") and is_observed(budget):
+    if status_of(budget).get("expectedPods") and is_observed(budget):
         return int(budget["status"].get("desiredHealthy") or 0)
     replicas = sum({(owner := cluster.owner_of[key_of(pod)]).id: owner.wanted for pod in pods}.values())
     return Budget({**budget, "status": {}}, replicas).required

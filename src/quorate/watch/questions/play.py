@@ -7,7 +7,7 @@ from quorate.drills.runner import shorten
 from quorate.drills.steps import EVICTION_RETRY, evict_until_gone
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.objects import labels_of
+from quorate.kube.objects import labels_of, uid_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
@@ -149,7 +149,7 @@ class Play:
             self.drained = self._world.now - self._start
 
     def _is_original(self, pod: Obj) -> bool:
-        return key_of(pod) in self._target.pods and pod["metadata"]["uid"] == uid_for("pod", *key_of(pod))
+        return key_of(pod) in self._target.pods and uid_of(pod) == uid_for("pod", *key_of(pod))
 
     def _on_eviction(self, pod: Obj, refusal: str) -> None:
         record, name = self.records[labels_of(pod)[OWNER]], name_of(pod)
