@@ -108,7 +108,7 @@ def notes_on_sizes(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[s
 
 
 def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str]]) -> list[Obj]:
-    """Return the further volumes, as replacement.py takes them, for (name, size, path). Raises RefusedError."""
+    """Return the further volumes, as `resize.with_changes` takes them, for (name, size, path). Raises RefusedError."""
     templates = [name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()]
     pod = obj["spec"]["template"]["spec"]
     containers = [

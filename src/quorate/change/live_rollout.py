@@ -109,7 +109,7 @@ def _leadership(
     if fields.get("leader", NOBODY) not in (NOBODY, "", *members):
         raise UsageError(f"--leader {fields['leader']}: that is no member of {view.ref.label}")
     if not command or len(members) < 2:
-        stored = Plan(**change_of(view).plan).leader if view.record is not None else ""
+        stored = change_of(view).settings.leader if view.record is not None else ""
         return read_leaders(change.writer, view, fields.get("leader", stored)), None
     objection = UserChecks(change.cluster, view.namespace, (), None, command)
 

@@ -36,10 +36,7 @@ from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for
 
 # Replacing a StatefulSet by one with other immutable fields, while its pods and claims stay.
-#
-# manifest_of    what has to be created again, taken from the live object
-# with_changes   the same with other immutable fields
-# frozen         the same as it is created: no pod is restarted, and no claim deleted, whatever else happens
+
 
 IMMUTABLE = ("serviceName", "podManagementPolicy")
 """The fields that can be changed beside the claim templates. Another selector would give up the pods."""
@@ -218,7 +215,7 @@ class Change:
 
     sizes          the wanted storage by claim template, e.g. {"data": "200Gi"}
     fields         other immutable fields of the spec with their new values
-    added          further volumes, see replacement.with_changes
+    added          further volumes, see `with_changes`
     uid            the uid of the set from which `manifest` was taken, in this `generation`
     manifest       the set before the change, without what the server sets
     managers       its managedFields, which the new set gets back
@@ -226,7 +223,7 @@ class Change:
     replacing      whether the set is about to be deleted, so that it has to be created again
     aborting       whether the user wants the old fields back
     claims_only    whether the set keeps its claim templates: only its present claims grow
-    drains         whether the set is only deleted while no drain can take a member, see drains.py
+    drains         whether the set is only deleted while no drain can take a member
     """
 
     sizes: dict[str, str]

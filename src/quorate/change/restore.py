@@ -1,7 +1,7 @@
 """A drill: the newest backup of a StatefulSet comes up as one member, in a namespace of its own that can reach nobody.
 
 plan_drill reads what is needed and lists the objects to create, in order; decide creates them one by one. Nothing that exists is
-written. restore_cleanup.py removes everything again, also after a drill that was killed. docs/drill-restore.md has each request.
+written. restore_run.py removes everything again, also after a drill that was killed. docs/drill-restore.md has each request.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
 from quorate.change.backups import Backup, read_newest_backup
 from quorate.change.live import place_of
@@ -16,6 +15,7 @@ from quorate.change.trial import copy_of, rehearse
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view
 from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, quorate
@@ -27,7 +27,6 @@ from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.system.signals import interrupted_by_signals
 
-Obj = dict[str, Any]
 GOOD = ("restorable", "starts", "planned", "declined", "removed")
 """The states with exit code 0."""
 

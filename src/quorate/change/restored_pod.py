@@ -19,9 +19,8 @@ from quorate.simulator.nodes.simulated.annotations import PREFIX
 # The pod that runs on restored data, made from a StatefulSet's template. Only what is listed here is taken over.
 #
 # It must start like a member and do nothing else: no host network (NetworkPolicies do not apply there), no directories of nodes,
-# no
-# shared storage, no priority (it could preempt members), no service account, no sidecars, no hooks, and no labels or annotations,
-# by which Services, GitOps tools and operators recognise what is theirs.
+# no shared storage, no priority (it could preempt members), no service account, no sidecars, no hooks, and no labels or
+# annotations, by which Services, GitOps tools and operators recognise what is theirs.
 
 POD_FIELDS = (
     "enableServiceLinks",

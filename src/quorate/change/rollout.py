@@ -1,7 +1,6 @@
 """A new pod template for a StatefulSet, member by member, each judged before the next.
 
-The partition holds the set back before the template changes. rollout_order.py releases the members, rollout_abort.py is the way
-back. docs/rollout.md describes each request.
+The partition holds the set back before the template changes. docs/rollout.md describes each request.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -70,6 +69,10 @@ class Change:
     reached: Sequence[int] = ()
 
     @property
+    def settings(self) -> Plan:
+        return Plan(**self.plan)
+
+    @property
     def kept(self) -> int:
         """The number of members that the set's own partition keeps at the old template."""
         return int((self.strategy.get("rollingUpdate") or {}).get("partition") or 0)
@@ -130,7 +133,7 @@ def dwelling(view: SetView, change: Change, ordinal: int, dwell: int) -> Wait | 
     if not left:
         return None
     until = f"until {pod_name(view.name, ordinal)} has been ready for {human_duration(dwell * SECOND)}"
-    return Wait(until, (Plan(**change.plan).deadline + dwell) * SECOND, view.why(ordinal), at_least=left)
+    return Wait(until, (change.settings.deadline + dwell) * SECOND, view.why(ordinal), at_least=left)
 
 
 def pod_names(view: SetView, members: Iterable[int]) -> str:
@@ -153,7 +156,7 @@ def update_next(view: SetView, change: Change, old: list[int], leaders: Collecti
     name, updated = pod_name(view.name, following), updated_members(view, change)
     if reason := next(view.dying_claims([following]), ""):
         return Stop(reason)
-    if waiting := _until_budget_allows(view, Plan(**change.plan), following):
+    if waiting := _until_budget_allows(view, change.settings, following):
         return hold(view) or waiting
     reached = sorted({*change.reached, *updated, following})
     partition = partition_for(view.obj, change, {*updated, following})
@@ -175,7 +178,7 @@ def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | 
         return None
     if not is_on_delete(obj):
         return _open(view, away)
-    return Wait(f"until {pod_names(view, away)} has a new pod", Plan(**change.plan).deadline * SECOND, view.why())
+    return Wait(f"until {pod_names(view, away)} has a new pod", change.settings.deadline * SECOND, view.why())
 
 
 def hold(view: SetView) -> Do | None:
@@ -231,7 +234,7 @@ def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None
 
 def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
     """Return the next step of an abort."""
-    label, plan = view.ref.label, Plan(**change.plan)
+    label, plan = view.ref.label, change.settings
     is_new = obj["spec"]["template"] == change.new
     if not is_new and obj["spec"]["template"] != change.old:
         return finish(view, obj, change, Done(f"{label} gets the pod template that somebody else gave it meanwhile"))
@@ -273,7 +276,7 @@ def _take_back(
     pod, name = view.pods[ordinal], pod_name(view.name, ordinal)
     others = [i for i in ordinals(obj) if i != ordinal]
     if awaited := [name] if is_terminating(pod) else view.unready(others) if is_ready(pod) else []:
-        within = Plan(**change.plan).deadline * SECOND
+        within = change.settings.deadline * SECOND
         return Wait(f"until {', '.join(awaited)} is back with the old revision", within, view.why())
     available = int(obj["spec"].get("minReadySeconds") or 0) if is_ready(pod) else 0
     if waiting := next(filter(None, (dwelling(view, change, i, available) for i in others if available)), None):
@@ -407,7 +410,7 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
     if len(fallen or old) == 1:
         return choose(())
     # During an election a restart takes a vote away, and may hit the member that is about to win.
-    plan, hint = Plan(**change.plan), f"to go on in the order of the ordinals, add --leader {NOBODY}"
+    plan, hint = change.settings, f"to go on in the order of the ordinals, add --leader {NOBODY}"
     election = Wait(f"until a member of {view.ref.label} is known to lead again", plan.deadline * SECOND, hint)
     return WhoLeads(plan.leader, choose, None if fallen else hold(view) or election)
 
@@ -415,7 +418,7 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
 def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
     """Return the next step while the set does not have the new template."""
     label, partition, frozen = view.ref.label, partition_of(obj), rolling(change, FROZEN)
-    committed = Plan(**change.plan).committed
+    committed = change.settings.committed
     if obj["spec"]["template"] != change.old:
         return Stop(f"somebody else has changed the pod template of {label} meanwhile; an abort lets theirs go on")
     if committed and partition == FROZEN:
@@ -434,7 +437,7 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
 
 def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: bool) -> Check | Wait | Stop | None:
     """Return what these members still have to show, or the question to the user's checks; None if the rollout may go on."""
-    plan, available, judged = Plan(**change.plan), int(obj["spec"].get("minReadySeconds") or 0), set(change.judged)
+    plan, available, judged = change.settings, int(obj["spec"].get("minReadySeconds") or 0), set(change.judged)
     fresh = [i for i in new if i not in view.pods or uid_of(view.pods[i]) not in judged]
     for ordinal in new:
         is_fresh = ordinal in fresh
@@ -456,7 +459,7 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
     pod = view.pods.get(ordinal)
     if pod is None or is_terminating(pod) or revision_of(pod) == change.revision or not is_ready(pod):
         until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
-        return Wait(until, Plan(**change.plan).deadline * SECOND, view.why(ordinal))
+        return Wait(until, change.settings.deadline * SECOND, view.why(ordinal))
     if not is_fresh:
         return None
     restarts = sum(int(c.get("restartCount") or 0) for c in status_of(pod).get("containerStatuses") or ())
@@ -468,7 +471,7 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
 
 def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen: list[int]) -> Wait | Stop | None:
     """Return why no further member is updated now; None if one may be."""
-    plan, members = Plan(**change.plan), ordinals(obj)
+    plan, members = change.settings, ordinals(obj)
     available = int(obj["spec"].get("minReadySeconds") or 0)
     if 0 <= plan.stop_at <= len(new):
         have = "has" if len(new) == 1 else "have"

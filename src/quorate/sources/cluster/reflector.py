@@ -19,10 +19,12 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.times import parse_time
+from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.managed_fields import LAST_APPLIED
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster.client import ClusterClient, path_of
 from quorate.sources.cluster.connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError, RequestError, read_error
+from quorate.sources.cluster.writer import EXTERNAL, JSON
 from quorate.system.wall_clock import wall_microseconds
 
 # Lists and watches a live cluster, and reads its clock. It never writes.
@@ -33,7 +35,6 @@ WATCH_SECONDS = 240
 """Seconds after which the server ends a watch. A longer silence means that the connection is dead."""
 METADATA_ONLY = frozenset({"secrets", "configmaps"})
 """Resources of which only the metadata is requested."""
-JSON = "application/json"
 
 
 class WatchStream:
@@ -163,10 +164,7 @@ MAX_CONCURRENT_LISTS = 4
 BACKOFF, FORBIDDEN_DELAY = Backoff(SECOND, 30 * SECOND), 300 * SECOND
 """Until the next attempt: after failures, and for a forbidden resource."""
 BETWEEN_WATCHES = 200 * MILLISECOND
-_SNAPSHOTS = api_resources.APIResource(
-    "snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "volumesnapshots", "volumesnapshot", True, ""
-)
-ADD_ONS = {_SNAPSHOTS.group_resource: _SNAPSHOTS}
+ADD_ONS = {SNAPSHOTS: EXTERNAL[SNAPSHOTS]}
 """Custom resources that can be read too. A cluster that does not serve one simply has no such objects."""
 
 
@@ -176,6 +174,16 @@ class Attempts:
 
     lists: Counter[tuple[str, str]] = field(default_factory=Counter)
     watches: Counter[tuple[str, str]] = field(default_factory=Counter)
+
+
+@contextlib.contextmanager
+def _counted(attempts: Counter[tuple[str, str]], kind: APIResource) -> Iterator[None]:
+    try:
+        yield
+    except (RequestError, ClusterError):
+        attempts[kind.group_resource, "error"] += 1
+        raise
+    attempts[kind.group_resource, "success"] += 1
 
 
 class Reflector:
@@ -253,7 +261,7 @@ class Reflector:
 
     # -- one resource
 
-    def _run(self, kind: api_resources.APIResource) -> None:
+    def _run(self, kind: APIResource) -> None:
         version, backoff = "", BACKOFF.first
         while not self._stop.is_set():
             delay = BETWEEN_WATCHES
@@ -283,33 +291,24 @@ class Reflector:
                 backoff = BACKOFF.next_delay(backoff)
             self._stop.wait(delay / SECOND)
 
-    def _list(self, kind: api_resources.APIResource) -> str:
+    def _list(self, kind: APIResource) -> str:
         """List a resource and return the resourceVersion from which to watch."""
-        with self._list_slots:
-            try:
-                objects, version = self._source.list(kind)
-            except (RequestError, ClusterError):
-                self.attempts.lists[kind.group_resource, "error"] += 1
-                raise
-        self.attempts.lists[kind.group_resource, "success"] += 1
+        with self._list_slots, _counted(self.attempts.lists, kind):
+            objects, version = self._source.list(kind)
         self._replace(kind, objects)
         self._on_success(kind)
         return version
 
-    def _watch(self, kind: api_resources.APIResource, version: str) -> WatchStream:
-        try:
+    def _watch(self, kind: APIResource, version: str) -> WatchStream:
+        with _counted(self.attempts.watches, kind):
             watched = self._source.watch(kind, version)
-        except (RequestError, ClusterError):
-            self.attempts.watches[kind.group_resource, "error"] += 1
-            raise
-        self.attempts.watches[kind.group_resource, "success"] += 1
         self._open[kind.group_resource] = watched
         if self._stop.is_set():
             watched.end()
         self._on_success(kind)
         return watched
 
-    def _apply_event(self, kind: api_resources.APIResource, change: str, obj: Obj) -> str:
+    def _apply_event(self, kind: APIResource, change: str, obj: Obj) -> str:
         """Apply a watch event and return its resourceVersion."""
         if change != "BOOKMARK":
             new = None if change == "DELETED" else self._stored(kind, obj)
@@ -319,7 +318,7 @@ class Reflector:
                     self._apply(kind, old, new)
         return str(obj["metadata"]["resourceVersion"])
 
-    def _replace(self, kind: api_resources.APIResource, objects: Iterable[Obj]) -> None:
+    def _replace(self, kind: APIResource, objects: Iterable[Obj]) -> None:
         with self._lock:
             old = {key_of(obj): obj for obj in self._objects.list(kind.group_resource)}
             for obj in objects:
@@ -327,35 +326,35 @@ class Reflector:
             for deleted in old.values():
                 self._apply(kind, deleted, None)
 
-    def _stored(self, kind: api_resources.APIResource, obj: Obj) -> Obj:
+    def _stored(self, kind: APIResource, obj: Obj) -> Obj:
         # Items of a list have neither kind nor apiVersion.
         kept = obj if kind.group_resource in self._with_managers else _trim(obj)
         return {**kept, "kind": kind.kind, "apiVersion": kind.api_version}
 
-    def _apply(self, kind: api_resources.APIResource, old: Obj | None, new: Obj | None) -> None:
+    def _apply(self, kind: APIResource, old: Obj | None, new: Obj | None) -> None:
         self._objects.apply(kind.group_resource, old, new, 0)
         if self._on_change is not None:
             self._on_change(kind.group_resource, old, new)
 
-    def _on_success(self, kind: api_resources.APIResource) -> None:
+    def _on_success(self, kind: APIResource) -> None:
         if self.unread.pop(kind.group_resource, None) is not None:
             self.log(f"{kind.group_resource}: can be read again")
         self._mark_synced(kind)
 
-    def _on_failure(self, kind: api_resources.APIResource, reason: str) -> None:
+    def _on_failure(self, kind: APIResource, reason: str) -> None:
         if self.unread.get(kind.group_resource) != reason:
             self.unread[kind.group_resource] = reason
             self.log(f"{kind.group_resource}: {reason}")
         self._mark_synced(kind)
 
-    def _mark_synced(self, kind: api_resources.APIResource) -> None:
+    def _mark_synced(self, kind: APIResource) -> None:
         with self._lock:
             self._unsynced.discard(kind.group_resource)
             if not self._unsynced:
                 self._has_synced.set()
 
 
-def kind_of(resource: str) -> api_resources.APIResource | None:
+def kind_of(resource: str) -> APIResource | None:
     """Return a resource that a reflector can read."""
     return api_resources.by_resource(resource) or ADD_ONS.get(resource)
 
