@@ -1,14 +1,14 @@
 """Turns objects from a cluster (`kubectl get -o yaml`) back into manifests."""
 
 from collections.abc import Sequence
+from typing import Any
+
 from quorate.kube import Obj
 from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.objects import metadata_of
 from quorate.model.evidence import without_empty_spec
-from quorate.model.manifests import Manifest
-from quorate.model.manifests import name_of
+from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
-from typing import Any
 
 NOT_REHEARSED = frozenset({"Event", "Node", "CSINode", "VolumeAttachment", "Lease", "CertificateSigningRequest"})
 """Kinds that describe the cluster from which the objects come. The simulated cluster has its own."""

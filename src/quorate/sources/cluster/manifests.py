@@ -2,11 +2,10 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from quorate.kube.claims import is_default
-from quorate.kube.claims import storage_class_name
+
+from quorate.kube.claims import is_default, storage_class_name
 from quorate.kube.objects import name_of
-from quorate.model.evidence import ListRequest
-from quorate.model.evidence import without_empty_spec
+from quorate.model.evidence import ListRequest, without_empty_spec
 from quorate.model.manifests import Manifest
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError
