@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from functools import cache
-from importlib import import_module, resources
 from typing import Any
 
 from quorate.kube import Obj
@@ -11,7 +10,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.errors import bad_request
 from quorate.kube.schema import describe
 from quorate.simulator.apiserver.columns.custom import custom_printer
-from quorate.simulator.apiserver.columns.printer import NAME, Cells, Column, Printer, name
+from quorate.simulator.apiserver.columns.printer import NAME, Column, Printer, field
 
 INCLUDES = ("Metadata", "Object", "None")
 
@@ -57,7 +56,7 @@ def printer_of(resource: APIResource, columns: Sequence[Obj] | None = None) -> P
     return _printers().get(resource.group_resource, DEFAULT_PRINTER)
 
 
-def row(printer: Printer, obj: Obj, cells: Cells, include: str, api: str) -> Obj:
+def row(printer: Printer, obj: Obj, cells: list[Any], include: str, api: str) -> Obj:
     """Return the row of an object with these cells. `api` is the Table's apiVersion."""
     found: Obj = {"cells": cells}
     conditions = printer.conditions(obj) if printer.conditions else None
@@ -84,22 +83,14 @@ def _definition(column: Column) -> Obj:
     }
 
 
-def _plain(obj: Obj, _: Instant) -> Cells:
-    return [name(obj), obj["metadata"].get("creationTimestamp")]
-
-
-DEFAULT_PRINTER = Printer((NAME, Column("Created At", "date", "@ObjectMeta.creationTimestamp")), _plain)
+_CREATED_AT = field("metadata.creationTimestamp", lambda time: time)
+DEFAULT_PRINTER = Printer(NAME, Column("Created At", "@ObjectMeta.creationTimestamp", _CREATED_AT, "date"))
 
 
 @cache
 def _printers() -> dict[str, Printer]:
-    """Return the printers by resource, from all files in `columns/`."""
-    found: dict[str, Printer] = {}
-    for file in sorted(resources.files("quorate.simulator.apiserver.columns").iterdir(), key=lambda file: file.name):
-        module, dot, _ = file.name.partition(".py")
-        if dot and not module.startswith("__") and file.name.endswith(".py"):
-            printers: dict[str, Any] = getattr(
-                import_module(f"quorate.simulator.apiserver.columns.{module}"), "PRINTERS", {}
-            )
-            found.update(printers)
-    return found
+    """Return the printers by resource. Their modules are imported for the first table."""
+    from quorate.simulator.apiserver.columns import access, cluster, pods, services, storage, workloads
+
+    modules = (access, cluster, pods, services, storage, workloads)
+    return {resource: printer for module in modules for resource, printer in module.PRINTERS.items()}

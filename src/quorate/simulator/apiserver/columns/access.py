@@ -1,260 +1,183 @@
 """Role bindings, certificates, admission, API priority and fairness, API services, device claims."""
 
-from quorate.kube import Obj
-from quorate.kube.clock import SECOND, Instant
+from typing import Any
+
+from quorate.kube.clock import SECOND
+from quorate.kube.objects import condition_of, conditions_of, is_terminating
 from quorate.kube.times import human_duration
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,
-    Cells,
     Column,
     Printer,
-    age,
-    name,
+    Row,
+    field,
+    length,
+    number,
+    reference,
     selector_text,
-    spec,
-    status,
+    text,
 )
 
 
-def _binding(obj: Obj, now: Instant) -> Cells:
-    role, subjects = obj.get("roleRef") or {}, obj.get("subjects") or ()
-    accounts = [f"{s.get('namespace', '')}/{s['name']}" for s in subjects if s.get("kind") == "ServiceAccount"]
-    named = [", ".join(s["name"] for s in subjects if s.get("kind") == kind) for kind in ("User", "Group")]
-    return [name(obj), f"{role.get('kind', '')}/{role.get('name', '')}", age(obj, now), *named, ", ".join(accounts)]
+def _role_binding(kind: str) -> Printer:
+    def subjects(of_kind: str) -> Column:
+        def names(row: Row) -> str:
+            found = [s for s in row.obj.get("subjects") or () if s.get("kind") == of_kind]
+            return ", ".join(
+                f"{s.get('namespace', '')}/{s['name']}" if of_kind == "ServiceAccount" else s["name"] for s in found
+            )
+
+        return Column(f"{of_kind}s", f"{of_kind}s in the {kind[0].lower()}{kind[1:]}", names, wide=True)
+
+    role = Column("Role", f"@{kind}.roleRef", reference("roleRef", "kind", "name"))
+    return Printer(NAME, role, AGE, subjects("User"), subjects("Group"), subjects("ServiceAccount"))
 
 
-def _signing_request(obj: Obj, now: Instant) -> Cells:
-    request = spec(obj)
-    seconds = request.get("expirationSeconds")
-    return [
-        name(obj),
-        age(obj, now),
-        request.get("signerName") or "<none>",
-        request.get("username", ""),
-        "<none>" if seconds is None else human_duration(seconds * SECOND),
-        _request_state(obj),
-    ]
+def _duration(seconds: int | None) -> str:
+    return "<none>" if seconds is None else human_duration(seconds * SECOND)
 
 
-def _request_state(obj: Obj) -> str:
-    types = {c.get("type") for c in status(obj).get("conditions") or ()}
+def _request_state(row: Row) -> str:
+    types = {c.get("type") for c in conditions_of(row.obj)}
     state = "Denied" if "Denied" in types else "Approved" if "Approved" in types else "Pending"
-    return state + ",Failed" * ("Failed" in types) + ",Issued" * bool(status(obj).get("certificate"))
+    return state + ",Failed" * ("Failed" in types) + ",Issued" * bool(row.status.get("certificate"))
 
 
-def _webhooks(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), len(obj.get("webhooks") or ()), age(obj, now)]
-
-
-def _validating_policy(obj: Obj, now: Instant) -> Cells:
-    return _policy(obj, now, "validations")
-
-
-def _mutating_policy(obj: Obj, now: Instant) -> Cells:
-    return _policy(obj, now, "mutations")
-
-
-def _policy(obj: Obj, now: Instant, rules: str) -> Cells:
-    kind = spec(obj).get("paramKind")
-    text = f"{kind.get('apiVersion', '')}/{kind.get('kind', '')}" if kind else "<unset>"
-    return [name(obj), len(spec(obj).get(rules) or ()), text, age(obj, now)]
-
-
-def _policy_binding(obj: Obj, now: Instant) -> Cells:
-    param, text = spec(obj).get("paramRef") or {}, "<unset>"
-    if param.get("name"):
-        text = f"{param.get('namespace') or '*'}/{param['name']}"
-    elif param.get("selector") is not None:
-        text = selector_text(param["selector"])
-    return [name(obj), spec(obj).get("policyName", ""), text, age(obj, now)]
-
-
-def _flow_schema(obj: Obj, now: Instant) -> Cells:
-    schema = spec(obj)
-    dangling = next((c["status"] for c in status(obj).get("conditions") or () if c.get("type") == "Dangling"), "?")
-    return [
-        name(obj),
-        (schema.get("priorityLevelConfiguration") or {}).get("name", ""),
-        schema.get("matchingPrecedence") or 0,
-        (schema.get("distinguisherMethod") or {}).get("type") or "<none>",
-        age(obj, now),
-        dangling,
-    ]
-
-
-def _priority_level(obj: Obj, now: Instant) -> Cells:
-    limited = spec(obj).get("limited")
-    queuing = ((limited or {}).get("limitResponse") or {}).get("queuing") or {}
-    shares = "<none>" if limited is None else limited.get("nominalConcurrencyShares")
-    queues = [queuing.get(field, "<none>") for field in ("queues", "handSize", "queueLengthLimit")]
-    return [name(obj), spec(obj).get("type", ""), shares, *queues, age(obj, now)]
-
-
-def _api_service(obj: Obj, now: Instant) -> Cells:
-    service = spec(obj).get("service")
-    condition = next((c for c in status(obj).get("conditions") or () if c.get("type") == "Available"), None)
-    available = "Unknown" if condition is None else condition["status"]
-    if condition is not None and condition["status"] != "True":
-        available = f"{condition['status']} ({condition.get('reason', '')})"
-    where = f"{service.get('namespace', '')}/{service.get('name', '')}" if service else "Local"
-    return [name(obj), where, available, age(obj, now)]
-
-
-def _claim_state(obj: Obj, now: Instant) -> Cells:
-    deleted, claim_status = bool(obj["metadata"].get("deletionTimestamp")), status(obj)
-    states = ["deleted"] if deleted else []
-    if not claim_status.get("allocation"):
-        states += [] if deleted else ["pending"]
-    else:
-        states += ["allocated", *(["reserved"] if claim_status.get("reservedFor") else [])]
-    return [name(obj), ",".join(states), age(obj, now)]
-
-
-def _named(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), age(obj, now)]
-
-
-def _resource_slice(obj: Obj, now: Instant) -> Cells:
-    slice_spec = spec(obj)
-    return [
-        name(obj),
-        slice_spec.get("nodeName") or "",
-        slice_spec.get("driver", ""),
-        (slice_spec.get("pool") or {}).get("name", ""),
-        age(obj, now),
-    ]
-
-
-def _subjects(kind: str) -> tuple[Column, ...]:
-    return tuple(
-        Column(subject, description=f"{subject} in the {kind}", wide=True)
-        for subject in ("Users", "Groups", "ServiceAccounts")
+def _policy(rules: str, description: str) -> Printer:
+    kind = reference("spec.paramKind", "apiVersion", "kind", "<unset>")
+    return Printer(
+        NAME,
+        Column(rules.title(), description, length(f"spec.{rules}"), "integer"),
+        Column("ParamKind", "ParamKind specifies the kind of resources used to parameterize this policy", kind),
+        AGE,
     )
 
 
+def _param_ref(row: Row) -> str:
+    param = row.spec.get("paramRef") or {}
+    if param.get("name"):
+        return f"{param.get('namespace') or '*'}/{param['name']}"
+    return "<unset>" if param.get("selector") is None else selector_text(param["selector"])
+
+
+def _dangling(row: Row) -> str:
+    condition = condition_of(row.obj, "Dangling")
+    return "?" if condition is None else condition["status"]
+
+
+def _shares(row: Row) -> Any:
+    return "<none>" if row.spec.get("limited") is None else row.spec["limited"].get("nominalConcurrencyShares")
+
+
+def _queuing(title: str, name: str) -> Column:
+    cell = field(f"spec.limited.limitResponse.queuing.{name}", lambda value: "<none>" if value is None else value)
+    return Column(title, f"@QueuingConfiguration.{name}", cell)
+
+
+def _available(row: Row) -> str:
+    condition = condition_of(row.obj, "Available")
+    if condition is None:
+        return "Unknown"
+    return "True" if condition["status"] == "True" else f"{condition['status']} ({condition.get('reason', '')})"
+
+
+def _claim_state(row: Row) -> str:
+    states = ["deleted"] if is_terminating(row.obj) else []
+    if row.status.get("allocation"):
+        states += ["allocated", "reserved"] if row.status.get("reservedFor") else ["allocated"]
+    return ",".join(states) or "pending"
+
+
 _WEBHOOKS = Printer(
-    (
-        NAME,
-        Column("Webhooks", "integer", "Webhooks indicates the number of webhooks registered in this configuration"),
-        AGE,
+    NAME,
+    Column(
+        "Webhooks",
+        "Webhooks indicates the number of webhooks registered in this configuration",
+        length("webhooks"),
+        "integer",
     ),
-    _webhooks,
-)
-_PARAM_KIND = Column(
-    "ParamKind", description="ParamKind specifies the kind of resources used to parameterize this policy"
+    AGE,
 )
 _POLICY_BINDING = Printer(
-    (
-        NAME,
-        Column(
-            "PolicyName", description="PolicyName indicates the policy definition which the policy binding binded to"
-        ),
-        Column("ParamRef", description="ParamRef indicates the param resource which sets the configration param"),
-        AGE,
+    NAME,
+    Column(
+        "PolicyName",
+        "PolicyName indicates the policy definition which the policy binding binded to",
+        text("spec.policyName"),
     ),
-    _policy_binding,
+    Column("ParamRef", "ParamRef indicates the param resource which sets the configration param", _param_ref),
+    AGE,
 )
 
 PRINTERS = {
-    "rolebindings.rbac.authorization.k8s.io": Printer(
-        (NAME, Column("Role", description="@RoleBinding.roleRef"), AGE, *_subjects("roleBinding")), _binding
-    ),
-    "clusterrolebindings.rbac.authorization.k8s.io": Printer(
-        (NAME, Column("Role", description="@ClusterRoleBinding.roleRef"), AGE, *_subjects("clusterRoleBinding")),
-        _binding,
-    ),
+    "rolebindings.rbac.authorization.k8s.io": _role_binding("RoleBinding"),
+    "clusterrolebindings.rbac.authorization.k8s.io": _role_binding("ClusterRoleBinding"),
     "certificatesigningrequests.certificates.k8s.io": Printer(
-        (
-            NAME,
-            AGE,
-            Column("SignerName", description="@CertificateSigningRequestSpec.signerName"),
-            Column("Requestor", description="@CertificateSigningRequestSpec.request"),
-            Column("RequestedDuration", description="@CertificateSigningRequestSpec.expirationSeconds"),
-            Column("Condition", description="@CertificateSigningRequestStatus.conditions"),
+        NAME,
+        AGE,
+        Column("SignerName", "@CertificateSigningRequestSpec.signerName", text("spec.signerName", "<none>")),
+        Column("Requestor", "@CertificateSigningRequestSpec.request", text("spec.username")),
+        Column(
+            "RequestedDuration",
+            "@CertificateSigningRequestSpec.expirationSeconds",
+            field("spec.expirationSeconds", _duration),
         ),
-        _signing_request,
+        Column("Condition", "@CertificateSigningRequestStatus.conditions", _request_state),
     ),
     "mutatingwebhookconfigurations.admissionregistration.k8s.io": _WEBHOOKS,
     "validatingwebhookconfigurations.admissionregistration.k8s.io": _WEBHOOKS,
-    "validatingadmissionpolicies.admissionregistration.k8s.io": Printer(
-        (
-            NAME,
-            Column(
-                "Validations",
-                "integer",
-                "Validations indicates the number of validation rules defined in this configuration",
-            ),
-            _PARAM_KIND,
-            AGE,
-        ),
-        _validating_policy,
+    "validatingadmissionpolicies.admissionregistration.k8s.io": _policy(
+        "validations", "Validations indicates the number of validation rules defined in this configuration"
     ),
-    "mutatingadmissionpolicies.admissionregistration.k8s.io": Printer(
-        (
-            NAME,
-            Column(
-                "Mutations", "integer", "Mutation indicates the number of mutations rules defined in this configuration"
-            ),
-            _PARAM_KIND,
-            AGE,
-        ),
-        _mutating_policy,
+    "mutatingadmissionpolicies.admissionregistration.k8s.io": _policy(
+        "mutations", "Mutation indicates the number of mutations rules defined in this configuration"
     ),
     "validatingadmissionpolicybindings.admissionregistration.k8s.io": _POLICY_BINDING,
     "mutatingadmissionpolicybindings.admissionregistration.k8s.io": _POLICY_BINDING,
     "flowschemas.flowcontrol.apiserver.k8s.io": Printer(
-        (
-            NAME,
-            Column("PriorityLevel", description="@PriorityLevelConfigurationReference.name"),
-            Column("MatchingPrecedence", description="@FlowSchemaSpec.matchingPrecedence"),
-            Column("DistinguisherMethod", description="@FlowSchemaSpec.distinguisherMethod"),
-            AGE,
-            Column("MissingPL", description="references a broken or non-existent PriorityLevelConfiguration"),
+        NAME,
+        Column(
+            "PriorityLevel", "@PriorityLevelConfigurationReference.name", text("spec.priorityLevelConfiguration.name")
         ),
-        _flow_schema,
+        Column("MatchingPrecedence", "@FlowSchemaSpec.matchingPrecedence", number("spec.matchingPrecedence")),
+        Column(
+            "DistinguisherMethod",
+            "@FlowSchemaSpec.distinguisherMethod",
+            text("spec.distinguisherMethod.type", "<none>"),
+        ),
+        AGE,
+        Column("MissingPL", "references a broken or non-existent PriorityLevelConfiguration", _dangling),
     ),
     "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io": Printer(
-        (
-            NAME,
-            Column("Type", description="@PriorityLevelConfigurationSpec.type"),
-            Column(
-                "NominalConcurrencyShares", description="@LimitedPriorityLevelConfiguration.nominalConcurrencyShares"
-            ),
-            Column("Queues", description="@QueuingConfiguration.queues"),
-            Column("HandSize", description="@QueuingConfiguration.handSize"),
-            Column("QueueLengthLimit", description="@QueuingConfiguration.queueLengthLimit"),
-            AGE,
-        ),
-        _priority_level,
+        NAME,
+        Column("Type", "@PriorityLevelConfigurationSpec.type", text("spec.type")),
+        Column("NominalConcurrencyShares", "@LimitedPriorityLevelConfiguration.nominalConcurrencyShares", _shares),
+        _queuing("Queues", "queues"),
+        _queuing("HandSize", "handSize"),
+        _queuing("QueueLengthLimit", "queueLengthLimit"),
+        AGE,
     ),
     "apiservices.apiregistration.k8s.io": Printer(
-        (
-            NAME,
-            Column("Service", description="The reference to the service that hosts this API endpoint."),
-            Column("Available", description="Whether this service is available."),
-            AGE,
+        NAME,
+        Column(
+            "Service",
+            "The reference to the service that hosts this API endpoint.",
+            reference("spec.service", "namespace", "name", "Local"),
         ),
-        _api_service,
+        Column("Available", "Whether this service is available.", _available),
+        AGE,
     ),
     "resourceclaims.resource.k8s.io": Printer(
-        (
-            NAME,
-            Column("State", description="A summary of the current state (allocated, pending, reserved, etc.)."),
-            AGE,
-        ),
-        _claim_state,
+        NAME, Column("State", "A summary of the current state (allocated, pending, reserved, etc.).", _claim_state), AGE
     ),
-    "resourceclaimtemplates.resource.k8s.io": Printer((NAME, AGE), _named),
-    "deviceclasses.resource.k8s.io": Printer((NAME, AGE), _named),
+    "resourceclaimtemplates.resource.k8s.io": Printer(NAME, AGE),
+    "deviceclasses.resource.k8s.io": Printer(NAME, AGE),
     "resourceslices.resource.k8s.io": Printer(
-        (
-            NAME,
-            Column("Node", description="@ResourceSliceSpec.nodeName"),
-            Column("Driver", description="@ResourceSliceSpec.driver"),
-            Column("Pool", description="@ResourcePool.name"),
-            AGE,
-        ),
-        _resource_slice,
+        NAME,
+        Column("Node", "@ResourceSliceSpec.nodeName", text("spec.nodeName")),
+        Column("Driver", "@ResourceSliceSpec.driver", text("spec.driver")),
+        Column("Pool", "@ResourcePool.name", text("spec.pool.name")),
+        AGE,
     ),
 }

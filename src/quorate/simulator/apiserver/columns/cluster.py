@@ -1,205 +1,157 @@
 """Nodes, namespaces, events, leases, quotas, Secrets, ConfigMaps and other core kinds."""
 
+from functools import partial
+from typing import Any
+
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.pod import condition
-from quorate.simulator.apiserver.columns.printer import (
-    AGE,
-    NAME,
-    Cells,
-    Column,
-    Printer,
-    age,
-    name,
-    since,
-    spec,
-    status,
-)
+from quorate.kube.objects import condition_of, labels_of
+from quorate.simulator.apiserver.columns.printer import AGE, NAME, Column, Printer, Row, field, length, number, text
 
 _ROLE = "node-role.kubernetes.io/"
 
 
-def _node(obj: Obj, now: Instant) -> Cells:
-    ready = condition(obj, "Ready")
+def _node_status(row: Row) -> str:
+    ready = condition_of(row.obj, "Ready")
     state = "Unknown" if ready is None else "Ready" if ready.get("status") == "True" else "NotReady"
-    if spec(obj).get("unschedulable"):
-        state += ",SchedulingDisabled"
-    info = status(obj).get("nodeInfo") or {}
-    return [
-        name(obj),
-        state,
-        ",".join(_roles(obj)) or "<none>",
-        age(obj, now),
-        info.get("kubeletVersion", ""),
-        _address(obj, "InternalIP"),
-        _address(obj, "ExternalIP"),
-        info.get("osImage") or "<unknown>",
-        info.get("kernelVersion") or "<unknown>",
-        info.get("containerRuntimeVersion") or "<unknown>",
-    ]
+    return f"{state},SchedulingDisabled" if row.spec.get("unschedulable") else state
 
 
-def _roles(obj: Obj) -> list[str]:
-    labels = obj["metadata"].get("labels") or {}
-    found = {key.removeprefix(_ROLE) for key in labels if key.startswith(_ROLE)} | {
-        labels.get("kubernetes.io/role", "")
-    }
-    return sorted(found - {""})
+def _roles(row: Row) -> str:
+    labels = labels_of(row.obj)
+    found = {key.removeprefix(_ROLE) for key in labels if key.startswith(_ROLE)}
+    return ",".join(sorted((found | {labels.get("kubernetes.io/role", "")}) - {""})) or "<none>"
 
 
-def _address(obj: Obj, kind: str) -> str:
-    addresses = status(obj).get("addresses") or ()
-    return next((a["address"] for a in addresses if a.get("type") == kind), "<none>")
+def _address(title: str, kind: str) -> Column:
+    def first(row: Row) -> str:
+        return next((a["address"] for a in row.status.get("addresses") or () if a.get("type") == kind), "<none>")
+
+    return Column(title, "@NodeStatus.addresses", first, wide=True)
 
 
-def _namespace(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), status(obj).get("phase", ""), age(obj, now)]
+def _node_info(title: str, name: str) -> Column:
+    return Column(title, f"@NodeSystemInfo.{name}", text(f"status.nodeInfo.{name}", "<unknown>"), wide=True)
 
 
-def _event(obj: Obj, now: Instant) -> Cells:
-    """Return the row of an event of either API; events.k8s.io has other field names."""
-    regarding = obj.get("involvedObject") or obj.get("regarding") or {}
-    source = obj.get("source") or obj.get("deprecatedSource") or {}
-    first = since(obj.get("firstTimestamp") or obj.get("deprecatedFirstTimestamp") or obj.get("eventTime"), now)
-    last_at = obj.get("lastTimestamp") or obj.get("deprecatedLastTimestamp")
-    last = since(last_at, now) if last_at else first
-    times = obj.get("count") or obj.get("deprecatedCount") or 1
-    if obj.get("series"):
-        last, times = since(obj["series"].get("lastObservedTime"), now), obj["series"].get("count") or 0
-    kind = str(regarding.get("kind", "")).lower()
-    component = source.get("component") or obj.get("reportingComponent") or obj.get("reportingController") or ""
-    host = source.get("host") or obj.get("reportingInstance") or ""
-    return [
-        last,
-        obj.get("type", ""),
-        obj.get("reason", ""),
-        f"{kind}/{regarding['name']}" if regarding.get("name") else kind,
-        regarding.get("fieldPath", ""),
-        f"{component}, {host}" if host else component,
-        str(obj.get("message") or obj.get("note") or "").strip(),
-        first,
-        times,
-        name(obj),
-    ]
+def _of_event(row: Row, *names: str) -> Any:
+    """Return the first of these fields that is set: events.k8s.io has other names than the core API."""
+    return next(filter(None, map(row.obj.get, names)), None)
 
 
-def _secret(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), obj.get("type", ""), len(obj.get("data") or ()), age(obj, now)]
+def _first_seen(row: Row) -> str:
+    return row.since(_of_event(row, "firstTimestamp", "deprecatedFirstTimestamp", "eventTime"))
 
 
-def _config_map(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), len(obj.get("data") or ()) + len(obj.get("binaryData") or ()), age(obj, now)]
+def _last_seen(row: Row) -> str:
+    if row.obj.get("series"):
+        return row.since(row.obj["series"].get("lastObservedTime"))
+    last = _of_event(row, "lastTimestamp", "deprecatedLastTimestamp")
+    return row.since(last) if last else _first_seen(row)
 
 
-def _service_account(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), len(obj.get("secrets") or ()), age(obj, now)]
+def _event_count(row: Row) -> int:
+    series = row.obj.get("series")
+    return (series.get("count") or 0) if series else _of_event(row, "count", "deprecatedCount") or 1
 
 
-def _lease(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), spec(obj).get("holderIdentity") or "", age(obj, now)]
+def _regarding(row: Row) -> Obj:
+    return _of_event(row, "involvedObject", "regarding") or {}
 
 
-def _quota(obj: Obj, now: Instant) -> Cells:
-    hard, used = status(obj).get("hard") or {}, status(obj).get("used") or {}
-    texts = {key: f"{key}: {used.get(key, '0')}/{hard[key]}" for key in sorted(hard)}
-    limits = [text for key, text in texts.items() if key.startswith("limits.")]
-    requests = [text for key, text in texts.items() if not key.startswith("limits.")]
-    return [name(obj), ", ".join(requests), ", ".join(limits), age(obj, now)]
+def _event_object(row: Row) -> str:
+    kind, name = _regarding(row).get("kind", "").lower(), _regarding(row).get("name")
+    return f"{kind}/{name}" if name else kind
 
 
-def _priority_class(obj: Obj, now: Instant) -> Cells:
-    default = bool(obj.get("globalDefault"))
-    return [name(obj), obj.get("value") or 0, default, age(obj, now), obj.get("preemptionPolicy") or ""]
+def _event_source(row: Row) -> str:
+    source = _of_event(row, "source", "deprecatedSource") or {}
+    component = source.get("component") or _of_event(row, "reportingComponent", "reportingController") or ""
+    host = source.get("host") or row.obj.get("reportingInstance")
+    return f"{component}, {host}" if host else component
 
 
-def _runtime_class(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), obj.get("handler", ""), age(obj, now)]
+def _config_map_size(row: Row) -> int:
+    return len(row.obj.get("data") or ()) + len(row.obj.get("binaryData") or ())
 
 
-def _component(obj: Obj, _: Instant) -> Cells:
-    found = next((c for c in obj.get("conditions") or () if c.get("type") == "Healthy"), None)
-    if found is None:
-        return [name(obj), "Unknown", "", ""]
-    state = "Healthy" if found.get("status") == "True" else "Unhealthy"
-    return [name(obj), state, found.get("message", ""), found.get("error", "")]
+def _quota_usage(row: Row, of_limits: bool) -> str:
+    hard, used = row.status.get("hard") or {}, row.status.get("used") or {}
+    names = [name for name in sorted(hard) if name.startswith("limits.") == of_limits]
+    return ", ".join(f"{name}: {used.get(name, '0')}/{hard[name]}" for name in names)
+
+
+def _health(row: Row) -> Obj:
+    return next((c for c in row.obj.get("conditions") or () if c.get("type") == "Healthy"), {})
+
+
+def _component_status(row: Row) -> str:
+    health = _health(row)
+    return "Unknown" if not health else "Healthy" if health.get("status") == "True" else "Unhealthy"
 
 
 _EVENT = Printer(
-    (
-        Column("Last Seen", description="@Event.lastTimestamp"),
-        Column("Type", description="@Event.type"),
-        Column("Reason", description="@Event.reason"),
-        Column("Object", description="@Event.involvedObject"),
-        Column("Subobject", description="@ObjectReference.fieldPath", wide=True),
-        Column("Source", description="@Event.source", wide=True),
-        Column("Message", description="@Event.message"),
-        Column("First Seen", description="@Event.firstTimestamp", wide=True),
-        Column("Count", description="@Event.count", wide=True),
-        Column("Name", description=NAME.description, wide=True, format="name"),
-    ),
-    _event,
+    Column("Last Seen", "@Event.lastTimestamp", _last_seen),
+    Column("Type", "@Event.type", text("type")),
+    Column("Reason", "@Event.reason", text("reason")),
+    Column("Object", "@Event.involvedObject", _event_object),
+    Column("Subobject", "@ObjectReference.fieldPath", lambda row: _regarding(row).get("fieldPath", ""), wide=True),
+    Column("Source", "@Event.source", _event_source, wide=True),
+    Column("Message", "@Event.message", lambda row: (_of_event(row, "message", "note") or "").strip()),
+    Column("First Seen", "@Event.firstTimestamp", _first_seen, wide=True),
+    Column("Count", "@Event.count", _event_count, wide=True),
+    NAME._replace(wide=True),
 )
 
 PRINTERS = {
     "nodes": Printer(
-        (
-            NAME,
-            Column("Status", description="The status of the node"),
-            Column("Roles", description="The roles of the node"),
-            AGE,
-            Column("Version", description="@NodeSystemInfo.kubeletVersion"),
-            Column("Internal-IP", description="@NodeStatus.addresses", wide=True),
-            Column("External-IP", description="@NodeStatus.addresses", wide=True),
-            Column("OS-Image", description="@NodeSystemInfo.osImage", wide=True),
-            Column("Kernel-Version", description="@NodeSystemInfo.kernelVersion", wide=True),
-            Column("Container-Runtime", description="@NodeSystemInfo.containerRuntimeVersion", wide=True),
-        ),
-        _node,
+        NAME,
+        Column("Status", "The status of the node", _node_status),
+        Column("Roles", "The roles of the node", _roles),
+        AGE,
+        Column("Version", "@NodeSystemInfo.kubeletVersion", text("status.nodeInfo.kubeletVersion")),
+        _address("Internal-IP", "InternalIP"),
+        _address("External-IP", "ExternalIP"),
+        _node_info("OS-Image", "osImage"),
+        _node_info("Kernel-Version", "kernelVersion"),
+        _node_info("Container-Runtime", "containerRuntimeVersion"),
     ),
-    "namespaces": Printer((NAME, Column("Status", description="The status of the namespace"), AGE), _namespace),
+    "namespaces": Printer(NAME, Column("Status", "The status of the namespace", text("status.phase")), AGE),
     "events": _EVENT,
     "events.events.k8s.io": _EVENT,
     "secrets": Printer(
-        (NAME, Column("Type", description="@Secret.type"), Column("Data", description="@Secret.data"), AGE), _secret
+        NAME, Column("Type", "@Secret.type", text("type")), Column("Data", "@Secret.data", length("data")), AGE
     ),
-    "configmaps": Printer((NAME, Column("Data", description="@ConfigMap.data"), AGE), _config_map),
-    "serviceaccounts": Printer((NAME, Column("Secrets", description="@ServiceAccount.secrets"), AGE), _service_account),
+    "configmaps": Printer(NAME, Column("Data", "@ConfigMap.data", _config_map_size), AGE),
+    "serviceaccounts": Printer(NAME, Column("Secrets", "@ServiceAccount.secrets", length("secrets")), AGE),
     "leases.coordination.k8s.io": Printer(
-        (NAME, Column("Holder", description="@LeaseSpec.holderIdentity"), AGE), _lease
+        NAME, Column("Holder", "@LeaseSpec.holderIdentity", text("spec.holderIdentity")), AGE
     ),
     "resourcequotas": Printer(
-        (
-            NAME,
-            Column(
-                "Request", description="Request represents a minimum amount of cpu/memory that a container may consume."
-            ),
-            Column(
-                "Limit",
-                description="Limits control the maximum amount of cpu/memory that a container may use independent of "
-                "contention on the node.",
-            ),
-            AGE,
+        NAME,
+        Column(
+            "Request",
+            "Request represents a minimum amount of cpu/memory that a container may consume.",
+            partial(_quota_usage, of_limits=False),
         ),
-        _quota,
+        Column(
+            "Limit",
+            "Limits control the maximum amount of cpu/memory that a container may use independent of contention on the node.",
+            partial(_quota_usage, of_limits=True),
+        ),
+        AGE,
     ),
     "priorityclasses.scheduling.k8s.io": Printer(
-        (
-            NAME,
-            Column("Value", "integer", "@PriorityClass.value"),
-            Column("Global-Default", "boolean", "@PriorityClass.globalDefault"),
-            AGE,
-            Column("PreemptionPolicy", description="@PriorityClass.preemptionPolicy"),
-        ),
-        _priority_class,
+        NAME,
+        Column("Value", "@PriorityClass.value", number("value"), "integer"),
+        Column("Global-Default", "@PriorityClass.globalDefault", field("globalDefault", bool), "boolean"),
+        AGE,
+        Column("PreemptionPolicy", "@PriorityClass.preemptionPolicy", text("preemptionPolicy")),
     ),
-    "runtimeclasses.node.k8s.io": Printer((NAME, Column("Handler"), AGE), _runtime_class),
+    "runtimeclasses.node.k8s.io": Printer(NAME, Column("Handler", "", text("handler")), AGE),
     "componentstatuses": Printer(
-        (
-            NAME,
-            Column("Status", description="Status of the component conditions"),
-            Column("Message", description="Message of the component conditions"),
-            Column("Error", description="Error of the component conditions"),
-        ),
-        _component,
+        NAME,
+        Column("Status", "Status of the component conditions", _component_status),
+        Column("Message", "Message of the component conditions", lambda row: _health(row).get("message", "")),
+        Column("Error", "Error of the component conditions", lambda row: _health(row).get("error", "")),
     ),
 }

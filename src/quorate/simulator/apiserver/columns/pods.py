@@ -1,59 +1,34 @@
 """Pods: READY, STATUS and RESTARTS, computed from the container statuses (Kubernetes: printPod)."""
 
+from functools import lru_cache
+
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
+from quorate.kube.objects import conditions_of, is_terminating, spec_of, status_of
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,
-    TEMPLATE,
-    Cells,
     Column,
     Printer,
-    age,
-    containers,
-    is_terminating,
+    Row,
+    field,
     labels_text,
-    name,
-    since,
-    spec,
-    status,
+    template_columns,
+    text,
 )
-
-
-def _pod(pod: Obj, now: Instant) -> Cells:
-    pod_status = status(pod)
-    summary = _Summary(pod)
-    ips, gates = pod_status.get("podIPs") or (), spec(pod).get("readinessGates") or ()
-    return [
-        name(pod),
-        f"{summary.ready}/{summary.containers}",
-        summary.reason,
-        summary.restarts_text(now),
-        age(pod, now),
-        (ips[0].get("ip") if ips else "") or "<none>",
-        spec(pod).get("nodeName") or "<none>",
-        pod_status.get("nominatedNodeName") or "<none>",
-        f"{_count_ready_gates(gates, pod_status)}/{len(gates)}" if gates else "<none>",
-    ]
-
-
-def _count_ready_gates(gates: list[Obj], pod_status: Obj) -> int:
-    true = {c["type"] for c in pod_status.get("conditions") or () if c.get("status") == "True"}
-    return sum(gate["conditionType"] in true for gate in gates)
 
 
 class _Summary:
     """Ready containers, restarts and reason of a pod, from its container statuses."""
 
     def __init__(self, pod: Obj) -> None:
-        pod_status = status(pod)
+        pod_status = status_of(pod)
         self.ready = self.restarts = 0
         self.last_restart = ""
         self.conditions = {c["type"]: c for c in pod_status.get("conditions") or ()}
-        self.init = spec(pod).get("initContainers") or ()
+        self.init = spec_of(pod).get("initContainers") or ()
         self.sidecars = {c.get("name") for c in self.init if c.get("restartPolicy") == "Always"}
-        self.containers = len(spec(pod).get("containers") or ()) + len(self.sidecars)
+        self.containers = len(spec_of(pod).get("containers") or ()) + len(self.sidecars)
         self.reason: str = pod_status.get("reason") or pod_status.get("phase") or ""
         if self.conditions.get("PodScheduled", {}).get("reason") == "SchedulingGated":
             self.reason = "SchedulingGated"
@@ -117,11 +92,6 @@ class _Summary:
         if self.reason == "Completed" and running:
             self.reason = "Running" if self._is_true("Ready") else "NotReady"
 
-    def restarts_text(self, now: Instant) -> str:
-        if self.restarts and self.last_restart:
-            return f"{self.restarts} ({since(self.last_restart, now)} ago)"
-        return str(self.restarts)
-
 
 def _termination_reason(terminated: Obj) -> str:
     if terminated.get("reason"):
@@ -133,45 +103,59 @@ def _termination_reason(terminated: Obj) -> str:
 
 def _row_conditions(pod: Obj) -> list[Obj]:
     """Return the Completed condition for pods that have finished; clients may hide their rows."""
-    phase = status(pod).get("phase")
+    phase = status_of(pod).get("phase")
     texts = {"Succeeded": "The pod has completed successfully.", "Failed": "The pod failed."}
     if phase not in texts:
         return []
     return [{"type": "Completed", "status": "True", "reason": phase, "message": texts[phase]}]
 
 
-def _template(obj: Obj, _: Instant) -> Cells:
-    template = obj.get("template") or {}
-    return [name(obj), *containers(template), labels_text((template.get("metadata") or {}).get("labels"))]
+@lru_cache(maxsize=1)
+def _summary(row: Row) -> _Summary:
+    """Return the summary that three cells of a row share."""
+    return _Summary(row.obj)
+
+
+def _ready(row: Row) -> str:
+    return f"{_summary(row).ready}/{_summary(row).containers}"
+
+
+def _restarts(row: Row) -> str:
+    count, last = _summary(row).restarts, _summary(row).last_restart
+    return f"{count} ({row.since(last)} ago)" if count and last else str(count)
+
+
+def _ip(row: Row) -> str:
+    return (row.status.get("podIPs") or [{}])[0].get("ip") or "<none>"
+
+
+def _readiness_gates(row: Row) -> str:
+    gates = row.spec.get("readinessGates") or ()
+    true = {c["type"] for c in conditions_of(row.obj) if c.get("status") == "True"}
+    return f"{sum(gate['conditionType'] in true for gate in gates)}/{len(gates)}" if gates else "<none>"
 
 
 PRINTERS = {
     "pods": Printer(
-        (
-            NAME,
-            Column("Ready", description="The aggregate readiness state of this pod for accepting traffic."),
-            Column("Status", description="The aggregate status of the containers in this pod."),
-            Column(
-                "Restarts",
-                description="The number of times the containers in this pod have been restarted and when the last container "
-                "in this pod has restarted.",
-            ),
-            AGE,
-            Column("IP", description="@PodStatus.podIP", wide=True),
-            Column("Node", description="@PodSpec.nodeName", wide=True),
-            Column("Nominated Node", description="@PodStatus.nominatedNodeName", wide=True),
-            Column("Readiness Gates", description="@PodSpec.readinessGates", wide=True),
+        NAME,
+        Column("Ready", "The aggregate readiness state of this pod for accepting traffic.", _ready),
+        Column("Status", "The aggregate status of the containers in this pod.", lambda row: _summary(row).reason),
+        Column(
+            "Restarts",
+            "The number of times the containers in this pod have been restarted and when the last container "
+            "in this pod has restarted.",
+            _restarts,
         ),
-        _pod,
-        _row_conditions,
+        AGE,
+        Column("IP", "@PodStatus.podIP", _ip, wide=True),
+        Column("Node", "@PodSpec.nodeName", text("spec.nodeName", "<none>"), wide=True),
+        Column("Nominated Node", "@PodStatus.nominatedNodeName", text("status.nominatedNodeName", "<none>"), wide=True),
+        Column("Readiness Gates", "@PodSpec.readinessGates", _readiness_gates, wide=True),
+        conditions=_row_conditions,
     ),
     "podtemplates": Printer(
-        (
-            NAME,
-            Column("Containers", description=TEMPLATE[0].description),
-            Column("Images", description=TEMPLATE[1].description),
-            Column("Pod Labels", description="The labels for the pod template."),
-        ),
-        _template,
+        NAME,
+        *template_columns("template", wide=False),
+        Column("Pod Labels", "The labels for the pod template.", field("template.metadata.labels", labels_text)),
     ),
 }

@@ -1,91 +1,87 @@
-"""`Printer`: the columns of a resource and the function that fills a row; shared functions for cells.
+"""`Printer`: the columns of a resource, each with the function for its cell; columns and texts that several kinds share.
 
 (Kubernetes: pkg/printers/internalversion. Rows include the wide columns; the client hides them without `-o wide`.)
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
+from quorate.kube.objects import field_at, spec_of, status_of
 from quorate.kube.times import human_duration, parse_time
 
-Cells = list[Any]
+
+class Row:
+    """An object as its cells see it."""
+
+    def __init__(self, obj: Obj, now: Instant) -> None:
+        self.obj, self.spec, self.status, self.now = obj, spec_of(obj), status_of(obj), now
+
+    def since(self, time: str | None) -> str:
+        """Return the time elapsed, like "5m"; "<unknown>" without a time."""
+        return human_duration(self.now - parse_time(time)) if time else "<unknown>"
 
 
-@dataclass(frozen=True, slots=True)
-class Column:
+Cell = Callable[[Row], Any]
+
+
+class Column(NamedTuple):
     """A column. `wide`: only for `-o wide`. `description`: text, or "@Type.field" for the description of that field."""
 
     name: str
+    description: str
+    cell: Cell
     type: str = "string"
-    description: str = ""
     wide: bool = False
     format: str = ""
 
 
-@dataclass(frozen=True, slots=True)
 class Printer:
-    """`cells(obj, now)` returns a row; `conditions(obj)` returns the conditions of the row (a completed pod)."""
+    """The columns of a table. `conditions(obj)` returns the conditions of a row (a completed pod)."""
 
-    columns: tuple[Column, ...]
-    cells: Callable[[Obj, Instant], Cells]
-    conditions: Callable[[Obj], list[Obj]] | None = None
+    def __init__(self, *columns: Column, conditions: Callable[[Obj], list[Obj]] | None = None) -> None:
+        self.columns, self.conditions = columns, conditions
 
-
-NAME = Column("Name", description="@ObjectMeta.name", format="name")
-AGE = Column("Age", description="@ObjectMeta.creationTimestamp")
-TEMPLATE = (
-    Column("Containers", description="Names of each container in the template.", wide=True),
-    Column("Images", description="Images referenced by each container in the template.", wide=True),
-)
+    def cells(self, obj: Obj, now: Instant) -> list[Any]:
+        row = Row(obj, now)
+        return [column.cell(row) for column in self.columns]
 
 
-def name(obj: Obj) -> str:
-    found: str = obj["metadata"].get("name", "")
-    return found
+def field(path: str, show: Callable[[Any], Any]) -> Cell:
+    """Return the cell that shows the value at a path like "spec.replicas". `show` gets None for an absent one."""
+    *parents, name = path.split(".")
+    return lambda row: show(field_at(row.obj, *parents).get(name))
 
 
-def since(time: str | None, now: Instant) -> str:
-    """Return the time elapsed, like "5m"; "<unknown>" without a time."""
-    return human_duration(now - parse_time(time)) if time else "<unknown>"
+def text(path: str, empty: str = "") -> Cell:
+    return field(path, lambda value: value or empty)
 
 
-def age(obj: Obj, now: Instant) -> str:
-    return since(obj["metadata"].get("creationTimestamp"), now)
+def optional(path: str, unset: str = "<unset>") -> Cell:
+    return field(path, lambda value: unset if value is None else str(value))
 
 
-def spec(obj: Obj) -> Obj:
-    return obj.get("spec") or {}
+def number(path: str) -> Cell:
+    return field(path, lambda value: value or 0)
 
 
-def status(obj: Obj) -> Obj:
-    return obj.get("status") or {}
+def length(path: str) -> Cell:
+    return field(path, lambda items: len(items or ()))
 
 
-def count(obj: Obj, field: str) -> int:
-    """Return a counter of the status; 0 if absent."""
-    return int(status(obj).get(field) or 0)
-
-
-def is_terminating(obj: Obj) -> bool:
-    return bool(obj["metadata"].get("deletionTimestamp"))
+def reference(path: str, first: str, second: str, absent: str = "/") -> Cell:
+    """Return the cell that shows two fields of a reference, e.g. as "namespace/name"."""
+    return field(path, lambda ref: f"{ref.get(first, '')}/{ref.get(second, '')}" if ref else absent)
 
 
 def labels_text(labels: Mapping[str, str] | None) -> str:
-    """ "a=b,c=d", "<none>" when empty."""
+    """Return "a=b,c=d"; "<none>" without labels."""
     return ",".join(f"{key}={labels[key]}" for key in sorted(labels)) if labels else "<none>"
 
 
 def selector_text(selector: Obj | None) -> str:
     return selectors.text(selector) or "<none>"
-
-
-def containers(template: Obj | None) -> tuple[str, str]:
-    """Return (names, images) of a pod template's containers."""
-    found = spec(template or {}).get("containers") or ()
-    return ",".join(c.get("name", "") for c in found), ",".join(c.get("image", "") for c in found)
 
 
 def join_first(parts: Iterable[str], maximum: int, empty: str) -> str:
@@ -95,3 +91,21 @@ def join_first(parts: Iterable[str], maximum: int, empty: str) -> str:
     if len(found) > maximum:
         return f"{text} + {len(found) - maximum} more..."
     return text or empty
+
+
+def template_columns(path: str = "spec.template", wide: bool = True) -> tuple[Column, Column]:
+    """Return the columns for the containers of the pod template at a path."""
+
+    def of_containers(name: str) -> Cell:
+        return field(f"{path}.spec.containers", lambda containers: ",".join(c.get(name, "") for c in containers or ()))
+
+    return (
+        Column("Containers", "Names of each container in the template.", of_containers("name"), wide=wide),
+        Column("Images", "Images referenced by each container in the template.", of_containers("image"), wide=wide),
+    )
+
+
+NAME = Column("Name", "@ObjectMeta.name", text("metadata.name"), format="name")
+AGE = Column(
+    "Age", "@ObjectMeta.creationTimestamp", lambda row: row.since(row.obj["metadata"].get("creationTimestamp"))
+)

@@ -1,36 +1,27 @@
 """Services, endpoints, ingresses, network policies and IP addresses."""
 
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
+from quorate.kube.objects import field_at
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,
-    Cells,
     Column,
     Printer,
-    age,
+    Row,
+    field,
     join_first,
     labels_text,
-    name,
     selector_text,
-    spec,
-    status,
+    text,
 )
 
 
-def _service(obj: Obj, now: Instant) -> Cells:
-    service = spec(obj)
-    addresses = service.get("clusterIPs") or ([service["clusterIP"]] if service.get("clusterIP") else [])
-    ports = ",".join(_port(port) for port in service.get("ports") or ())
-    return [
-        name(obj),
-        service.get("type", ""),
-        addresses[0] if addresses else "<none>",
-        _external(obj),
-        ports or "<none>",
-        age(obj, now),
-        labels_text(service.get("selector")),
-    ]
+def _cluster_ip(row: Row) -> str:
+    return (row.spec.get("clusterIPs") or [row.spec.get("clusterIP") or "<none>"])[0]
+
+
+def _ports(row: Row) -> str:
+    return ",".join(map(_port, row.spec.get("ports") or ())) or "<none>"
 
 
 def _port(port: Obj) -> str:
@@ -38,150 +29,124 @@ def _port(port: Obj) -> str:
     return f"{number}/{port.get('protocol', '')}"
 
 
-def _external(obj: Obj) -> str:
-    service = spec(obj)
-    extra = service.get("externalIPs") or []
-    match service.get("type"):
+def _external_ip(row: Row) -> str:
+    extra = row.spec.get("externalIPs") or []
+    match row.spec.get("type"):
         case "ClusterIP" | "NodePort":
             return ",".join(extra) or "<none>"
         case "LoadBalancer":
-            return ",".join([*_balancer(obj), *extra]) or "<pending>"
+            return ",".join([*_balancer(row), *extra]) or "<pending>"
         case "ExternalName":
-            return str(service.get("externalName", ""))
-        case _:
-            return "<unknown>"
+            return row.spec.get("externalName", "")
+    return "<unknown>"
 
 
-def _balancer(obj: Obj) -> list[str]:
-    points = (status(obj).get("loadBalancer") or {}).get("ingress") or ()
+def _balancer(row: Row) -> list[str]:
+    points = field_at(row.status, "loadBalancer").get("ingress") or ()
     return sorted({p.get("ip") or p.get("hostname") for p in points} - {None, ""})
 
 
-def _endpoints(obj: Obj, now: Instant) -> Cells:
+def _endpoints(row: Row) -> str:
     parts: list[str] = []
-    for subset in obj.get("subsets") or ():
+    for subset in row.obj.get("subsets") or ():
         ips = [address.get("ip", "") for address in subset.get("addresses") or ()]
         ports = subset.get("ports") or ()
         parts += [_joined(ip, port["port"]) for port in ports for ip in ips] if ports else ips
-    return [name(obj), join_first(parts, 3, "<none>" if not obj.get("subsets") else ""), age(obj, now)]
+    return join_first(parts, 3, "" if row.obj.get("subsets") else "<none>")
 
 
 def _joined(ip: str, port: int) -> str:
     return f"[{ip}]:{port}" if ":" in ip else f"{ip}:{port}"
 
 
-def _slice(obj: Obj, now: Instant) -> Cells:
-    ports = [_slice_port(port) for port in obj.get("ports") or ()]
-    addresses = [address for endpoint in obj.get("endpoints") or () for address in endpoint.get("addresses") or ()]
-    return [
-        name(obj),
-        obj.get("addressType", ""),
-        join_first(ports, 3, "<unset>"),
-        join_first(addresses, 3, "<unset>"),
-        age(obj, now),
-    ]
+def _slice_ports(row: Row) -> str:
+    return join_first(
+        (str(port.get("port", port.get("name", "*"))) for port in row.obj.get("ports") or ()), 3, "<unset>"
+    )
 
 
-def _slice_port(port: Obj) -> str:
-    if port.get("port") is not None:
-        return str(port["port"])
-    return str(port["name"]) if port.get("name") is not None else "*"
+def _slice_addresses(row: Row) -> str:
+    endpoints = row.obj.get("endpoints") or ()
+    return join_first((address for endpoint in endpoints for address in endpoint.get("addresses") or ()), 3, "<unset>")
 
 
-def _ingress(obj: Obj, now: Instant) -> Cells:
-    rules = spec(obj).get("rules") or ()
+def _hosts(row: Row) -> str:
+    rules = row.spec.get("rules") or ()
     hosts = ",".join(rule["host"] for rule in rules[:3] if rule.get("host")) or "*"
-    more = f" + {len(rules) - 3} more..." if len(rules) > 3 and hosts != "*" else ""
-    ports = "80, 443" if spec(obj).get("tls") else "80"
-    return [
-        name(obj),
-        spec(obj).get("ingressClassName") or "<none>",
-        hosts + more,
-        ",".join(_balancer(obj)),
-        ports,
-        age(obj, now),
-    ]
+    return f"{hosts} + {len(rules) - 3} more..." if len(rules) > 3 and hosts != "*" else hosts
 
 
-def _ingress_class(obj: Obj, now: Instant) -> Cells:
-    parameters, text = spec(obj).get("parameters"), "<none>"
-    if parameters:
-        group = f".{parameters['apiGroup']}" if parameters.get("apiGroup") is not None else ""
-        text = f"{parameters.get('kind', '')}{group}/{parameters.get('name', '')}"
-    return [name(obj), spec(obj).get("controller", ""), text, age(obj, now)]
+def _parameters(ref: Obj | None) -> str:
+    if not ref:
+        return "<none>"
+    group = f".{ref['apiGroup']}" if ref.get("apiGroup") is not None else ""
+    return f"{ref.get('kind', '')}{group}/{ref.get('name', '')}"
 
 
-def _network_policy(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), selector_text(spec(obj).get("podSelector") or {}), age(obj, now)]
-
-
-def _service_cidr(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), ",".join(spec(obj).get("cidrs") or ()), age(obj, now)]
-
-
-def _ip_address(obj: Obj, _: Instant) -> Cells:
-    parent, text = spec(obj).get("parentRef"), "<none>"
-    if parent:
-        group = f".{parent['group']}" if parent.get("group") else ""
-        parts = [f"{parent.get('resource', '')}{group}".lower(), parent.get("namespace"), parent.get("name", "")]
-        text = "/".join(part for part in parts if part is not None and part != "")
-    return [name(obj), text]
+def _parent(ref: Obj | None) -> str:
+    if not ref:
+        return "<none>"
+    group = f".{ref['group']}" if ref.get("group") else ""
+    return "/".join(filter(None, (f"{ref.get('resource', '')}{group}".lower(), ref.get("namespace"), ref.get("name"))))
 
 
 PRINTERS = {
     "services": Printer(
-        (
-            NAME,
-            Column("Type", description="@ServiceSpec.type"),
-            Column("Cluster-IP", description="@ServiceSpec.clusterIP"),
-            Column("External-IP", description="@ServiceSpec.externalIPs"),
-            Column("Port(s)", description="@ServiceSpec.ports"),
-            AGE,
-            Column("Selector", description="@ServiceSpec.selector", wide=True),
-        ),
-        _service,
+        NAME,
+        Column("Type", "@ServiceSpec.type", text("spec.type")),
+        Column("Cluster-IP", "@ServiceSpec.clusterIP", _cluster_ip),
+        Column("External-IP", "@ServiceSpec.externalIPs", _external_ip),
+        Column("Port(s)", "@ServiceSpec.ports", _ports),
+        AGE,
+        Column("Selector", "@ServiceSpec.selector", field("spec.selector", labels_text), wide=True),
     ),
-    "endpoints": Printer((NAME, Column("Endpoints", description="@Endpoints.subsets"), AGE), _endpoints),
+    "endpoints": Printer(NAME, Column("Endpoints", "@Endpoints.subsets", _endpoints), AGE),
     "endpointslices.discovery.k8s.io": Printer(
-        (
-            NAME,
-            Column("AddressType", description="@EndpointSlice.addressType"),
-            Column("Ports", description="@EndpointSlice.ports"),
-            Column("Endpoints", description="@EndpointSlice.endpoints"),
-            AGE,
-        ),
-        _slice,
+        NAME,
+        Column("AddressType", "@EndpointSlice.addressType", text("addressType")),
+        Column("Ports", "@EndpointSlice.ports", _slice_ports),
+        Column("Endpoints", "@EndpointSlice.endpoints", _slice_addresses),
+        AGE,
     ),
     "ingresses.networking.k8s.io": Printer(
-        (
-            NAME,
-            Column(
-                "Class",
-                description="The name of the IngressClass resource that should be used for additional configuration",
-            ),
-            Column("Hosts", description="Hosts that incoming requests are matched against before the ingress rule"),
-            Column("Address", description="Address is a list containing ingress points for the load-balancer"),
-            Column("Ports", description="Ports of TLS configurations that open"),
-            AGE,
+        NAME,
+        Column(
+            "Class",
+            "The name of the IngressClass resource that should be used for additional configuration",
+            text("spec.ingressClassName", "<none>"),
         ),
-        _ingress,
+        Column("Hosts", "Hosts that incoming requests are matched against before the ingress rule", _hosts),
+        Column(
+            "Address",
+            "Address is a list containing ingress points for the load-balancer",
+            lambda row: ",".join(_balancer(row)),
+        ),
+        Column(
+            "Ports", "Ports of TLS configurations that open", lambda row: "80, 443" if row.spec.get("tls") else "80"
+        ),
+        AGE,
     ),
     "ingressclasses.networking.k8s.io": Printer(
-        (
-            NAME,
-            Column("Controller", description="Controller that is responsible for handling this class"),
-            Column("Parameters", description="A reference to a resource with additional parameters"),
-            AGE,
+        NAME,
+        Column("Controller", "Controller that is responsible for handling this class", text("spec.controller")),
+        Column(
+            "Parameters", "A reference to a resource with additional parameters", field("spec.parameters", _parameters)
         ),
-        _ingress_class,
+        AGE,
     ),
     "networkpolicies.networking.k8s.io": Printer(
-        (NAME, Column("Pod-Selector", description="@NetworkPolicySpec.podSelector"), AGE), _network_policy
+        NAME,
+        Column(
+            "Pod-Selector",
+            "@NetworkPolicySpec.podSelector",
+            lambda row: selector_text(row.spec.get("podSelector") or {}),
+        ),
+        AGE,
     ),
     "servicecidrs.networking.k8s.io": Printer(
-        (NAME, Column("CIDRs", description="@ServiceCIDRSpec.cidrs"), AGE), _service_cidr
+        NAME, Column("CIDRs", "@ServiceCIDRSpec.cidrs", lambda row: ",".join(row.spec.get("cidrs") or ())), AGE
     ),
     "ipaddresses.networking.k8s.io": Printer(
-        (NAME, Column("ParentRef", description="@IPAddressSpec.parentRef")), _ip_address
+        NAME, Column("ParentRef", "@IPAddressSpec.parentRef", field("spec.parentRef", _parent))
     ),
 }

@@ -1,18 +1,19 @@
 """PersistentVolumes, claims, storage classes and CSI kinds."""
 
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
+from quorate.kube.objects import annotations_of, is_terminating
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,
-    Cells,
+    Cell,
     Column,
     Printer,
-    age,
-    is_terminating,
-    name,
-    spec,
-    status,
+    Row,
+    field,
+    length,
+    optional,
+    reference,
+    text,
 )
 
 _MODES = {"ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX", "ReadWriteOncePod": "RWOP"}
@@ -21,186 +22,125 @@ _DEFAULT_CLASS = ("storageclass.kubernetes.io/is-default-class", "storageclass.b
 _DEFAULT_ATTRIBUTES = ("volumeattributesclass.alpha.kubernetes.io/is-default-class",)
 
 
-def _claim(obj: Obj, now: Instant) -> Cells:
-    claim = spec(obj)
-    bound = bool(claim.get("volumeName"))
-    return [
-        name(obj),
-        _phase(obj),
-        claim.get("volumeName", ""),
-        (status(obj).get("capacity") or {}).get("storage", "0") if bound else "",
-        _modes(status(obj).get("accessModes")) if bound else "",
-        _class(obj),
-        _or_unset(claim.get("volumeAttributesClassName")),
-        age(obj, now),
-        _or_unset(claim.get("volumeMode")),
-    ]
-
-
-def _volume(obj: Obj, now: Instant) -> Cells:
-    volume, claim = spec(obj), spec(obj).get("claimRef")
-    return [
-        name(obj),
-        (volume.get("capacity") or {}).get("storage", "0"),
-        _modes(volume.get("accessModes")),
-        volume.get("persistentVolumeReclaimPolicy", ""),
-        _phase(obj),
-        f"{claim.get('namespace', '')}/{claim.get('name', '')}" if claim else "",
-        _class(obj),
-        _or_unset(volume.get("volumeAttributesClassName")),
-        status(obj).get("reason", ""),
-        age(obj, now),
-        _or_unset(volume.get("volumeMode")),
-    ]
-
-
-def _phase(obj: Obj) -> str:
-    return "Terminating" if is_terminating(obj) else str(status(obj).get("phase", ""))
-
-
 def _modes(modes: list[str] | None) -> str:
     return ",".join(short for mode, short in _MODES.items() if mode in (modes or ()))
 
 
-def _class(obj: Obj) -> str:
+def _phase(row: Row) -> str:
+    return "Terminating" if is_terminating(row.obj) else row.status.get("phase", "")
+
+
+def _if_bound(cell: Cell) -> Cell:
+    return lambda row: cell(row) if row.spec.get("volumeName") else ""
+
+
+def _class(row: Row) -> str:
     """Return the storage class. The old annotation takes precedence over the field."""
-    annotations = obj["metadata"].get("annotations") or {}
-    return str(annotations.get(_CLASS, spec(obj).get("storageClassName") or ""))
+    return annotations_of(row.obj).get(_CLASS, row.spec.get("storageClassName") or "")
 
 
-def _or_unset(value: str | None) -> str:
-    return "<unset>" if value is None else value
+def _classes(of: str) -> tuple[Column, Column]:
+    return (
+        Column("StorageClass", f"StorageClass of the {of}", _class),
+        Column(
+            "VolumeAttributesClass", f"VolumeAttributesClass of the {of}", optional("spec.volumeAttributesClassName")
+        ),
+    )
 
 
-def _name_with_default(obj: Obj, annotations: tuple[str, ...]) -> str:
-    values = obj["metadata"].get("annotations") or {}
-    return name(obj) + (" (default)" if any(values.get(key) == "true" for key in annotations) else "")
+def _name_with_default(annotations: tuple[str, ...]) -> Column:
+    def name(row: Row) -> str:
+        return NAME.cell(row) + (" (default)" if "true" in map(annotations_of(row.obj).get, annotations) else "")
+
+    return NAME._replace(cell=name)
 
 
-def _storage_class(obj: Obj, now: Instant) -> Cells:
-    return [
-        _name_with_default(obj, _DEFAULT_CLASS),
-        obj.get("provisioner", ""),
-        obj.get("reclaimPolicy") or "Delete",
-        obj.get("volumeBindingMode") or "Immediate",
-        bool(obj.get("allowVolumeExpansion")),
-        age(obj, now),
-    ]
+def _driver_flag(name: str, default: bool = False) -> Column:
+    cell = field(f"spec.{name}", lambda value: default if value is None else value)
+    return Column(name[0].upper() + name[1:], f"@CSIDriverSpec.{name}", cell, "boolean")
 
 
-def _attributes_class(obj: Obj, now: Instant) -> Cells:
-    return [_name_with_default(obj, _DEFAULT_ATTRIBUTES), obj.get("driverName", ""), age(obj, now)]
+def _audiences(tokens: list[Obj] | None) -> str:
+    return "<unset>" if tokens is None else ",".join(token.get("audience", "") for token in tokens)
 
 
-def _attachment(obj: Obj, now: Instant) -> Cells:
-    attachment = spec(obj)
-    volume = (attachment.get("source") or {}).get("persistentVolumeName") or ""
-    attached = bool(status(obj).get("attached"))
-    return [name(obj), attachment.get("attacher", ""), volume, attachment.get("nodeName", ""), attached, age(obj, now)]
-
-
-def _driver(obj: Obj, now: Instant) -> Cells:
-    driver = spec(obj)
-    attach, tokens = driver.get("attachRequired"), driver.get("tokenRequests")
-    return [
-        name(obj),
-        True if attach is None else attach,
-        bool(driver.get("podInfoOnMount")),
-        bool(driver.get("storageCapacity")),
-        "<unset>" if tokens is None else ",".join(token.get("audience", "") for token in tokens),
-        bool(driver.get("requiresRepublish")),
-        ",".join(driver.get("volumeLifecycleModes") or ()) or "<none>",
-        age(obj, now),
-    ]
-
-
-def _node_drivers(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), len(spec(obj).get("drivers") or ()), age(obj, now)]
-
-
-def _capacity(obj: Obj, _: Instant) -> Cells:
-    return [name(obj), obj.get("storageClassName", ""), _or_unset(obj.get("capacity"))]
+def _lifecycle_modes(row: Row) -> str:
+    return ",".join(row.spec.get("volumeLifecycleModes") or ()) or "<none>"
 
 
 PRINTERS = {
     "persistentvolumeclaims": Printer(
-        (
-            NAME,
-            Column("Status", description="@PersistentVolumeClaimStatus.phase"),
-            Column("Volume", description="@PersistentVolumeClaimSpec.volumeName"),
-            Column("Capacity", description="@PersistentVolumeClaimStatus.capacity"),
-            Column("Access Modes", description="@PersistentVolumeClaimStatus.accessModes"),
-            Column("StorageClass", description="StorageClass of the pvc"),
-            Column("VolumeAttributesClass", description="VolumeAttributesClass of the pvc"),
-            AGE,
-            Column("VolumeMode", description="@PersistentVolumeClaimSpec.volumeMode", wide=True),
+        NAME,
+        Column("Status", "@PersistentVolumeClaimStatus.phase", _phase),
+        Column("Volume", "@PersistentVolumeClaimSpec.volumeName", text("spec.volumeName")),
+        Column("Capacity", "@PersistentVolumeClaimStatus.capacity", _if_bound(text("status.capacity.storage", "0"))),
+        Column(
+            "Access Modes", "@PersistentVolumeClaimStatus.accessModes", _if_bound(field("status.accessModes", _modes))
         ),
-        _claim,
+        *_classes("pvc"),
+        AGE,
+        Column("VolumeMode", "@PersistentVolumeClaimSpec.volumeMode", optional("spec.volumeMode"), wide=True),
     ),
     "persistentvolumes": Printer(
-        (
-            NAME,
-            Column("Capacity", description="@PersistentVolumeSpec.capacity"),
-            Column("Access Modes", description="@PersistentVolumeSpec.accessModes"),
-            Column("Reclaim Policy", description="@PersistentVolumeSpec.persistentVolumeReclaimPolicy"),
-            Column("Status", description="@PersistentVolumeStatus.phase"),
-            Column("Claim", description="@PersistentVolumeSpec.claimRef"),
-            Column("StorageClass", description="StorageClass of the pv"),
-            Column("VolumeAttributesClass", description="VolumeAttributesClass of the pv"),
-            Column("Reason", description="@PersistentVolumeStatus.reason"),
-            AGE,
-            Column("VolumeMode", description="@PersistentVolumeSpec.volumeMode", wide=True),
+        NAME,
+        Column("Capacity", "@PersistentVolumeSpec.capacity", text("spec.capacity.storage", "0")),
+        Column("Access Modes", "@PersistentVolumeSpec.accessModes", field("spec.accessModes", _modes)),
+        Column(
+            "Reclaim Policy",
+            "@PersistentVolumeSpec.persistentVolumeReclaimPolicy",
+            text("spec.persistentVolumeReclaimPolicy"),
         ),
-        _volume,
+        Column("Status", "@PersistentVolumeStatus.phase", _phase),
+        Column("Claim", "@PersistentVolumeSpec.claimRef", reference("spec.claimRef", "namespace", "name", "")),
+        *_classes("pv"),
+        Column("Reason", "@PersistentVolumeStatus.reason", text("status.reason")),
+        AGE,
+        Column("VolumeMode", "@PersistentVolumeSpec.volumeMode", optional("spec.volumeMode"), wide=True),
     ),
     "storageclasses.storage.k8s.io": Printer(
-        (
-            NAME,
-            Column("Provisioner", description="@StorageClass.provisioner"),
-            Column("ReclaimPolicy", description="@StorageClass.reclaimPolicy"),
-            Column("VolumeBindingMode", description="@StorageClass.volumeBindingMode"),
-            Column("AllowVolumeExpansion", description="@StorageClass.allowVolumeExpansion"),
-            AGE,
-        ),
-        _storage_class,
+        _name_with_default(_DEFAULT_CLASS),
+        Column("Provisioner", "@StorageClass.provisioner", text("provisioner")),
+        Column("ReclaimPolicy", "@StorageClass.reclaimPolicy", text("reclaimPolicy", "Delete")),
+        Column("VolumeBindingMode", "@StorageClass.volumeBindingMode", text("volumeBindingMode", "Immediate")),
+        Column("AllowVolumeExpansion", "@StorageClass.allowVolumeExpansion", field("allowVolumeExpansion", bool)),
+        AGE,
     ),
     "volumeattributesclasses.storage.k8s.io": Printer(
-        (NAME, Column("DriverName", description="@VolumeAttributesClass.driverName"), AGE), _attributes_class
+        _name_with_default(_DEFAULT_ATTRIBUTES),
+        Column("DriverName", "@VolumeAttributesClass.driverName", text("driverName")),
+        AGE,
     ),
     "volumeattachments.storage.k8s.io": Printer(
-        (
-            NAME,
-            Column("Attacher", description="@VolumeAttachmentSpec.attacher", format="name"),
-            Column("PV", description="@VolumeAttachmentSource.persistentVolumeName"),
-            Column("Node", description="@VolumeAttachmentSpec.nodeName"),
-            Column("Attached", "boolean", "@VolumeAttachmentStatus.attached"),
-            AGE,
-        ),
-        _attachment,
+        NAME,
+        Column("Attacher", "@VolumeAttachmentSpec.attacher", text("spec.attacher"), format="name"),
+        Column("PV", "@VolumeAttachmentSource.persistentVolumeName", text("spec.source.persistentVolumeName")),
+        Column("Node", "@VolumeAttachmentSpec.nodeName", text("spec.nodeName")),
+        Column("Attached", "@VolumeAttachmentStatus.attached", field("status.attached", bool), "boolean"),
+        AGE,
     ),
     "csidrivers.storage.k8s.io": Printer(
-        (
-            NAME,
-            Column("AttachRequired", "boolean", "@CSIDriverSpec.attachRequired"),
-            Column("PodInfoOnMount", "boolean", "@CSIDriverSpec.podInfoOnMount"),
-            Column("StorageCapacity", "boolean", "@CSIDriverSpec.storageCapacity"),
-            Column("TokenRequests", description="@CSIDriverSpec.tokenRequests"),
-            Column("RequiresRepublish", "boolean", "@CSIDriverSpec.requiresRepublish"),
-            Column("Modes", description="@CSIDriverSpec.volumeLifecycleModes"),
-            AGE,
-        ),
-        _driver,
+        NAME,
+        _driver_flag("attachRequired", default=True),
+        _driver_flag("podInfoOnMount"),
+        _driver_flag("storageCapacity"),
+        Column("TokenRequests", "@CSIDriverSpec.tokenRequests", field("spec.tokenRequests", _audiences)),
+        _driver_flag("requiresRepublish"),
+        Column("Modes", "@CSIDriverSpec.volumeLifecycleModes", _lifecycle_modes),
+        AGE,
     ),
     "csinodes.storage.k8s.io": Printer(
-        (NAME, Column("Drivers", "integer", "Drivers indicates the number of CSI drivers registered on the node"), AGE),
-        _node_drivers,
+        NAME,
+        Column(
+            "Drivers",
+            "Drivers indicates the number of CSI drivers registered on the node",
+            length("spec.drivers"),
+            "integer",
+        ),
+        AGE,
     ),
     "csistoragecapacities.storage.k8s.io": Printer(
-        (
-            NAME,
-            Column("StorageClassName", description="@CSIStorageCapacity.storageClassName"),
-            Column("Capacity", description="@CSIStorageCapacity.capacity"),
-        ),
-        _capacity,
+        NAME,
+        Column("StorageClassName", "@CSIStorageCapacity.storageClassName", text("storageClassName")),
+        Column("Capacity", "@CSIStorageCapacity.capacity", optional("capacity")),
     ),
 }

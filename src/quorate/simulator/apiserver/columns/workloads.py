@@ -1,86 +1,48 @@
-"""StatefulSets, Deployments, ReplicaSets, DaemonSets, disruption budgets and autoscalers."""
+"""StatefulSets, Deployments, ReplicaSets, DaemonSets, Jobs, CronJobs, disruption budgets and autoscalers."""
+
+from collections.abc import Callable
+from typing import Any
 
 from quorate.kube import Obj, selectors
-from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_of
+from quorate.kube.objects import conditions_of, controller_of, is_terminating
+from quorate.kube.times import human_duration, parse_time
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
     NAME,
-    TEMPLATE,
-    Cells,
     Column,
     Printer,
-    age,
-    containers,
-    count,
+    Row,
+    field,
     labels_text,
-    name,
+    length,
+    number,
+    optional,
+    reference,
     selector_text,
-    spec,
-    status,
+    template_columns,
+    text,
 )
 
 
-def _replicas(obj: Obj) -> int:
-    return int(spec(obj).get("replicas") or 0)
+def _count(title: str, description: str, type: str = "integer") -> Column:
+    """Return the column for the number that a description like "@ScaleSpec.replicas" names."""
+    struct, _, name = description.partition(".")
+    return Column(title, description, number(f"{'spec' if struct.endswith('Spec') else 'status'}.{name}"), type)
 
 
-def _stateful_set(obj: Obj, now: Instant) -> Cells:
-    ready = f"{count(obj, 'readyReplicas')}/{_replicas(obj)}"
-    return [name(obj), ready, age(obj, now), *containers(spec(obj).get("template"))]
+def _template(kind: str, show: Callable[[Any], str] = selector_text, spec: str = "spec") -> tuple[Column, ...]:
+    """Return the wide columns of a workload whose spec is at this path."""
+    selector = Column("Selector", f"@{kind}Spec.selector", field(f"{spec}.selector", show), wide=True)
+    return (*template_columns(f"{spec}.template"), selector)
 
 
-def _deployment(obj: Obj, now: Instant) -> Cells:
-    return [
-        name(obj),
-        f"{count(obj, 'readyReplicas')}/{_replicas(obj)}",
-        count(obj, "updatedReplicas"),
-        count(obj, "availableReplicas"),
-        age(obj, now),
-        *containers(spec(obj).get("template")),
-        selectors.text(spec(obj).get("selector")),
-    ]
+def _ready(row: Row) -> str:
+    return f"{row.status.get('readyReplicas') or 0}/{row.spec.get('replicas') or 0}"
 
 
-def _replica_set(obj: Obj, now: Instant) -> Cells:
-    return [*_counts(obj, now), *containers(spec(obj).get("template")), selector_text(spec(obj).get("selector"))]
-
-
-def _replication_controller(obj: Obj, now: Instant) -> Cells:
-    return [*_counts(obj, now), *containers(spec(obj).get("template")), labels_text(spec(obj).get("selector"))]
-
-
-def _counts(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), _replicas(obj), count(obj, "replicas"), count(obj, "readyReplicas"), age(obj, now)]
-
-
-def _daemon_set(obj: Obj, now: Instant) -> Cells:
-    template = spec(obj).get("template") or {}
-    return [
-        name(obj),
-        count(obj, "desiredNumberScheduled"),
-        count(obj, "currentNumberScheduled"),
-        count(obj, "numberReady"),
-        count(obj, "updatedNumberScheduled"),
-        count(obj, "numberAvailable"),
-        labels_text(spec(template).get("nodeSelector")),
-        age(obj, now),
-        *containers(template),
-        selector_text(spec(obj).get("selector")),
-    ]
-
-
-def _scale(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), _replicas(obj), count(obj, "replicas"), age(obj, now)]
-
-
-def _controller_revision(obj: Obj, now: Instant) -> Cells:
-    return [name(obj), _controller_name(obj), obj.get("revision") or 0, age(obj, now)]
-
-
-def _controller_name(obj: Obj) -> str:
-    """ "statefulset.apps/web"."""
-    ref = controller_of(obj)
+def _controller(row: Row) -> str:
+    """Return e.g. "statefulset.apps/web"."""
+    ref = controller_of(row.obj)
     if ref is None:
         return "<none>"
     group, slash, _ = ref["apiVersion"].partition("/")
@@ -88,39 +50,39 @@ def _controller_name(obj: Obj) -> str:
     return f"{kind.lower()}/{ref['name']}"
 
 
-def _disruption_budget(obj: Obj, now: Instant) -> Cells:
-    limits = [spec(obj).get(field) for field in ("minAvailable", "maxUnavailable")]
-    texts = ["N/A" if value is None else str(value) for value in limits]
-    return [name(obj), *texts, count(obj, "disruptionsAllowed"), age(obj, now)]
+def _job_status(row: Row) -> str:
+    true = {c["type"] for c in conditions_of(row.obj) if c.get("status") == "True"}
+    states = ("Complete", "Failed") if is_terminating(row.obj) else ("Complete", "Failed", "Suspended", "FailureTarget")
+    return next((state for state in states if state in true), "Terminating" if is_terminating(row.obj) else "Running")
 
 
-def _scaler(obj: Obj, now: Instant) -> Cells:
-    target, minimum = spec(obj).get("scaleTargetRef") or {}, spec(obj).get("minReplicas")
-    return [
-        name(obj),
-        f"{target.get('kind', '')}/{target.get('name', '')}",
-        _metrics(obj),
-        "<unset>" if minimum is None else str(minimum),
-        spec(obj).get("maxReplicas") or 0,
-        count(obj, "currentReplicas"),
-        age(obj, now),
-    ]
+def _completions(row: Row) -> str:
+    succeeded, parallelism = row.status.get("succeeded") or 0, row.spec.get("parallelism") or 0
+    if row.spec.get("completions") is not None:
+        return f"{succeeded}/{row.spec['completions']}"
+    return f"{succeeded}/1 of {parallelism}" if parallelism > 1 else f"{succeeded}/1"
 
 
-def _metrics(obj: Obj) -> str:
+def _duration(row: Row) -> str:
+    started, ended = row.status.get("startTime"), row.status.get("completionTime")
+    return human_duration((parse_time(ended) if ended else row.now) - parse_time(started)) if started else ""
+
+
+def _last_schedule(row: Row) -> str:
+    return row.since(last) if (last := row.status.get("lastScheduleTime")) else "<none>"
+
+
+def _metrics(row: Row) -> str:
     """Return the first two metrics, each as "current/target"."""
-    metrics, current = spec(obj).get("metrics") or [], status(obj).get("currentMetrics") or []
-    if "targetCPUUtilizationPercentage" in spec(obj):
+    metrics, current = row.spec.get("metrics") or [], row.status.get("currentMetrics") or []
+    if "targetCPUUtilizationPercentage" in row.spec:
         # autoscaling/v1 has only this metric.
-        target = {"averageUtilization": spec(obj)["targetCPUUtilizationPercentage"]}
+        target = {"averageUtilization": row.spec["targetCPUUtilizationPercentage"]}
         metrics = [{"type": "Resource", "resource": {"name": "cpu", "target": target}}]
-        utilization = status(obj).get("currentCPUUtilizationPercentage")
-        current = [] if utilization is None else [{"resource": {"current": {"averageUtilization": utilization}}}]
-    if not metrics:
-        return "<none>"
+        current = [{"resource": {"current": {"averageUtilization": row.status.get("currentCPUUtilizationPercentage")}}}]
     texts = [_metric(metric, current[i] if i < len(current) else {}) for i, metric in enumerate(metrics)]
     more = f" + {len(texts) - 2} more..." if len(texts) > 2 else ""
-    return ", ".join(texts[:2]) + more
+    return ", ".join(texts[:2]) + more if texts else "<none>"
 
 
 _SOURCES = {
@@ -159,89 +121,90 @@ def _percent(value: Obj | None) -> str:
     return "" if share is None else f"{share}%"
 
 
-_READY = Column("Ready", description="Number of the pod with ready state")
+_READY = Column("Ready", "Number of the pod with ready state", _ready)
 _COUNTS = (
-    Column("Desired", "integer", "@ReplicaSetSpec.replicas"),
-    Column("Current", "integer", "@ReplicaSetStatus.replicas"),
-    Column("Ready", "integer", "@ReplicaSetStatus.readyReplicas"),
+    _count("Desired", "@ReplicaSetSpec.replicas"),
+    _count("Current", "@ReplicaSetStatus.replicas"),
+    _count("Ready", "@ReplicaSetStatus.readyReplicas"),
 )
 
-
-def _selector(description: str) -> Column:
-    return Column("Selector", description=description, wide=True)
-
-
 PRINTERS = {
-    "statefulsets.apps": Printer((NAME, _READY, AGE, *TEMPLATE), _stateful_set),
+    "statefulsets.apps": Printer(NAME, _READY, AGE, *template_columns()),
     "deployments.apps": Printer(
-        (
-            NAME,
-            _READY,
-            Column("Up-to-date", description="@DeploymentStatus.updatedReplicas"),
-            Column("Available", description="@DeploymentStatus.availableReplicas"),
-            AGE,
-            *TEMPLATE,
-            _selector("@DeploymentSpec.selector"),
-        ),
-        _deployment,
+        NAME,
+        _READY,
+        _count("Up-to-date", "@DeploymentStatus.updatedReplicas", "string"),
+        _count("Available", "@DeploymentStatus.availableReplicas", "string"),
+        AGE,
+        *_template("Deployment", selectors.text),
     ),
-    "replicasets.apps": Printer((NAME, *_COUNTS, AGE, *TEMPLATE, _selector("@ReplicaSetSpec.selector")), _replica_set),
-    "replicationcontrollers": Printer(
-        (NAME, *_COUNTS, AGE, *TEMPLATE, _selector("@ReplicationControllerSpec.selector")), _replication_controller
-    ),
+    "replicasets.apps": Printer(NAME, *_COUNTS, AGE, *_template("ReplicaSet")),
+    "replicationcontrollers": Printer(NAME, *_COUNTS, AGE, *_template("ReplicationController", labels_text)),
     "daemonsets.apps": Printer(
-        (
-            NAME,
-            Column("Desired", "integer", "@DaemonSetStatus.desiredNumberScheduled"),
-            Column("Current", "integer", "@DaemonSetStatus.currentNumberScheduled"),
-            Column("Ready", "integer", "@DaemonSetStatus.numberReady"),
-            Column("Up-to-date", "integer", "@DaemonSetStatus.updatedNumberScheduled"),
-            Column("Available", "integer", "@DaemonSetStatus.numberAvailable"),
-            Column("Node Selector", description="@PodSpec.nodeSelector"),
-            AGE,
-            *TEMPLATE,
-            _selector("@DaemonSetSpec.selector"),
-        ),
-        _daemon_set,
+        NAME,
+        _count("Desired", "@DaemonSetStatus.desiredNumberScheduled"),
+        _count("Current", "@DaemonSetStatus.currentNumberScheduled"),
+        _count("Ready", "@DaemonSetStatus.numberReady"),
+        _count("Up-to-date", "@DaemonSetStatus.updatedNumberScheduled"),
+        _count("Available", "@DaemonSetStatus.numberAvailable"),
+        Column("Node Selector", "@PodSpec.nodeSelector", field("spec.template.spec.nodeSelector", labels_text)),
+        AGE,
+        *_template("DaemonSet"),
+    ),
+    "jobs.batch": Printer(
+        NAME,
+        Column("Status", "Status of the job.", _job_status),
+        Column("Completions", "@JobStatus.succeeded", _completions),
+        Column("Duration", "Time required to complete the job.", _duration),
+        AGE,
+        *_template("Job"),
+    ),
+    "cronjobs.batch": Printer(
+        NAME,
+        Column("Schedule", "@CronJobSpec.schedule", text("spec.schedule")),
+        Column("Timezone", "@CronJobSpec.timeZone", text("spec.timeZone", "<none>")),
+        Column("Suspend", "@CronJobSpec.suspend", optional("spec.suspend"), "boolean"),
+        Column("Active", "@CronJobStatus.active", length("status.active"), "integer"),
+        Column("Last Schedule", "@CronJobStatus.lastScheduleTime", _last_schedule),
+        AGE,
+        *_template("Job", spec="spec.jobTemplate.spec"),
     ),
     "scales.autoscaling": Printer(
-        (
-            NAME,
-            Column("Desired", "integer", "@ScaleSpec.replicas"),
-            Column("Available", "integer", "@ScaleStatus.replicas"),
-            AGE,
-        ),
-        _scale,
+        NAME, _count("Desired", "@ScaleSpec.replicas"), _count("Available", "@ScaleStatus.replicas"), AGE
     ),
     "controllerrevisions.apps": Printer(
-        (
-            NAME,
-            Column("Controller", description="Controller of the object"),
-            Column("Revision", description="@ControllerRevision.revision"),
-            AGE,
-        ),
-        _controller_revision,
+        NAME,
+        Column("Controller", "Controller of the object", _controller),
+        Column("Revision", "@ControllerRevision.revision", number("revision")),
+        AGE,
     ),
     "poddisruptionbudgets.policy": Printer(
-        (
-            NAME,
-            Column("Min Available", description="The minimum number of pods that must be available."),
-            Column("Max Unavailable", description="The maximum number of pods that may be unavailable."),
-            Column("Allowed Disruptions", "integer", "Calculated number of pods that may be disrupted at this time."),
-            AGE,
+        NAME,
+        Column(
+            "Min Available", "The minimum number of pods that must be available.", optional("spec.minAvailable", "N/A")
         ),
-        _disruption_budget,
+        Column(
+            "Max Unavailable",
+            "The maximum number of pods that may be unavailable.",
+            optional("spec.maxUnavailable", "N/A"),
+        ),
+        Column(
+            "Allowed Disruptions",
+            "Calculated number of pods that may be disrupted at this time.",
+            number("status.disruptionsAllowed"),
+            "integer",
+        ),
+        AGE,
     ),
     "horizontalpodautoscalers.autoscaling": Printer(
-        (
-            NAME,
-            Column("Reference", description="@HorizontalPodAutoscalerSpec.scaleTargetRef"),
-            Column("Targets", description="@HorizontalPodAutoscalerSpec.metrics"),
-            Column("MinPods", description="@HorizontalPodAutoscalerSpec.minReplicas"),
-            Column("MaxPods", description="@HorizontalPodAutoscalerSpec.maxReplicas"),
-            Column("Replicas", description="@HorizontalPodAutoscalerStatus.currentReplicas"),
-            AGE,
+        NAME,
+        Column(
+            "Reference", "@HorizontalPodAutoscalerSpec.scaleTargetRef", reference("spec.scaleTargetRef", "kind", "name")
         ),
-        _scaler,
+        Column("Targets", "@HorizontalPodAutoscalerSpec.metrics", _metrics),
+        Column("MinPods", "@HorizontalPodAutoscalerSpec.minReplicas", optional("spec.minReplicas")),
+        _count("MaxPods", "@HorizontalPodAutoscalerSpec.maxReplicas", "string"),
+        _count("Replicas", "@HorizontalPodAutoscalerStatus.currentReplicas", "string"),
+        AGE,
     ),
 }
