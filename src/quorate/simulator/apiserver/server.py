@@ -19,7 +19,7 @@ from quorate.simulator.apiserver import deletion, prepare
 from quorate.simulator.apiserver.access import escalation_check
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode, Authorizer
 from quorate.simulator.apiserver.access.rbac import GROUP as RBAC_GROUP
-from quorate.simulator.apiserver.admission import MUTATING, POSTED, RBAC_PLUGINS, VALIDATING, webhook_rules
+from quorate.simulator.apiserver.admission import MUTATING, POSTED, RBAC_PLUGINS, VALIDATING, simulated_webhooks
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain, without
 from quorate.simulator.apiserver.admission.dynamic.configurations import RESOURCES as CONFIGURATIONS
@@ -387,10 +387,10 @@ class ApiServer:
     def set_webhook_rules(self, rules: tuple[WebhookRule, ...]) -> None:
         """Replace the simulated webhooks."""
         self.webhook_rules = rules
-        plugins = webhook_rules.add_annotate_rules(without(MUTATING, self.disabled_plugins), rules)
+        plugins = simulated_webhooks.add_annotate_rules(without(MUTATING, self.disabled_plugins), rules)
         self.mutating = MutatingPhase(PluginChain(plugins), self.dynamic_admission)
-        plugins = webhook_rules.add_deny_rules(without(VALIDATING, self.disabled_plugins), rules)
-        quota = tuple(plugin for plugin in plugins if plugin[0] == webhook_rules.QUOTA)
+        plugins = simulated_webhooks.add_deny_rules(without(VALIDATING, self.disabled_plugins), rules)
+        quota = tuple(plugin for plugin in plugins if plugin[0] == simulated_webhooks.QUOTA)
         self.validating = ValidatingPhase(
             PluginChain(plugins[: len(plugins) - len(quota)]), PluginChain(quota), self.dynamic_admission
         )

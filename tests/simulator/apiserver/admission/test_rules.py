@@ -14,7 +14,7 @@ from quorate.simulator.apiserver.access.user import ADMIN
 from quorate.simulator.apiserver.admission import MUTATING, VALIDATING
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain
-from quorate.simulator.apiserver.admission.topology_labels import topology_labels
+from quorate.simulator.apiserver.admission.pods import topology_labels
 from quorate.simulator.loop import RandomStreams
 
 Obj = dict[str, Any]

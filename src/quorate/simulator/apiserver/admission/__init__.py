@@ -7,23 +7,14 @@ cluster's own policies and webhooks run after each list, but before ResourceQuot
 
 from quorate.simulator.apiserver.admission import (
     certificates,
-    claim_resize,
-    default_ingress_class,
-    default_storage_class,
-    default_toleration_seconds,
+    cluster,
     limits,
-    namespace_lifecycle,
     node_restriction,
     pod_security,
-    priority,
+    pods,
     resource_quota,
-    runtime_class,
-    service_account,
-    storage_protection,
-    taint_nodes_by_condition,
-    topology_labels,
+    storage,
 )
-from quorate.simulator.apiserver.admission import limits as limit_defaults
 from quorate.simulator.apiserver.admission.chain import Plugin
 
 CREATE = frozenset({"CREATE"})
@@ -86,28 +77,28 @@ RBAC_PLUGINS = frozenset(
 
 
 MUTATING: tuple[Plugin, ...] = (
-    ("NamespaceLifecycle", None, WRITE, namespace_lifecycle.admit),
-    ("LimitRanger", PODS, CREATE, limit_defaults.admit),
-    ("ServiceAccount", PODS, CREATE, service_account.admit),
+    ("NamespaceLifecycle", None, WRITE, cluster.require_namespace),
+    ("LimitRanger", PODS, CREATE, limits.admit),
+    ("ServiceAccount", PODS, CREATE, pods.set_service_account),
     ("NodeRestriction", node_restriction.RESOURCES, WRITE | DELETE, node_restriction.admit),
-    ("TaintNodesByCondition", frozenset({"nodes"}), CREATE, taint_nodes_by_condition.admit),
-    ("Priority", PODS, WRITE, priority.admit),
-    ("DefaultTolerationSeconds", PODS, WRITE, default_toleration_seconds.admit),
-    ("DefaultStorageClass", CLAIMS, CREATE, default_storage_class.admit),
-    ("StorageObjectInUseProtection", frozenset(storage_protection.FINALIZERS), CREATE, storage_protection.admit),
-    ("RuntimeClass", PODS, CREATE, runtime_class.admit),
-    ("DefaultIngressClass", frozenset({"ingresses.networking.k8s.io"}), CREATE, default_ingress_class.admit),
-    ("PodTopologyLabels", PODS, CREATE, topology_labels.admit),
+    ("TaintNodesByCondition", frozenset({"nodes"}), CREATE, cluster.taint_new_node),
+    ("Priority", PODS, WRITE, pods.set_priority),
+    ("DefaultTolerationSeconds", PODS, WRITE, pods.add_default_tolerations),
+    ("DefaultStorageClass", CLAIMS, CREATE, storage.set_default_class),
+    ("StorageObjectInUseProtection", frozenset(storage.FINALIZERS), CREATE, storage.add_protection),
+    ("RuntimeClass", PODS, CREATE, pods.apply_runtime_class),
+    ("DefaultIngressClass", frozenset({"ingresses.networking.k8s.io"}), CREATE, cluster.set_ingress_class),
+    ("PodTopologyLabels", PODS, CREATE, pods.add_topology_labels),
 )
 
 VALIDATING: tuple[Plugin, ...] = (
-    ("NamespaceLifecycle", frozenset({"namespaces"}), DELETE, namespace_lifecycle.check),
+    ("NamespaceLifecycle", frozenset({"namespaces"}), DELETE, cluster.check_namespace_deletion),
     ("LimitRanger", PODS, CREATE, limits.check),
     ("LimitRanger", CLAIMS, WRITE, limits.check),
     ("PodSecurity", pod_security.RESOURCES, WRITE, pod_security.check),
-    ("Priority", frozenset({"priorityclasses.scheduling.k8s.io"}), WRITE | DELETE, priority.check),
-    ("PersistentVolumeClaimResize", CLAIMS, UPDATE, claim_resize.check),
-    ("RuntimeClass", PODS, CREATE, runtime_class.check),
+    ("Priority", frozenset({"priorityclasses.scheduling.k8s.io"}), WRITE | DELETE, pods.check_priority_class),
+    ("PersistentVolumeClaimResize", CLAIMS, UPDATE, storage.check_resize),
+    ("RuntimeClass", PODS, CREATE, pods.check_overhead),
     ("CertificateApproval", certificates.RESOURCES, UPDATE, certificates.check_approval),
     ("CertificateSigning", certificates.RESOURCES, UPDATE, certificates.check_signing),
     ("CertificateSubjectRestriction", certificates.RESOURCES, CREATE, certificates.check_subject),

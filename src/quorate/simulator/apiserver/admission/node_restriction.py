@@ -11,7 +11,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
-from quorate.simulator.apiserver.admission.service_account import MIRROR_POD
+from quorate.simulator.apiserver.admission.pods import MIRROR_POD
 from quorate.simulator.apiserver.validation.errors import diff_text
 
 NODES, USER_PREFIX, LEASE_NAMESPACE = "system:nodes", "system:node:", "kube-node-lease"

@@ -8,7 +8,6 @@ from functools import partial
 
 from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import core, pod, workloads
-from quorate.simulator.apiserver.defaults import core as service
 from quorate.simulator.apiserver.defaults.copy_on_write import POINTER, ZERO, defaulter
 from quorate.simulator.apiserver.defaults.pod import default_claim_spec, default_template
 
@@ -62,7 +61,7 @@ DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "podtemplates": (defaulter({"template": {}}, {"template": default_template}),),
     "replicationcontrollers": (workloads.default_replication_controller,),
     "secrets": (core.default_secret,),
-    "services": (service.default,),
+    "services": (core.default_service,),
     "validatingadmissionpolicies.admissionregistration.k8s.io": (_default_policy,),
     "mutatingadmissionpolicies.admissionregistration.k8s.io": (_default_policy,),
     "validatingadmissionpolicybindings.admissionregistration.k8s.io": (_default_policy_binding,),

@@ -154,12 +154,11 @@ _default_conversion = defaulter({"conversion.webhook.clientConfig.service.port":
 #
 # Addresses, families and node ports are not defaults: they come from `allocation`.
 
-RESOURCE = "services"
 AFFINITY_SECONDS = 10800
 INSIDE = frozenset({"ClusterIP", "NodePort", "LoadBalancer"})
 
 
-def default(obj: Obj) -> Obj:
+def default_service(obj: Obj) -> Obj:
     old_spec = obj.get("spec") or {}
     spec = dict(old_spec)
     kind = spec["type"] = spec.get("type") or "ClusterIP"

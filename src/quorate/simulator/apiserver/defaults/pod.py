@@ -230,9 +230,6 @@ def default_template(template: Obj) -> Obj:
     return {**template, "metadata": new_meta, "spec": new_spec}
 
 
-RESOURCE = "pods"
-
-
 def default(obj: Obj) -> Obj:
     meta, spec = obj["metadata"], obj.get("spec") or {}
     new_meta = without_init_annotations(meta)

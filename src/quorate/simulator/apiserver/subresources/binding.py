@@ -6,7 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.errors import StatusError, bad_request, conflict, not_found
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver.admission.topology_labels import topology_labels
+from quorate.simulator.apiserver.admission.pods import topology_labels
 from quorate.simulator.apiserver.prepare import check_namespace, precondition_conflict
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer

@@ -13,8 +13,7 @@ from quorate.kube.errors import StatusError, bad_request, forbidden
 from quorate.kube.patch.json_patch import PatchError, apply_json_patch
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic import expressions as expression_authorizer
-from quorate.simulator.apiserver.admission.dynamic import review
+from quorate.simulator.apiserver.admission.dynamic import expressions, review
 from quorate.simulator.apiserver.admission.dynamic.configurations import Webhook
 from quorate.simulator.apiserver.admission.dynamic.matching import (
     MatchConditionError,
@@ -155,7 +154,7 @@ def matches(
         "object": request.pop("object"),
         "oldObject": request.pop("oldObject"),
         "request": request,
-        **expression_authorizer.authorizer_variables(attributes),
+        **expressions.authorizer_variables(attributes),
     }
     try:
         return kind if all_true(webhook.conditions, variables, webhook.fails) else None

@@ -1,10 +1,7 @@
 """Enforces the Pod Security Standards by the namespace's labels (Kubernetes: PodSecurity; k8s.io/pod-security-admission).
 
     policy.py       the level and version in a namespace's labels, for each mode
-    violation.py    the result of a check, and its wording
-    baseline.py     the checks of the baseline level
-    restricted.py   the additional checks of the restricted level
-    levels.py       all violations of a level
+    standards.py    the checks of each level, and the wording of violations
 
 Without labels a namespace is privileged, and there are no exemptions: Kubernetes' defaults.
 """
