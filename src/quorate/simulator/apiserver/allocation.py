@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import spec_of, uid_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.conversion import get_view
 from quorate.simulator.apiserver.defaults.core import externally_accessible
@@ -122,7 +123,7 @@ class ServiceAllocations:
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if old is not None:
-            uid, spec = old["metadata"]["uid"], old.get("spec") or {}
+            uid, spec = uid_of(old), spec_of(old)
             for ip in spec.get("clusterIPs") or ():
                 if self.addresses.get(ip) == uid:
                     del self.addresses[ip]
@@ -130,7 +131,7 @@ class ServiceAllocations:
                 if self.ports.get(port) == uid:
                     del self.ports[port]
         if new is not None:
-            uid, spec = new["metadata"]["uid"], new.get("spec") or {}
+            uid, spec = uid_of(new), spec_of(new)
             self.addresses.update((ip, uid) for ip in spec.get("clusterIPs") or () if ip != "None")
             self.ports.update((port, uid) for port in node_ports(spec))
 
@@ -249,10 +250,10 @@ def allocate(obj: Obj, reader: Reader, rng: RandomStreams) -> Obj:
     """
     meta = obj["metadata"]
     old = reader.get("services", meta["namespace"], meta["name"])
-    if old is not None and old["metadata"]["uid"] != meta["uid"]:
+    if old is not None and uid_of(old) != meta["uid"]:
         old = None
-    old_spec: Obj | None = (old.get("spec") or {}) if old is not None else None
-    requested = obj.get("spec") or {}
+    old_spec: Obj | None = spec_of(old) if old is not None else None
+    requested = spec_of(obj)
     if old_spec is not None and old_spec == requested:
         return obj
     spec = dict(requested)

@@ -12,6 +12,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import zero_value
 from quorate.kube.indexer import Indexer, View
+from quorate.kube.objects import metadata_of, spec_of, status_of
 from quorate.kube.ports import Reader
 
 METRICS, CURRENT, CONDITIONS, BEHAVIOR = (
@@ -76,7 +77,7 @@ def _cpu_target(metric: Obj) -> int | None:
 
 
 def _to_hpa_v1(obj: Obj) -> Obj:
-    meta, spec, status = obj["metadata"], dict(obj.get("spec") or {}), dict(obj.get("status") or {})
+    meta, spec, status = obj["metadata"], dict(spec_of(obj)), dict(status_of(obj))
     metrics = spec.pop("metrics", None) or []
     behavior = spec.pop("behavior", None)
     kept: dict[str, Any] = {}
@@ -131,7 +132,7 @@ def _to_metric_v1(metric: Obj, kind: str) -> Obj:
 
 
 def _to_hpa_v2(obj: Obj) -> Obj:
-    meta, spec, status = obj.get("metadata") or {}, dict(obj.get("spec") or {}), dict(obj.get("status") or {})
+    meta, spec, status = metadata_of(obj), dict(spec_of(obj)), dict(status_of(obj))
     annotations = dict(meta.get("annotations") or {})
     cpu = spec.pop("targetCPUUtilizationPercentage", None)
     metrics = [] if cpu is None else [_cpu_metric(cpu)]

@@ -9,6 +9,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.errors import StatusError, conflict
+from quorate.kube.objects import finalizers_of
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.apiserver.options import invalid_options, propagation_errors
 from quorate.simulator.apiserver.request import Options
@@ -58,7 +59,7 @@ def check_options(options: Options) -> None:
 
 def deletion_finalizers(strategy: Strategy, obj: Obj, options: Options) -> list[str]:
     """Return the finalizers with those of the propagation policy (deletionFinalizersForGarbageCollection)."""
-    current = list(obj["metadata"].get("finalizers") or ())
+    current = list(finalizers_of(obj))
     if strategy.garbage_collection == "Unsupported":
         return current
     kept = [f for f in current if f not in (ORPHAN, FOREGROUND)]

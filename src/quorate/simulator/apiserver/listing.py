@@ -19,6 +19,7 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import labels_of, status_of
 from quorate.kube.patch.json_patch import json_kind
 from quorate.kube.selectors import Selector, parse, parse_fields
 from quorate.simulator.apiserver.negotiate import parse_json
@@ -132,7 +133,7 @@ def field_value(resource: str, obj: Obj, path: str) -> str:
     if resource == "events" and path == "source":
         return (obj.get("source") or {}).get("component") or obj.get("reportingComponent") or ""
     if path == "status.podIPs":
-        return ",".join(ip.get("ip", "") for ip in (obj.get("status") or {}).get("podIPs") or ())
+        return ",".join(ip.get("ip", "") for ip in status_of(obj).get("podIPs") or ())
     path = _STORED_PATH.get(path, path)
     at: object = obj
     for part in path.split("."):
@@ -270,7 +271,7 @@ class Attribute(NamedTuple):
 
     def of(self, resource: str, obj: Obj) -> str | None:
         if self.is_label:
-            labels: dict[str, str] = obj["metadata"].get("labels") or {}
+            labels: dict[str, str] = labels_of(obj)
             return labels.get(self.name)
         return field_value(resource, obj, self.name)
 
@@ -299,7 +300,7 @@ class SelectionPredicate:
             self.fields = field_filter(resource, terms)
 
     def __call__(self, obj: Obj) -> bool:
-        if self.labels is not None and not self.labels.matches(obj["metadata"].get("labels")):
+        if self.labels is not None and not self.labels.matches(labels_of(obj)):
             return False
         return self.fields is None or self.fields(obj)
 

@@ -6,6 +6,7 @@ from ipaddress import IPv6Address, IPv6Interface, ip_address, ip_interface
 
 from quorate.kube import Obj, quantity
 from quorate.kube.names import dns1123_label_errors, label_value_errors
+from quorate.kube.objects import annotations_of, metadata_of, spec_of
 from quorate.kube.regexes import lazy_regex
 
 # Warnings about IP addresses that are valid but not in the usual form (Kubernetes: GetWarningsForIP, GetWarningsForCIDR).
@@ -86,7 +87,7 @@ def pod_warnings(pod: Obj) -> list[str]:
 
 
 def template_warnings(path: str, template: Obj) -> list[str]:
-    meta, spec = template.get("metadata") or {}, template.get("spec") or {}
+    meta, spec = metadata_of(template), spec_of(template)
     at = f"{path}.spec" if path else "spec"
     annotations_path = f"{path}.metadata.annotations" if path else "metadata.annotations"
     out = _node_label_warnings(at, spec)
@@ -365,11 +366,11 @@ _PEM = lazy_regex(rb"-----BEGIN ([A-Z0-9 ]+)-----\s[A-Za-z0-9+/=\s]*-----END \1-
 
 
 def _annotations(obj: Obj) -> Obj:
-    return obj["metadata"].get("annotations") or {}
+    return annotations_of(obj)
 
 
 def service(obj: Obj, _: Obj | None) -> list[str]:
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     kind, external_ips = spec.get("type", ""), spec.get("externalIPs") or ()
     out: list[str] = []
     if _HINTS in _annotations(obj):
@@ -401,7 +402,7 @@ def service(obj: Obj, _: Obj | None) -> list[str]:
 def network_policy(obj: Obj, _: Obj | None) -> list[str]:
     out: list[str] = []
     for way, peers in (("ingress", "from"), ("egress", "to")):
-        for i, rule in enumerate((obj.get("spec") or {}).get(way) or ()):
+        for i, rule in enumerate(spec_of(obj).get(way) or ()):
             for j, peer in enumerate(rule.get(peers) or ()):
                 block, path = peer.get("ipBlock") or {}, f"spec.{way}[{i}].{peers}[{j}].ipBlock"
                 out += cidr_warnings(f"{path}.cidr", block.get("cidr") or "")
@@ -417,7 +418,7 @@ def _beta_class(obj: Obj) -> list[str]:
 
 
 def claim(obj: Obj, _: Obj | None) -> list[str]:
-    return _beta_class(obj) + _storage_warnings("spec", obj.get("spec") or {})
+    return _beta_class(obj) + _storage_warnings("spec", spec_of(obj))
 
 
 def _storage_warnings(path: str, claim_spec: Obj) -> list[str]:
@@ -430,7 +431,7 @@ def _storage_warnings(path: str, claim_spec: Obj) -> list[str]:
 
 
 def volume(obj: Obj, _: Obj | None) -> list[str]:
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     out = _beta_class(obj)
     if spec.get("persistentVolumeReclaimPolicy") == "Recycle":
         message = "The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning."
@@ -472,7 +473,7 @@ def runtime_class(obj: Obj, _: Obj | None) -> list[str]:
 def ingress(obj: Obj, old: Obj | None) -> list[str]:
     if old is not None or _INGRESS_CLASS not in _annotations(obj):
         return []
-    if (obj.get("spec") or {}).get("ingressClassName") is not None:
+    if spec_of(obj).get("ingressClassName") is not None:
         return []
     return [f"annotation \"{_INGRESS_CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"]
 
@@ -485,12 +486,12 @@ def service_account(obj: Obj, old: Obj | None) -> list[str]:
 
 
 def stateful_set(obj: Obj, old: Obj | None) -> list[str]:
-    spec = obj.get("spec") or {}
+    spec = spec_of(obj)
     child = "" if old is None else ".Spec"  # as Kubernetes spells it on updates
     out = [
         text
         for i, claim in enumerate(spec.get("volumeClaimTemplates") or ())
-        for text in _storage_warnings(f"spec.volumeClaimTemplates[{i}]{child}", claim.get("spec") or {})
+        for text in _storage_warnings(f"spec.volumeClaimTemplates[{i}]{child}", spec_of(claim))
     ]
     if (spec.get("revisionHistoryLimit") or 0) < 0:
         message = "a negative value retains all historical revisions; a value >= 0 is recommended"
@@ -499,11 +500,11 @@ def stateful_set(obj: Obj, old: Obj | None) -> list[str]:
 
 
 def job(obj: Obj, _: Obj | None) -> list[str]:
-    return _indexes("spec", obj.get("spec") or {})
+    return _indexes("spec", spec_of(obj))
 
 
 def cron_job(obj: Obj, _: Obj | None) -> list[str]:
-    return _indexes("spec.jobTemplate.spec", ((obj.get("spec") or {}).get("jobTemplate") or {}).get("spec") or {})
+    return _indexes("spec.jobTemplate.spec", (spec_of(obj).get("jobTemplate") or {}).get("spec") or {})
 
 
 def _indexes(path: str, job: Obj) -> list[str]:

@@ -13,6 +13,7 @@ from urllib.parse import unquote
 
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import is_terminating, uid_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.user import (
@@ -118,17 +119,17 @@ class Authenticator:
         """Validate a token from a Secret. The Secret and the account must still exist (pkg/serviceaccount/legacy.go)."""
         namespace, name = claims[f"{LEGACY}/namespace"], claims[f"{LEGACY}/service-account.name"]
         secret = self._reader.get("secrets", namespace, claims[f"{LEGACY}/secret.name"])
-        if secret is None or secret["metadata"].get("deletionTimestamp"):
+        if secret is None or is_terminating(secret):
             raise InvalidTokenError(f"[{INVALID}, service account token has been invalidated]")
         if not hmac.compare_digest((secret.get("data") or {}).get("token", ""), b64encode(token.encode()).decode()):
             raise InvalidTokenError(f"[{INVALID}, service account token does not match server's copy]")
         account, uid = self._reader.get("serviceaccounts", namespace, name), claims[f"{LEGACY}/service-account.uid"]
         if account is None:
             raise InvalidTokenError(f'[{INVALID}, serviceaccounts "{name}" not found]')
-        if account["metadata"].get("deletionTimestamp"):
+        if is_terminating(account):
             raise InvalidTokenError(f"[{INVALID}, service account {namespace}/{name} has been deleted]")
-        if account["metadata"]["uid"] != uid:
-            message = f"service account UID ({account['metadata']['uid']}) does not match claim ({uid})"
+        if uid_of(account) != uid:
+            message = f"service account UID ({uid_of(account)}) does not match claim ({uid})"
             raise InvalidTokenError(f"[{INVALID}, {message}]")
         return with_authenticated_group(
             User(service_account_username(namespace, name), service_account_groups(namespace), uid)
@@ -154,7 +155,7 @@ class Authenticator:
     def _check_exists(self, resource: str, namespace: str, ref: dict[str, str], message: str) -> None:
         """Check that the object a token is bound to still exists with the same uid."""
         found = self._reader.get(resource, namespace, ref["name"])
-        if found is None or found["metadata"]["uid"] != ref.get("uid"):
+        if found is None or uid_of(found) != ref.get("uid"):
             raise InvalidTokenError(f"[{INVALID}, {message}]")
 
 

@@ -9,6 +9,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import name_of
 from quorate.kube.patch.json_patch import quoted
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.access.attributes import Attributes
@@ -233,7 +234,7 @@ def matching_subject(user: User, subjects: Sequence[Obj], namespace: str) -> Obj
 
 
 def _describe_binding(kind: str, binding: Obj, subject: Obj, namespace: str) -> str:
-    name, ref = binding["metadata"]["name"], binding["roleRef"]
+    name, ref = name_of(binding), binding["roleRef"]
     if kind == "RoleBinding":
         name = f"{name}/{namespace}"
     subject_name = subject["name"]

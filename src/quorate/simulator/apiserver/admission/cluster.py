@@ -2,6 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError, not_found
+from quorate.kube.objects import annotations_of, name_of, spec_of, status_of
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -21,7 +22,7 @@ def require_namespace(attributes: AdmissionAttributes, reader: Reader) -> Obj | 
     namespace = reader.get("namespaces", "", attributes.namespace)
     if namespace is None:
         raise not_found("namespaces", "", attributes.namespace)
-    if attributes.operation == "CREATE" and (namespace.get("status") or {}).get("phase") == "Terminating":
+    if attributes.operation == "CREATE" and status_of(namespace).get("phase") == "Terminating":
         raise _terminating(attributes)
     return attributes.obj
 
@@ -53,7 +54,7 @@ def taint_new_node(attributes: AdmissionAttributes, reader: Reader) -> Obj | Non
     node = attributes.obj
     if node is None or attributes.subresource:
         return node
-    spec = node.get("spec") or {}
+    spec = spec_of(node)
     taints: list[Obj] = spec.get("taints") or []
     if any(t.get("key") == NOT_READY and t.get("effect") == "NoSchedule" for t in taints):
         return node
@@ -71,16 +72,14 @@ def set_ingress_class(attributes: AdmissionAttributes, reader: Reader) -> Obj | 
     ingress = attributes.obj
     if ingress is None or attributes.subresource or not ingress.get("spec"):
         return ingress
-    annotations = ingress["metadata"].get("annotations") or {}
+    annotations = annotations_of(ingress)
     if ingress["spec"].get("ingressClassName") is not None or CLASS_ANNOTATION in annotations:
         return ingress
-    defaults = [
-        c for c in reader.list(INGRESS_CLASSES) if (c["metadata"].get("annotations") or {}).get(IS_DEFAULT) == "true"
-    ]
+    defaults = [c for c in reader.list(INGRESS_CLASSES) if annotations_of(c).get(IS_DEFAULT) == "true"]
     if not defaults:
         return ingress
     newest = min(defaults, key=_newest_first)
-    return {**ingress, "spec": {**ingress["spec"], "ingressClassName": newest["metadata"]["name"]}}
+    return {**ingress, "spec": {**ingress["spec"], "ingressClassName": name_of(newest)}}
 
 
 def _newest_first(ingress_class: Obj) -> tuple[int, str]:

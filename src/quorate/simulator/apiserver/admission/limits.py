@@ -1,6 +1,7 @@
 """Enforces the minima, maxima and ratios of the namespace's LimitRanges (Kubernetes: LimitRanger)."""
 
 from quorate.kube import Obj
+from quorate.kube.objects import is_terminating, spec_of
 from quorate.kube.pod import ResourceList, totals
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import canonical, compare, is_zero, parse
@@ -11,10 +12,10 @@ from quorate.simulator.apiserver.admission.errors import new_forbidden
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:
     """Raise StatusError (403) with all violations of the first LimitRange that is violated."""
     obj, old = attributes.obj, attributes.old
-    if obj is None or attributes.subresource or (old is not None and old["metadata"].get("deletionTimestamp")):
+    if obj is None or attributes.subresource or (old is not None and is_terminating(old)):
         return
     for limit_range in reader.list("limitranges", attributes.namespace):
-        items: list[Obj] = (limit_range.get("spec") or {}).get("limits") or []
+        items: list[Obj] = spec_of(limit_range).get("limits") or []
         errors = _pod_errors(obj, items) if attributes.group_resource == "pods" else _claim_errors(obj, items)
         if errors:
             # Equal messages for several containers appear once.
@@ -115,7 +116,7 @@ def admit(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
 def _apply_defaults(pod: Obj, limit_range: Obj) -> Obj:
     limits: dict[str, str] = {}
     requests: dict[str, str] = {}
-    for item in (limit_range.get("spec") or {}).get("limits") or ():
+    for item in spec_of(limit_range).get("limits") or ():
         if item.get("type") == "Container":
             limits.update(item.get("default") or {})
             requests.update(item.get("defaultRequest") or {})

@@ -8,6 +8,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.certificate_request import request_of
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import labels_of, spec_of, status_of, uid_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
@@ -94,7 +95,7 @@ def _rejection(attributes: AdmissionAttributes, reader: Reader, node: str) -> st
                 "" if attributes.name == node else "can only access CSINode with the same name as the requesting node"
             )
         case resource, _ if resource == SLICES and operation != "UPDATE":
-            is_own = (obj.get("spec") or {}).get("nodeName") == node
+            is_own = spec_of(obj).get("nodeName") == node
             return (
                 ""
                 if is_own
@@ -114,7 +115,7 @@ def _rejection(attributes: AdmissionAttributes, reader: Reader, node: str) -> st
 def _pod(attributes: AdmissionAttributes, reader: Reader, node: str) -> str:
     pod = attributes.obj or {}
     old = attributes.old or reader.get("pods", attributes.namespace, attributes.name) or {}
-    is_own = (old.get("spec") or {}).get("nodeName") == node
+    is_own = spec_of(old).get("nodeName") == node
     match attributes.subresource, attributes.operation:
         case "", "CREATE":
             return _mirror_pod(pod, reader, node)
@@ -126,7 +127,7 @@ def _pod(attributes: AdmissionAttributes, reader: Reader, node: str) -> str:
             return "" if is_own else f"node {node} can only evict pods with spec.nodeName set to itself"
         case "status", _ if not is_own:
             return f'node "{node}" can only update pod status for pods with spec.nodeName set to itself'
-        case "status", _ if (old["metadata"].get("labels") or {}) != (pod["metadata"].get("labels") or {}):
+        case "status", _ if labels_of(old) != labels_of(pod):
             return f'node "{node}" cannot update labels through pod status'
         case "status", _ if _claim_statuses(old) != _claim_statuses(pod):
             return f'node "{node}" cannot update resource claim statues'
@@ -137,7 +138,7 @@ def _pod(attributes: AdmissionAttributes, reader: Reader, node: str) -> str:
 
 
 def _claim_statuses(pod: Obj) -> list[Obj]:
-    return (pod.get("status") or {}).get("resourceClaimStatuses") or []
+    return status_of(pod).get("resourceClaimStatuses") or []
 
 
 def _mirror_pod(pod: Obj, reader: Reader, node: str) -> str:
@@ -187,14 +188,14 @@ def _node(attributes: AdmissionAttributes, node: str) -> str:
     if attributes.obj is None:
         return ""
     new, old = attributes.obj, attributes.old or {"metadata": {}}
-    spec, old_spec = new.get("spec") or {}, old.get("spec") or {}
+    spec, old_spec = spec_of(new), spec_of(old)
     if attributes.old is None and spec.get("configSource"):
         return f'node "{node}" is not allowed to create pods with a non-nil configSource'
     if spec.get("configSource") and spec["configSource"] != old_spec.get("configSource"):
         return f'node "{node}" is not allowed to update configSource to a new non-nil configSource'
     if attributes.old is not None and (spec.get("taints") or []) != (old_spec.get("taints") or []):
         return f'node "{node}" is not allowed to modify taints'
-    labels, old_labels = new["metadata"].get("labels") or {}, old["metadata"].get("labels") or {}
+    labels, old_labels = labels_of(new), labels_of(old)
     forbidden = sorted(
         label
         for label in labels.keys() | old_labels.keys()
@@ -222,7 +223,7 @@ def _is_within(domain: str, parents: tuple[str, ...]) -> bool:
 def _without_node_fields(claim: Obj) -> Obj:
     """Return a claim without the fields that a kubelet may change."""
     metadata = {k: v for k, v in claim["metadata"].items() if k not in ("resourceVersion", "managedFields")}
-    status = {k: v for k, v in (claim.get("status") or {}).items() if k not in _NODE_STATUS_FIELDS}
+    status = {k: v for k, v in status_of(claim).items() if k not in _NODE_STATUS_FIELDS}
     return {**claim, "metadata": metadata, "status": status}
 
 
@@ -236,7 +237,7 @@ def _token(attributes: AdmissionAttributes, reader: Reader, node: str) -> str:
     pod = reader.get("pods", attributes.namespace, ref["name"])
     if pod is None:
         raise StatusError("NotFound", f'pod "{ref["name"]}" not found', {"name": ref["name"], "kind": "pod"})
-    if pod["metadata"]["uid"] != ref["uid"]:
+    if uid_of(pod) != ref["uid"]:
         return (
             f"the UID in the bound object reference ({ref['uid']}) does not match the UID in record. The object might have been "
             "deleted and then recreated"

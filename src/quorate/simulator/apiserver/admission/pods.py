@@ -2,6 +2,7 @@
 
 from quorate.kube import Obj
 from quorate.kube.names import REGION, ZONE
+from quorate.kube.objects import annotations_of, labels_of, name_of
 from quorate.kube.pod import SYSTEM_CLUSTER_CRITICAL, SYSTEM_NODE_CRITICAL
 from quorate.kube.ports import Reader
 from quorate.kube.taints import applies_to
@@ -20,7 +21,7 @@ MIRROR_POD = "kubernetes.io/config.mirror"
 def set_service_account(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
     """Raise StatusError (403) for an account that does not exist."""
     pod = attributes.obj
-    if pod is None or attributes.subresource or MIRROR_POD in (pod["metadata"].get("annotations") or ()):
+    if pod is None or attributes.subresource or MIRROR_POD in annotations_of(pod):
         return pod
     spec = pod["spec"]
     name = spec.get("serviceAccountName") or DEFAULT_ACCOUNT
@@ -67,7 +68,7 @@ def set_priority(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
         raise new_forbidden_early(attributes, f"{message} from the given PriorityClass name")
     changed = {**spec, "priority": priority, "preemptionPolicy": policy}
     if priority_class is not None:
-        changed["priorityClassName"] = priority_class["metadata"]["name"]
+        changed["priorityClassName"] = name_of(priority_class)
     return {**pod, "spec": changed}
 
 
@@ -95,8 +96,8 @@ def check_priority_class(attributes: AdmissionAttributes, reader: Reader) -> Non
     if attributes.obj is None or not attributes.obj.get("globalDefault"):
         return
     current = default_class(reader)
-    if current is not None and current["metadata"]["name"] != attributes.obj["metadata"].get("name"):
-        name = current["metadata"]["name"]
+    if current is not None and name_of(current) != attributes.obj["metadata"].get("name"):
+        name = name_of(current)
         raise new_forbidden(
             attributes, f"PriorityClass {name} is already marked as default. Only one default can exist"
         )
@@ -182,7 +183,7 @@ LABELS = (ZONE, REGION)
 
 def topology_labels(node: Obj) -> dict[str, str]:
     """Return the labels that a pod gets when it is bound to this node. They replace the pod's own."""
-    labels = node["metadata"].get("labels") or {}
+    labels = labels_of(node)
     return {name: labels[name] for name in LABELS if name in labels}
 
 

@@ -7,6 +7,7 @@ from the spec.
 """
 
 from quorate.kube import Obj
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import ResourceList
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import add, canonical, compare, subtract
@@ -47,16 +48,16 @@ def check(attributes: AdmissionAttributes, reader: Reader) -> None:
 
 def _charged_resources(attributes: AdmissionAttributes, obj: Obj, quota: Obj) -> list[str]:
     """Return the quota's resources that this object uses. Raises StatusError (403) if the object does not specify them."""
-    hard = (quota.get("status") or {}).get("hard") or {}
+    hard = status_of(quota).get("hard") or {}
     names = matching_resources(attributes.group_resource, hard)
     if not names or not matches_scopes(attributes.group_resource, obj, scopes_of(quota)):
         return []
-    name = quota["metadata"]["name"]
+    name = name_of(quota)
     if attributes.group_resource == "pods":
         missing = unspecified_resources(obj, names)
         if missing:
             raise new_forbidden(attributes, f"failed quota: {name}: must specify {missing}")
-    used = (quota.get("status") or {}).get("used") or {}
+    used = status_of(quota).get("used") or {}
     if any(n not in used for n in names):
         raise new_forbidden(attributes, f"status unknown for quota: {name}, resources: {','.join(sorted(names))}")
     return names
@@ -78,7 +79,7 @@ def _check_room(attributes: AdmissionAttributes, reader: Reader, quota: Obj, add
     exceeded = sorted(n for n, amount in added.items() if compare(add(used.get(n, "0"), amount), hard[n]) > 0)
     if exceeded:
         requested, in_use, limit = (_format_amounts(exceeded, amounts) for amounts in (added, used, hard))
-        message = f"exceeded quota: {quota['metadata']['name']}"
+        message = f"exceeded quota: {name_of(quota)}"
         raise new_forbidden(attributes, f"{message}, requested: {requested}, used: {in_use}, limited: {limit}")
 
 

@@ -10,6 +10,7 @@ from quorate.kube.claims import (
     requested_storage,
     storage_class_name,
 )
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -30,7 +31,7 @@ def set_default_class(attributes: AdmissionAttributes, reader: Reader) -> Obj | 
     storage_class = _default_class(reader.list(CLASSES))
     if storage_class is None:
         return claim
-    return {**claim, "spec": {**claim["spec"], "storageClassName": storage_class["metadata"]["name"]}}
+    return {**claim, "spec": {**claim["spec"], "storageClassName": name_of(storage_class)}}
 
 
 # Adds the finalizers that protect claims and volumes in use from deletion (Kubernetes: StorageObjectInUseProtection).
@@ -69,7 +70,7 @@ def check_resize(attributes: AdmissionAttributes, reader: Reader) -> None:
         return
     if compare(requested_storage(new), requested_storage(old)) <= 0:
         return
-    if (old.get("status") or {}).get("phase") != "Bound":
+    if status_of(old).get("phase") != "Bound":
         raise new_forbidden(attributes, "Only bound persistent volume claims can be expanded")
     name = storage_class_name(new)
     storage_class = reader.get(CLASSES, "", name) if name and name == storage_class_name(old) else None

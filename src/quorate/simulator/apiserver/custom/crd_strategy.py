@@ -9,7 +9,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.decode import Decoded, DecodeError
-from quorate.kube.objects import set_condition
+from quorate.kube.objects import set_condition, spec_of, status_of
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.custom.internal_form import decode_schemas
 from quorate.simulator.apiserver.custom.version import CLEANUP_FINALIZER, storage_version
@@ -32,7 +32,7 @@ class CustomResourceDefinitionStrategy(Strategy):
             raise decode_error(resource, error) from None
 
     def prepare_for_create(self, resource: APIResource, obj: Obj) -> Obj:
-        version = storage_version(obj.get("spec") or {})
+        version = storage_version(spec_of(obj))
         stored = [version] if version else None
         status = {"conditions": None, "acceptedNames": {"plural": "", "kind": ""}, "storedVersions": stored}
         return {**obj, "status": status}
@@ -40,8 +40,8 @@ class CustomResourceDefinitionStrategy(Strategy):
     def prepare_for_update(self, resource: APIResource, subresource: str, new: Obj, old: Obj) -> Obj:
         """Add the storage version to status.storedVersions, which lists every version ever stored."""
         result = super().prepare_for_update(resource, subresource, new, old)
-        version = storage_version(result.get("spec") or {})
-        status = result.get("status") or {}
+        version = storage_version(spec_of(result))
+        status = status_of(result)
         stored = list(status.get("storedVersions") or ())
         if subresource or not version or version in stored:
             return result
@@ -49,7 +49,7 @@ class CustomResourceDefinitionStrategy(Strategy):
 
     def mark_terminating(self, obj: Obj, now: Instant) -> Obj:
         """Return the definition after its first DELETE: terminating, with a finalizer until its objects are deleted."""
-        meta, status = obj["metadata"], obj.get("status") or {}
+        meta, status = obj["metadata"], status_of(obj)
         finalizers = list(meta.get("finalizers") or ())
         if CLEANUP_FINALIZER not in finalizers:
             finalizers.append(CLEANUP_FINALIZER)

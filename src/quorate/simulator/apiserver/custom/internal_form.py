@@ -4,6 +4,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.decode import DecodeError, decode_type
+from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import json_kind
 from quorate.kube.schema import type_named
 
@@ -151,7 +152,7 @@ _LISTS, _MAPS = ("allOf", "oneOf", "anyOf"), ("properties", "patternProperties",
 
 def decode_schemas(obj: Obj) -> Obj:
     """Return the definition with all its nested schemas decoded. Raises DecodeError."""
-    versions = [_version(version) for version in (obj.get("spec") or {}).get("versions") or ()]
+    versions = [_version(version) for version in spec_of(obj).get("versions") or ()]
     return {**obj, "spec": {**obj["spec"], "versions": versions}} if versions else obj
 
 

@@ -5,6 +5,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper, by_resource
 from quorate.kube.indexer import Indexer, key_of
+from quorate.kube.objects import name_of
 from quorate.simulator.apiserver.custom.version import CRDS, served_resources, storage_resource
 from quorate.simulator.apiserver.store import Change
 
@@ -35,12 +36,12 @@ class Registry:
                     resource.custom.read_cache.pop(key_of(change.new), None)
             return
         if change.type == "DELETED":
-            self._remove(change.new["metadata"]["name"])
+            self._remove(name_of(change.new))
         elif change.old is None or _served_state(change.old) != _served_state(change.new):
             self._add(change.new)
 
     def _add(self, definition: Obj) -> None:
-        name = definition["metadata"]["name"]
+        name = name_of(definition)
         self._remove(name)
         resources = self._custom[name] = served_resources(definition)
         for resource in resources:

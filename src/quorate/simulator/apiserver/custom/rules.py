@@ -36,6 +36,7 @@ from quorate.kube.cel.values import (
     parse_duration,
     parse_timestamp,
 )
+from quorate.kube.objects import metadata_of
 from quorate.kube.string_formats import is_base64
 from quorate.simulator.apiserver.custom.value_validation import ABSENT, NIL_PATH, ItemCorrelation, json_equal
 from quorate.simulator.apiserver.validation.errors import Cause, FieldError, forbidden, invalid
@@ -111,10 +112,7 @@ Convert = Callable[[Any], Any]
 def with_meta(schema: Obj) -> Obj:
     """Return the schema of a whole resource. Rules see kind, apiVersion, metadata.name and metadata.generateName."""
     properties = schema.get("properties") or {}
-    meta = {
-        **META,
-        "properties": {**META["properties"], **((properties.get("metadata") or {}).get("properties") or {})},
-    }
+    meta = {**META, "properties": {**META["properties"], **(metadata_of(properties).get("properties") or {})}}
     return {**schema, "properties": {**properties, "kind": _TEXT, "apiVersion": _TEXT, "metadata": meta}}
 
 

@@ -10,6 +10,7 @@ from typing import Any
 import orjson
 
 from quorate.kube import Obj, string_formats
+from quorate.kube.objects import spec_of
 from quorate.kube.regexes import compile_regexp
 from quorate.simulator.apiserver.custom import decoding
 from quorate.simulator.apiserver.validation.errors import (
@@ -329,7 +330,7 @@ def format_warnings(definition: Obj, old: Obj | None) -> list[str]:
 
 
 def _unknown(definition: Obj) -> Iterator[str]:
-    for version in (definition.get("spec") or {}).get("versions") or ():
+    for version in spec_of(definition).get("versions") or ():
         yield from _within((version.get("schema") or {}).get("openAPIV3Schema"))
 
 

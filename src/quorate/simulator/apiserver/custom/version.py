@@ -8,6 +8,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
+from quorate.kube.objects import status_of
 from quorate.kube.pod import condition
 from quorate.kube.schema import ANY, Field, Type, type_named
 
@@ -68,7 +69,7 @@ def served_resources(definition: Obj) -> list[APIResource]:
     if not is_true(definition, "Established"):
         return []
     spec = definition["spec"]
-    names = (definition.get("status") or {}).get("acceptedNames") or spec["names"]
+    names = status_of(definition).get("acceptedNames") or spec["names"]
     return [
         _resource(definition, spec, names, version) for version in spec.get("versions") or () if version.get("served")
     ]
@@ -77,7 +78,7 @@ def served_resources(definition: Obj) -> list[APIResource]:
 def storage_resource(definition: Obj) -> APIResource | None:
     """Return the resource of the storage version, served or not: its objects can be deleted even when it is not served."""
     spec = definition["spec"]
-    names = (definition.get("status") or {}).get("acceptedNames") or spec["names"]
+    names = status_of(definition).get("acceptedNames") or spec["names"]
     stored = (v for v in spec.get("versions") or () if v.get("storage"))
     return next((_resource(definition, spec, names, version) for version in stored if names.get("kind")), None)
 

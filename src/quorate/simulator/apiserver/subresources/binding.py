@@ -5,6 +5,7 @@ from functools import lru_cache
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.errors import StatusError, bad_request, conflict, not_found
+from quorate.kube.objects import metadata_of
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.admission.pods import topology_labels
 from quorate.simulator.apiserver.prepare import check_namespace, precondition_conflict
@@ -18,7 +19,7 @@ BINDING = APIResource("", "v1", "Binding", "bindings", "binding", True, "io.k8s.
 def post(server: ApiServer, namespace: str, name: str, body: Obj, options: Options) -> Obj:
     """Check a client's Binding and bind the pod. Raises StatusError: as `bind`, 400 for another name, 500 for an invalid target."""
     check_namespace(BINDING, namespace, body)
-    meta, target = body.get("metadata") or {}, body.get("target") or {}
+    meta, target = metadata_of(body), body.get("target") or {}
     if meta.get("name", "") != name:
         raise bad_request("name in URL does not match name in Binding object")
     errors: list[FieldError] = []

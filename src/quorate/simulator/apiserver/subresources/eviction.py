@@ -15,7 +15,7 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.budgets import budgets_selecting, is_observed, lets_unready_go
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError, bad_request, forbidden, not_found
-from quorate.kube.objects import set_condition
+from quorate.kube.objects import metadata_of, name_of, set_condition, status_of
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.deletion import precondition_error
@@ -47,7 +47,7 @@ class EvictionDecision:
 
 
 def check_name(name: str, body: Obj) -> None:
-    if (body.get("metadata") or {}).get("name", "") != name:
+    if metadata_of(body).get("name", "") != name:
         raise bad_request("name in URL does not match name in Eviction object")
 
 
@@ -55,7 +55,7 @@ def decide_eviction(
     pod: Obj, budgets: Iterable[Obj], body: Obj, now: Instant, dry_run: bool = False
 ) -> EvictionDecision:
     """Decide an eviction. `budgets` are all in the pod's namespace, `body` is the Eviction. Raises StatusError if it is denied."""
-    check_name(pod["metadata"]["name"], body)
+    check_name(name_of(pod), body)
     options: dict[str, Any] = body.get("deleteOptions") or {}
     dry_run = dry_run or bool(options.get("dryRun"))
     charged_budget = None if _ignores_budgets(pod) else _check_budgets(pod, budgets, now)
@@ -89,12 +89,12 @@ def _check_budgets(pod: Obj, budgets: Iterable[Obj], now: Instant) -> Obj | None
         # An unready pod does not count as healthy, so its eviction is no disruption. Kubernetes responds with 429 if the pod
         # changes before its deletion; here one request does both.
         return None
-    return _charge(budget, pod["metadata"]["name"], now)
+    return _charge(budget, name_of(pod), now)
 
 
 def _charge(budget: Obj, pod: str, now: Instant) -> Obj:
     """Return the budget with this disruption in its status. Raises StatusError if it allows none."""
-    meta, status = budget["metadata"], budget.get("status") or {}
+    meta, status = budget["metadata"], status_of(budget)
     if not is_observed(budget):
         message = f"The disruption budget {meta['name']} is still being processed by the server."
         raise _too_many(message, RETRY_AFTER_SECONDS)
@@ -121,7 +121,7 @@ def _charge(budget: Obj, pod: str, now: Instant) -> Obj:
 
 
 def _exhausted_message(budget: Obj) -> str:
-    name, status = budget["metadata"]["name"], budget.get("status") or {}
+    name, status = name_of(budget), status_of(budget)
     allowed = condition(budget, "DisruptionAllowed")
     if allowed is not None and allowed["status"] == "False" and allowed.get("reason") == "SyncFailed":
         message = allowed.get("message", "")
@@ -145,7 +145,7 @@ def _with_disruption_target(pod: Obj, now: Instant) -> Obj | None:
     reason, message = "EvictionByEvictionAPI", "Eviction API: evicting"
     if (old.get("status"), old.get("reason"), old.get("message")) == ("True", reason, message):
         return None
-    status, fields = pod.get("status") or {}, {"lastProbeTime": None, "reason": reason, "message": message}
+    status, fields = status_of(pod), {"lastProbeTime": None, "reason": reason, "message": message}
     conditions = set_condition(status.get("conditions") or (), "DisruptionTarget", "True", now, **fields)
     return {**pod, "status": {**status, "conditions": conditions}}
 
@@ -159,7 +159,7 @@ OLD_API_VERSION = "policy/v1beta1"
 
 def with_namespace(body: Obj, namespace: str) -> Obj:
     """Return a posted object with the namespace of the request."""
-    return {**body, "metadata": {**(body.get("metadata") or {}), "namespace": namespace}}
+    return {**body, "metadata": {**metadata_of(body), "namespace": namespace}}
 
 
 def evict(server: ApiServer, namespace: str, name: str, body: Obj, options: Options) -> Obj:
@@ -197,7 +197,7 @@ def evict(server: ApiServer, namespace: str, name: str, body: Obj, options: Opti
         # Call the webhooks before the first write: a pending call restarts the whole request.
         server.admit_deletion(pods, pod, delete)
     if verdict.budget is not None:
-        old = server.store.get(budgets.group_resource, namespace, verdict.budget["metadata"]["name"])
+        old = server.store.get(budgets.group_resource, namespace, name_of(verdict.budget))
         assert old is not None
         server.commit(budgets, verdict.budget, old, options, "status")
     if verdict.pod is not None:

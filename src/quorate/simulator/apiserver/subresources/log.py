@@ -10,6 +10,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request, not_found
+from quorate.kube.objects import name_of, status_of
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.simulator.apiserver.options import flag, number
 from quorate.simulator.apiserver.server import ApiServer
@@ -78,7 +79,7 @@ def _checked(query: dict[str, str], name: str) -> dict[str, str]:
 
 
 def _container(pod: Obj, requested: str) -> str:
-    name, spec = pod["metadata"]["name"], pod["spec"]
+    name, spec = name_of(pod), pod["spec"]
     known = [c["name"] for part, _ in _CONTAINERS for c in spec.get(part) or ()]
     if requested:
         if requested not in known:
@@ -209,7 +210,7 @@ class LogFollower:
 
 
 def _status(pod: Obj, container: str) -> Obj:
-    status = pod.get("status") or {}
+    status = status_of(pod)
     fields = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
     return next((c for f in fields for c in status.get(f) or () if c["name"] == container), {})
 

@@ -6,6 +6,7 @@
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import bad_request
+from quorate.kube.objects import metadata_of, spec_of
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.access.attributes import Attributes
@@ -40,7 +41,7 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     review_body, warnings = decode_body(server.rest_mapper, resource, body, options.field_validation)
     check_namespace(resource, route.namespace or "", review_body)
     if resource.kind == "Binding":
-        name = (review_body.get("metadata") or {}).get("name") or ""
+        name = metadata_of(review_body).get("name") or ""
         binding.post(server, route.namespace or "", name, review_body, options)
         review: Obj = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "code": 201}
     else:
@@ -49,8 +50,8 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
 
 
 def _reviewed(server: ApiServer, resource: APIResource, review_body: Obj, options: Options, namespace: str) -> Obj:
-    spec = review_body.get("spec") or {}
-    review = {**review_body, "metadata": review_body.get("metadata") or {}}
+    spec = spec_of(review_body)
+    review = {**review_body, "metadata": metadata_of(review_body)}
     match resource.kind:
         case "SelfSubjectAccessReview" | "SubjectAccessReview" | "LocalSubjectAccessReview":
             errors = _access_errors(resource, spec, namespace)

@@ -3,6 +3,7 @@
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import bad_request, conflict, not_found
+from quorate.kube.objects import metadata_of, spec_of, status_of, uid_of
 from quorate.kube.patch import PatchError
 from quorate.kube.patch.apply import apply
 from quorate.kube.patch.fieldset import EMPTY, Path
@@ -25,7 +26,7 @@ def scale_of(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale of a workload."""
     if resource.custom is not None:
         return custom.scale_of(resource, obj)
-    meta, spec, status = obj["metadata"], obj["spec"], obj.get("status") or {}
+    meta, spec, status = obj["metadata"], obj["spec"], status_of(obj)
     fields = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
     out: Obj = {
         "kind": "Scale",
@@ -66,9 +67,9 @@ def put_scale(
     check_namespace(resource, namespace, scale)
     check_name(name, scale)
     obj = _workload(server, resource, namespace, name)
-    uid = (scale.get("metadata") or {}).get("uid")
-    if uid and uid != obj["metadata"]["uid"] and not patched:
-        raise uid_conflict(resource, namespace, name, uid, obj["metadata"]["uid"])
+    uid = metadata_of(scale).get("uid")
+    if uid and uid != uid_of(obj) and not patched:
+        raise uid_conflict(resource, namespace, name, uid, uid_of(obj))
     return _write(server, resource, namespace, name, scale, obj, options)
 
 
@@ -118,8 +119,8 @@ def _write(
     owned: Obj | None = None,
 ) -> WriteResult:
     """Write the replicas of a Scale to its workload `obj`. `owned` is the workload with the managedFields that an apply has set."""
-    replicas = (scale.get("spec") or {}).get("replicas", 0)
-    meta, uid = scale.get("metadata") or {}, obj["metadata"]["uid"]
+    replicas = spec_of(scale).get("replicas", 0)
+    meta, uid = metadata_of(scale), uid_of(obj)
     if resource.custom is None:
         if replicas < 0:
             raise status_error(SCALE, name, [invalid("spec.replicas", replicas, "must be greater than or equal to 0")])

@@ -7,6 +7,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request, not_found
+from quorate.kube.objects import metadata_of, name_of, spec_of, uid_of
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.access.authenticate import ISSUER
@@ -42,9 +43,9 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     account = server.store.get("serviceaccounts", namespace, route.name)
     if account is None:
         raise not_found("serviceaccounts", "", route.name)
-    posted = {**token_request, "metadata": {**(token_request.get("metadata") or {}), "namespace": namespace}}
+    posted = {**token_request, "metadata": {**metadata_of(token_request), "namespace": namespace}}
     server.admit_posted_object(route.resource, "token", route.name, REQUEST, posted, options)
-    spec = {"audiences": None, "expirationSeconds": None, "boundObjectRef": None, **(token_request.get("spec") or {})}
+    spec = {"audiences": None, "expirationSeconds": None, "boundObjectRef": None, **spec_of(token_request)}
     seconds = HOUR_SECONDS if spec["expirationSeconds"] is None else spec["expirationSeconds"]
     spec["expirationSeconds"], spec["audiences"] = seconds, spec["audiences"] or [ISSUER]
     errors = _errors(seconds)
@@ -52,7 +53,7 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
         raise status_error(REQUEST, "", errors)
     private: Obj = {
         "namespace": namespace,
-        "serviceaccount": {"name": route.name, "uid": account["metadata"]["uid"]},
+        "serviceaccount": {"name": route.name, "uid": uid_of(account)},
         **_bound(server, namespace, route.name, spec["boundObjectRef"]),
     }
     now = server.loop.now()
@@ -89,7 +90,7 @@ def _bound(server: ApiServer, namespace: str, account: str, ref: Obj | None) -> 
     obj = server.store.get(resource, "" if kind == "Node" else namespace, name)
     if obj is None:
         raise not_found(resource, "", name)
-    uid = obj["metadata"]["uid"]
+    uid = uid_of(obj)
     if ref.get("uid") not in (None, "", uid):
         raise StatusError(
             "Conflict",
@@ -105,7 +106,7 @@ def _bound(server: ApiServer, namespace: str, account: str, ref: Obj | None) -> 
             )
         node = server.store.get("nodes", "", obj["spec"].get("nodeName") or "")
         if node is not None:
-            out["node"] = {"name": node["metadata"]["name"], "uid": node["metadata"]["uid"]}
+            out["node"] = {"name": name_of(node), "uid": uid_of(node)}
     return out
 
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
+from quorate.kube.objects import name_of
 from quorate.simulator.apiserver.store import Change
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something
@@ -110,11 +111,7 @@ class AdmissionConfigurations:
             return ()
         from quorate.simulator.apiserver.admission.dynamic import mutating_policy
 
-        return tuple(
-            mutating_policy.compile_policy(p, bindings[p["metadata"]["name"]])
-            for p in found
-            if p["metadata"]["name"] in bindings
-        )
+        return tuple(mutating_policy.compile_policy(p, bindings[name_of(p)]) for p in found if name_of(p) in bindings)
 
     def _compile_validating(self, found: list[Obj]) -> "tuple[ValidatingPolicy, ...]":
         bindings = self._bindings_by_policy(VALIDATING_BINDINGS)
@@ -122,7 +119,7 @@ class AdmissionConfigurations:
             return ()
         from quorate.simulator.apiserver.admission.dynamic import validating_policy
 
-        compiled = (validating_policy.compile_policy(p, bindings.get(p["metadata"]["name"], ())) for p in found)
+        compiled = (validating_policy.compile_policy(p, bindings.get(name_of(p), ())) for p in found)
         return tuple(p for p in compiled if p.bindings)
 
 

@@ -11,6 +11,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.cel.program import CelError, Program
 from quorate.kube.cel.types import BOOL, Type
+from quorate.kube.objects import metadata_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -109,10 +110,7 @@ def selects_object(spec: Obj | None, attributes: AdmissionAttributes) -> bool:
     """Whether an objectSelector matches the new or the old object."""
     if not spec or not (spec.get("matchLabels") or spec.get("matchExpressions")):
         return True
-    return any(
-        o is not None and matches(spec, (o.get("metadata") or {}).get("labels"))
-        for o in (attributes.obj, attributes.old)
-    )
+    return any(o is not None and matches(spec, metadata_of(o).get("labels")) for o in (attributes.obj, attributes.old))
 
 
 # matchConditions: CEL expressions that decide whether a webhook or policy applies to a request.

@@ -3,6 +3,7 @@
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import DecodeError
+from quorate.kube.objects import metadata_of
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.dynamic.review import internal_error
 from quorate.simulator.apiserver.decoding import convert_to_stored
@@ -26,7 +27,7 @@ def with_mutated_object(
     resource, submitted = attributes.resource, attributes.obj
     if new.get("apiVersion") != resource.api_version:
         new = {**new, "apiVersion": resource.api_version}
-    meta, server_meta = dict(new.get("metadata") or {}), submitted["metadata"]
+    meta, server_meta = dict(metadata_of(new)), submitted["metadata"]
     for field in SERVER_METADATA:
         if field in server_meta:
             meta[field] = server_meta[field]

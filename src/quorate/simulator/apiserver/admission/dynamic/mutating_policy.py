@@ -11,6 +11,7 @@ from quorate.kube.cel import compiler
 from quorate.kube.cel.program import CelError
 from quorate.kube.decode import DecodeError
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import name_of
 from quorate.kube.patch import typed
 from quorate.kube.patch.fieldset import Shape, shape_of
 from quorate.kube.patch.json_patch import PatchError, apply_json_patch, first_failure
@@ -83,7 +84,7 @@ def compile_policy(policy: Obj, bindings: Sequence[Obj]) -> MutatingPolicy:
         mutations.append((is_patch, Expression(source, compiled(source, all_variables, result, mutating=True))))
     found = compile_conditions(spec.get("matchConditions"), known)
     fails = spec.get("failurePolicy") != "Ignore"
-    return MutatingPolicy(policy["metadata"]["name"], spec, fails, found, variables, tuple(mutations), tuple(bindings))
+    return MutatingPolicy(name_of(policy), spec, fails, found, variables, tuple(mutations), tuple(bindings))
 
 
 class MutatingPolicyDispatcher:
@@ -248,7 +249,7 @@ def _atomics(shape: Shape, value: Any, path: str) -> list[str]:
 def _denied_error(
     attributes: AdmissionAttributes, policy: MutatingPolicy, binding: Obj, message: str, reason: str
 ) -> StatusError:
-    message = f"policy '{policy.name}' with binding '{binding['metadata']['name']}' denied request: {message}"
+    message = f"policy '{policy.name}' with binding '{name_of(binding)}' denied request: {message}"
     details = {**(new_forbidden_early(attributes, message).details or {}), "causes": [{"message": message}]}
     error = StatusError(reason, message, details, 403)
     error.warnings = attributes.warnings

@@ -6,6 +6,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import name_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -45,7 +46,7 @@ def validate(
                 and match_constraints(match_resources, attributes, mapper, reader, of_binding=True) is None
             ):
                 continue
-            name = binding["metadata"]["name"]
+            name = name_of(binding)
             try:
                 param_objects = collect_params(policy.spec, binding["spec"], attributes, mapper, reader)
             except BindingError as error:

@@ -8,6 +8,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.cel.program import CelError
 from quorate.kube.cel.types import BOOL, DYN, STRING, Type
+from quorate.kube.objects import name_of
 from quorate.simulator.apiserver.admission.dynamic.expressions import (
     Values,
     compiled,
@@ -72,9 +73,7 @@ def compile_policy(policy: Obj, bindings: Sequence[Obj]) -> ValidatingPolicy:
     )
     compiled_conditions = compile_conditions(spec.get("matchConditions"), known)
     fails = spec.get("failurePolicy") != "Ignore"
-    return ValidatingPolicy(
-        policy["metadata"]["name"], spec, fails, compiled_conditions, variables, validations, tuple(bindings)
-    )
+    return ValidatingPolicy(name_of(policy), spec, fails, compiled_conditions, variables, validations, tuple(bindings))
 
 
 def compile_variables(

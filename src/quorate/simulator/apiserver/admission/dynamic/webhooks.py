@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.errors import StatusError, bad_request, forbidden
+from quorate.kube.objects import annotations_of, labels_of, spec_of
 from quorate.kube.patch.json_patch import PatchError, apply_json_patch
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -94,15 +95,15 @@ def resolve_endpoint(reference: Obj, reader: Reader) -> ServiceEndpoint:
     service = reader.get("services", namespace, name)
     if service is None:
         return ServiceEndpoint(error=f'service "{name}" not found')
-    at = (service["metadata"].get("annotations") or {}).get(SERVED_AT) or ""
-    spec = service.get("spec") or {}
+    at = annotations_of(service).get(SERVED_AT) or ""
+    spec = spec_of(service)
     if spec.get("type") == "ExternalName":
         return ServiceEndpoint(f"{spec.get('externalName')}:{port}", served_at=at)
     service_port = next((p for p in spec.get("ports") or () if p.get("port") == port), None)
     if service_port is None:
         return ServiceEndpoint(error=f'no service port {port} found for service "{name}"', served_at=at)
     for endpoint_slice in reader.list("endpointslices.discovery.k8s.io", namespace):
-        if (endpoint_slice["metadata"].get("labels") or {}).get("kubernetes.io/service-name") != name:
+        if labels_of(endpoint_slice).get("kubernetes.io/service-name") != name:
             continue
         target_port = next(
             (p for p in endpoint_slice.get("ports") or () if (p.get("name") or "") == (service_port.get("name") or "")),

@@ -9,6 +9,7 @@ Without labels a namespace is privileged, and there are no exemptions: Kubernete
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.objects import labels_of, name_of, owners_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
@@ -76,12 +77,12 @@ def _needs_check(pod: Obj, old: Obj) -> bool:
 
 
 def _namespace(attributes: AdmissionAttributes, namespace: Obj, reader: Reader) -> tuple[str, ...]:
-    policy, errors = policy_of(namespace["metadata"].get("labels") or {})
+    policy, errors = policy_of(labels_of(namespace))
     if attributes.old is None:
         if errors:
             raise status_error(attributes.resource, attributes.name, errors)
         return ()
-    old_policy, old_errors = policy_of(attributes.old["metadata"].get("labels") or {})
+    old_policy, old_errors = policy_of(labels_of(attributes.old))
     if errors and errors != old_errors:
         raise status_error(attributes.resource, attributes.name, errors)
     new_standard, old_standard = policy.enforce, old_policy.enforce
@@ -102,7 +103,7 @@ def _existing_pods_warnings(namespace: str, standard: Standard, reader: Reader) 
     for pod in pods[:_MAX_PODS]:
         found = violations(standard, pod)
         if found:
-            pods_by_reason.setdefault(found.reasons(), []).append(pod["metadata"]["name"])
+            pods_by_reason.setdefault(found.reasons(), []).append(name_of(pod))
     warnings: list[str] = []
     if len(pods) > _MAX_PODS:
         warnings.append(
@@ -123,7 +124,7 @@ def _one_per_controller_first(pods: list[Obj]) -> list[Obj]:
     rest: list[Obj] = []
     owners: set[str] = set()
     for pod in pods:
-        owner = next((o["uid"] for o in pod["metadata"].get("ownerReferences") or () if o.get("controller")), None)
+        owner = next((o["uid"] for o in owners_of(pod) if o.get("controller")), None)
         (rest if owner in owners else first).append(pod)
         if owner is not None:
             owners.add(owner)

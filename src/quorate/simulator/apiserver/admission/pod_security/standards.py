@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from quorate.kube import Obj
+from quorate.kube.objects import annotations_of, spec_of
 from quorate.simulator.apiserver.admission.pod_security.policy import Standard
 
 # The result of a Pod Security check, and helpers for its wording.
@@ -31,7 +32,7 @@ class Check(NamedTuple):
 
 
 def containers(pod: Obj) -> Iterator[Obj]:
-    spec = pod.get("spec") or {}
+    spec = spec_of(pod)
     for field in ("initContainers", "containers", "ephemeralContainers"):
         yield from spec.get(field) or ()
 
@@ -42,7 +43,7 @@ def security_context(owner: Obj) -> Obj:
 
 
 def pod_security_context(pod: Obj) -> Obj:
-    return security_context(pod.get("spec") or {})
+    return security_context(spec_of(pod))
 
 
 def quote_names(names: Iterable[str]) -> str:
@@ -68,12 +69,12 @@ def container_names(pod: Obj, is_match: Callable[[Obj], bool]) -> list[str]:
 
 
 def on_windows(pod: Obj) -> bool:
-    return bool(((pod.get("spec") or {}).get("os") or {}).get("name") == "windows")
+    return bool((spec_of(pod).get("os") or {}).get("name") == "windows")
 
 
 def relaxed_for_user_namespace(pod: Obj, version: int) -> bool:
     """Whether user checks are relaxed: root in a pod with a user namespace is unprivileged on the node (since 1.35)."""
-    return version >= 35 and (pod.get("spec") or {}).get("hostUsers") is False
+    return version >= 35 and spec_of(pod).get("hostUsers") is False
 
 
 # The checks of the baseline level: no known privilege escalations (pod-security-admission/policy).
@@ -154,7 +155,7 @@ def _app_armor(pod: Obj, _: int) -> Violation | None:
         pod, "appArmorProfile", lambda kind: kind in ("RuntimeDefault", "Localhost")
     )
     subject = [subjects(in_pod, names)] if in_pod or names else []
-    annotations = (pod.get("metadata") or {}).get("annotations") or {}
+    annotations = annotations_of(pod)
     bad_annotations = sorted(
         f'{key}="{value}"'
         for key, value in annotations.items()
@@ -180,19 +181,19 @@ def forbidden_profiles(pod: Obj, field: str, allowed: Callable[[str], bool]) -> 
         values.add(profile.get("type", ""))
         return True
 
-    in_pod = is_forbidden(pod.get("spec") or {})
+    in_pod = is_forbidden(spec_of(pod))
     names = container_names(pod, is_forbidden)
     return in_pod, names, sorted(values)
 
 
 def _namespaces(pod: Obj, _: int) -> Violation | None:
-    spec = pod.get("spec") or {}
+    spec = spec_of(pod)
     shared = [f"{field}=true" for field in ("hostNetwork", "hostPID", "hostIPC") if spec.get(field)]
     return Violation("host namespaces", ", ".join(shared)) if shared else None
 
 
 def _host_paths(pod: Obj, _: int) -> Violation | None:
-    names = [v.get("name", "") for v in (pod.get("spec") or {}).get("volumes") or () if v.get("hostPath") is not None]
+    names = [v.get("name", "") for v in spec_of(pod).get("volumes") or () if v.get("hostPath") is not None]
     return Violation("hostPath volumes", noun_with_names("volume", names)) if names else None
 
 
@@ -268,7 +269,7 @@ def _selinux(pod: Obj, version: int) -> Violation | None:
             return True
         return bool(set_fields)
 
-    in_pod = is_forbidden(pod.get("spec") or {})
+    in_pod = is_forbidden(spec_of(pod))
     names = container_names(pod, is_forbidden)
     if not in_pod and not names:
         return None
@@ -293,7 +294,7 @@ def seccomp(pod: Obj, version: int) -> Violation | None:
 
 
 def _seccomp_annotations(pod: Obj) -> Violation | None:
-    annotations = (pod.get("metadata") or {}).get("annotations") or {}
+    annotations = annotations_of(pod)
     keys = {_SECCOMP, *(f"{_SECCOMP_OF}{c.get('name', '')}" for c in containers(pod))}
     forbidden = sorted(
         f'{key}="{annotations[key]}"'
@@ -316,7 +317,7 @@ def _host_process(pod: Obj, _: int) -> Violation | None:
     def is_forbidden(owner: Obj) -> bool:
         return bool((security_context(owner).get("windowsOptions") or {}).get("hostProcess"))
 
-    in_pod, names = is_forbidden(pod.get("spec") or {}), container_names(pod, is_forbidden)
+    in_pod, names = is_forbidden(spec_of(pod)), container_names(pod, is_forbidden)
     if not in_pod and not names:
         return None
     detail = "must not set securityContext.windowsOptions.hostProcess=true"
@@ -406,7 +407,7 @@ def _restricted_capabilities(pod: Obj, version: int) -> Violation | None:
 def _volumes(pod: Obj, _: int) -> Violation | None:
     names: list[str] = []
     kinds: set[str] = set()
-    for volume in (pod.get("spec") or {}).get("volumes") or ():
+    for volume in spec_of(pod).get("volumes") or ():
         if any(volume.get(kind) is not None for kind in _VOLUMES):
             continue
         names.append(volume.get("name", ""))
