@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from tests.simulator.apiserver.conftest import APPLY, JSON_PATCH, MERGE, TABLE
-from tests.simulator.apiserver.test_fuzz import Sender, answered, dumped
+from tests.simulator.apiserver.test_handler_fuzz import Sender, answered, dumped
 
 from quorate.kube.clock import SECOND
 from quorate.simulator.apiserver.http import HttpRequest
