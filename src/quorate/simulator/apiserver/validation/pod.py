@@ -53,8 +53,8 @@ def _spec_errors(value: Obj, name: str) -> list[FieldError]:
             for source in volume.child("projected").each("sources"):
                 source.forbid("serviceAccountToken", detail="must not be specified when serviceAccountName is not set")
     for field in ("containers", "initContainers"):
-        for at, container in spec.entries(field):
-            spec.check(f"{at}.image", image_whitespace_errors, container.get("image", ""))
+        for container in spec.each(field):
+            container.check("image", image_whitespace_errors)
     return spec.errors
 
 
