@@ -8,15 +8,14 @@ from pathlib import Path
 from rich.console import Console
 
 from quorate.audit.api import run_audit
-from quorate.audit.report.document import audit_document
-from quorate.audit.report.report import Report
+from quorate.audit.report import Report, audit_document
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
 from quorate.drills.drill_file import default_drills
 from quorate.rehearse.api import rehearse_manifests
-from quorate.rehearse.report.document import rehearsal_document
+from quorate.rehearse.report.formats import rehearsal_document
 from quorate.report import terminal
 from quorate.report.document import Document
 from quorate.report.output import rich_text

@@ -22,12 +22,10 @@ from tests.audit.backup_objects import (
 )
 from tests.programs import program
 
-from quorate.audit.checklist.filling import RULES, fill_in
-from quorate.audit.checklist.items import Checklist, ChecklistItem, tick
-from quorate.audit.checklist.report import ChecklistReport, checklist_formats
+from quorate.audit.checklist import RULES, Checklist, ChecklistItem, ChecklistReport, checklist_formats, fill_in, tick
 from quorate.audit.configuration import Configuration
+from quorate.audit.engine import WorldSimulator
 from quorate.audit.result import AuditResult
-from quorate.audit.simulator import WorldSimulator
 from quorate.checks.registry import load
 from quorate.cli.main import main
 from quorate.kube import Obj

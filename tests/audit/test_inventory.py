@@ -9,8 +9,7 @@ import pytest
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
 
-from quorate.audit.inventory.entries import further_days, inventory_of
-from quorate.audit.inventory.report import InventoryReport, inventory_formats
+from quorate.audit.inventory import InventoryReport, further_days, inventory_formats, inventory_of
 from quorate.cli.main import app, main
 from quorate.kube.clock import DAY, HOUR
 from quorate.model.command import KubeconfigOptions

@@ -9,8 +9,7 @@ from tests.audit.results import budget, finding, result, stateful_set
 from tests.checks.test_placement import SPREAD, TOGETHER, apart, detected, members, nodes, running
 
 from quorate.audit.engine import Suspicion, _judged
-from quorate.audit.report.fix_steps import as_text
-from quorate.audit.report.report import Report, writers_of
+from quorate.audit.report import Report, as_text, writers_of
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.names import HOSTNAME

@@ -12,7 +12,7 @@ from tests.audit.backup_objects import NOW, database, obj
 from tests.checks.storage_examples import Example
 
 from quorate.audit.reading import NEEDS, read_cluster
-from quorate.audit.report.report import advice_text
+from quorate.audit.report import advice_text
 from quorate.checks.resources import BUDGETS, DUMP_COMMAND, POLICIES, POLICY_BINDINGS, RESOURCES, SERVICES, SETS
 from quorate.kube import go_yaml
 from quorate.model.evidence import LISTED, Evidence, UnreadResource, collect

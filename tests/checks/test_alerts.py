@@ -7,7 +7,7 @@ from tests.audit.auditing import audited, cluster, detected, manifests
 from tests.audit.backup_objects import alert, database, prometheus_rule, routes
 from tests.programs import program
 
-from quorate.audit.report.report import advice_text
+from quorate.audit.report import advice_text
 from quorate.checks.alerts.routing import delivery
 from quorate.kube import Obj
 from quorate.model.measurements import Monitoring

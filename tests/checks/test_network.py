@@ -7,9 +7,8 @@ import pytest
 from tests.audit.auditing import audited, cluster, commands, example, manifests
 from tests.audit.results import result
 
-from quorate.audit.report.fix_steps import as_text
-from quorate.audit.report.report import Report
-from quorate.audit.simulator import WorldSimulator
+from quorate.audit.engine import WorldSimulator
+from quorate.audit.report import Report, as_text
 from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial

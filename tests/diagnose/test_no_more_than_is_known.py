@@ -11,7 +11,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.fixing.planning import choose
+from quorate.diagnose.fixing.session import choose
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import parse_time

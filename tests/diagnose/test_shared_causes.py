@@ -9,7 +9,7 @@ import pytest
 from quorate.diagnose.diagnosing import diagnose_dump, diagnose_world
 from quorate.diagnose.playbook import built_in
 from quorate.diagnose.report.data import report
-from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError
 from quorate.kube.clock import MINUTE

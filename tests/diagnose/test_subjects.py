@@ -10,7 +10,7 @@ from quorate.diagnose.causes import Cause, load
 from quorate.diagnose.causes.autoscaling import autoscalers_conflict
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.data import report
-from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError, parse_target, resolve
 from quorate.diagnose.workload import ALONE, OTHERS

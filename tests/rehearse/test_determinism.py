@@ -22,7 +22,7 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.model.manifests import Manifest
 from quorate.rehearse.api import rehearse_manifests
-from quorate.rehearse.report.data import report_data
+from quorate.rehearse.report.formats import report_data
 from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parents[2]

@@ -2,7 +2,7 @@
 
 from quorate.drills.timeline import MemberSituation, Span, Timeline
 from quorate.kube.clock import SECOND
-from quorate.rehearse.story import TimelineEntry, story
+from quorate.rehearse.replay import TimelineEntry, story
 
 
 def test_a_story() -> None:

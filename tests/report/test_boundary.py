@@ -18,14 +18,11 @@ from xml.etree import ElementTree
 import pytest
 
 from quorate.audit.api import run_audit
-from quorate.audit.checklist.filling import fill_in
-from quorate.audit.checklist.report import ChecklistReport, checklist_formats
+from quorate.audit.checklist import ChecklistReport, checklist_formats, fill_in
 from quorate.audit.configuration import Configuration
-from quorate.audit.inventory.entries import inventory_of
-from quorate.audit.inventory.report import InventoryReport, inventory_formats
-from quorate.audit.report.formats import audit_formats
-from quorate.audit.report.report import Report
-from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.audit.inventory import InventoryReport, inventory_formats, inventory_of
+from quorate.audit.report import Report, audit_formats
+from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import TargetError
 from quorate.drills.drill_file import default_drills

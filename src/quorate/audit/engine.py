@@ -1,10 +1,12 @@
 """The main path of an audit: detect, simulate, judge."""
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from typing import Any
+
+import orjson
 
 from quorate.audit.result import AuditResult
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS, Check
@@ -12,13 +14,19 @@ from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
+from quorate.drills.alerts.judging import judge_alerts, sort_rules
+from quorate.drills.alerts.report import Alert
+from quorate.drills.deploy import DeployedWorld, deploy
+from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
-from quorate.drills.trial import Mapper
-from quorate.drills.verdict import without_counts
+from quorate.drills.preparation import PreparedManifests, prepare
+from quorate.drills.trial import NO_RECORDING, Mapper, Recording, run_drill
+from quorate.drills.verdict import Outcome, without_counts
 from quorate.kube import Obj
+from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.names import dns1123_label_errors
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import name_of, spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
@@ -27,7 +35,11 @@ from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, mildest, undecided
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
+from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED
+from quorate.monitoring.promtool import Promtool, PromtoolError
+from quorate.simulator.cluster_copy import copy_cluster
+from quorate.simulator.world import World, WorldConfig, create_world
 
 # Recognises trials that differ in names only, such as those of one chart that is installed for a hundred tenants.
 
@@ -342,3 +354,73 @@ def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
 def _worst_first(finding: Finding) -> tuple[int, bool, str, str, str]:
     ref = finding.workload or finding.subject
     return SEVERITIES.index(finding.severity), finding.proof.kind != "played", ref.namespace, ref.name, finding.key
+
+
+# The simulated clusters in which an audit plays its findings.
+
+
+class WorldSimulator:
+    """Implements quorate.checks.trial.Simulator."""
+
+    def __init__(self) -> None:
+        self._deployed: dict[bytes, DeployedWorld | RehearsalError] = {}
+        self._outcomes: dict[tuple[bytes, int, str], Outcome] = {}
+
+    def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
+        key = _key(objects)
+        if key not in self._deployed:
+            try:
+                prepared = _prepare(objects)
+                self._deployed[key] = deploy(prepared.factory(prepared.manifests), prepared.manifests)
+            except RehearsalError as error:
+                self._deployed[key] = error
+        deployed = self._deployed[key]
+        if isinstance(deployed, RehearsalError):
+            raise deployed
+        return deployed
+
+    def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
+        deployed = self.deploy(objects)
+        index = _index_of(deployed, workload)
+        key = _key(objects), index, repr(drill)
+        if key not in self._outcomes:
+            self._outcomes[key] = run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
+        return self._outcomes[key]
+
+    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
+        try:
+            engine, rules, deployed = Promtool(), sort_rules(groups), self.deploy(objects)
+            task = deployed.checkpoint, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
+            result, key = run_drill(task), (workload, drill.name)
+            if result.samples is None:
+                raise RehearsalError(f"the drill {drill.name} does not apply: {result.outcome.why}")
+            return judge_alerts(rules, {key: result.samples}, engine).firing[key]
+        except PromtoolError as error:
+            raise RehearsalError(str(error)) from None
+
+    def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
+        prepared = _prepare(objects)
+        world = replace(prepared.factory, observed=observed)(prepared.manifests)
+        return world, tuple(m.obj for m in prepared.manifests)
+
+    def empty(self, nodes: int = 0, volume_snapshots: bool = False) -> World:
+        return create_world(0, WorldConfig(nodes=nodes, zones=3, heartbeats=False, volume_snapshots=volume_snapshots))
+
+    def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
+        return copy_cluster(Evidence.of_lists(objects, now, namespaces=(namespace,)))
+
+
+def _index_of(deployed: DeployedWorld, workload: str) -> int:
+    titles = [[w.title for w in application.workloads] for application in deployed.workloads]
+    index = next((i for i, own in enumerate(titles) if workload in own), None)
+    if index is None:
+        raise RehearsalError(f"{workload} has no members")
+    return index
+
+
+def _key(objects: Sequence[Obj]) -> bytes:
+    return orjson.dumps(objects, option=orjson.OPT_NON_STR_KEYS, default=str)
+
+
+def _prepare(objects: Sequence[Obj]) -> PreparedManifests:
+    return prepare([Manifest(f"{o['kind']} {name_of(o)}", o) for o in objects])

@@ -123,14 +123,10 @@ def audit(
     fail_on: str,
 ) -> int:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
-    from quorate.audit.api import run_audit
+    from quorate.audit.api import audit_changed, run_audit
     from quorate.audit.baseline import baseline_of, baseline_text, with_baseline
-    from quorate.audit.changed import audit_changed
-    from quorate.audit.fixing.combination import Selection
-    from quorate.audit.fixing.writing import fix_files
-    from quorate.audit.report.document import check_formats, list_formats
-    from quorate.audit.report.formats import audit_formats
-    from quorate.audit.report.report import Report, writers_of
+    from quorate.audit.fixing.combination import Selection, fix_files
+    from quorate.audit.report import Report, audit_formats, check_formats, list_formats, writers_of
     from quorate.system.files import OutputFile
     from quorate.system.repository import folders_up_to_root
     from quorate.system.signals import exit_on_signals
@@ -270,7 +266,7 @@ def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
 
 def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:
     """Print the diff and what it means, below the report; on stderr if stdout is for a program."""
-    from quorate.audit.fixing.writing import diff, summary
+    from quorate.audit.fixing.combination import diff, summary
 
     err = output != "table"
     if changes := diff(combination):

@@ -42,9 +42,8 @@ NAMES = ("pre-production", "production", "incident")
 @software_option
 def checklist(list_name: str, source: Source, config: Path | None, output: str) -> int:
     """Go through a checklist for stateful workloads: each item is ticked by evidence, or says what is missing."""
-    from quorate.audit.checklist.filling import fill_in
-    from quorate.audit.checklist.report import ChecklistReport, checklist_formats
-    from quorate.audit.report.report import subject_of
+    from quorate.audit.checklist import ChecklistReport, checklist_formats, fill_in
+    from quorate.audit.report import subject_of
     from quorate.system.signals import exit_on_signals
 
     configuration = read_configuration(config)
@@ -60,7 +59,7 @@ def checklist(list_name: str, source: Source, config: Path | None, output: str) 
 
 
 def _read_incident(source: Source, tell: Callable[[str], None]) -> Evidence:
-    from quorate.audit.checklist.filling import input_of_incident
+    from quorate.audit.checklist import input_of_incident
 
     source.check()
     refuse_if(source.has_manifests, "manifests show no incident: give -n NAMESPACE, or --dump")

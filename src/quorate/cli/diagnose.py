@@ -176,7 +176,7 @@ def diagnose(
 
 def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full: bool) -> int:
     from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump
-    from quorate.diagnose.report.formats import diagnosis_formats
+    from quorate.diagnose.report.document import diagnosis_formats
     from quorate.kube.clock import SECOND
 
     def diagnosis(*on_progress: Any) -> DiagnosisResult:
@@ -211,7 +211,7 @@ def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full
 
 def _fix(request: FixRequest, cluster: ClusterClient, output: str) -> int:
     """Fix what is wrong and return the exit code. Raises TargetError, and RequestError if the cluster does not answer."""
-    from quorate.diagnose.fixing.result import report_all
+    from quorate.diagnose.fixing.executor import report_all
     from quorate.diagnose.fixing.session import fix_each, live_target
     from quorate.diagnose.report.fixing import FixPrinter
 

@@ -24,9 +24,8 @@ Exit code: 0 the inventory is complete, 2 workloads could not be read.
 @software_option
 def inventory(source: Source, output: str) -> int:
     """List every stateful workload with software, volumes, budget, spread and newest backup, and what to do next."""
-    from quorate.audit.inventory.entries import further_days, inventory_of
-    from quorate.audit.inventory.report import InventoryReport, inventory_formats
-    from quorate.audit.report.report import subject_of
+    from quorate.audit.inventory import InventoryReport, further_days, inventory_formats, inventory_of
+    from quorate.audit.report import subject_of
 
     with progress() as tell:
         given = source.read(tell)

@@ -20,9 +20,8 @@ from quorate.model.command import Syntax, quorate
 from quorate.report.output import echo, progress_bar, warn
 
 if TYPE_CHECKING:
-    from quorate.rehearse.sweep.grid import Case, Combination
-    from quorate.rehearse.sweep.summary import SweepReport
-    from quorate.rehearse.sweep.sweeping import CaseResult, Variant
+    from quorate.rehearse.sweep.report import SweepReport
+    from quorate.rehearse.sweep.sweeping import Case, CaseResult, Combination, Variant
 
 EPILOG = """\
 Columns:
@@ -135,8 +134,8 @@ def _number(name: str, text: str) -> int:
 @software_option
 def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], output: str, plot: Path | None) -> int:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
-    from quorate.rehearse.sweep.grid import STDIN_FILE, ReplayCommand
     from quorate.rehearse.sweep.report import plot_file, sweep_formats
+    from quorate.rehearse.sweep.sweeping import STDIN_FILE, ReplayCommand
     from quorate.system.files import OutputFile
 
     refuse_if(
@@ -165,18 +164,16 @@ def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], outpu
 def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     """Rehearse what the journal does not have yet. Return the report, and the exit code if the sweep ended early, else 0."""
     from quorate.rehearse.drill_sources import known_drills
-    from quorate.rehearse.sweep import grid
-    from quorate.rehearse.sweep.dask_cluster import DaskCluster
-    from quorate.rehearse.sweep.journal import Journal, JournalError
-    from quorate.rehearse.sweep.summary import summarise
-    from quorate.rehearse.sweep.sweeping import from_data, input_hash, to_data
+    from quorate.rehearse.sweep import sweeping
+    from quorate.rehearse.sweep.report import summarise
+    from quorate.rehearse.sweep.sweeping import DaskCluster, Journal, JournalError, from_data, input_hash, to_data
     from quorate.rehearse.sweep.sweeping import sweep as rehearse_all
     from quorate.software.entry import added
     from quorate.system.parallel import ParallelMap, WorkerError
     from quorate.system.signals import exit_on_signals
 
-    seeds = grid.seeds(options.seeds)
-    combinations = grid.combinations([grid.choices(name, text) for name, text in options.parameters()])
+    seeds = sweeping.seeds(options.seeds)
+    combinations = sweeping.combinations([sweeping.choices(name, text) for name, text in options.parameters()])
     variants = {combination: options.variant(combination) for combination in combinations}
     known = known_drills(options.own_drills, given.read().documents)
     drills = known.chosen(options.drill)
@@ -199,7 +196,7 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
                 progress_bar(len(seeds) * len(combinations), "rehearsals") as advance,
                 ParallelMap(options.jobs) if options.scheduler is None else DaskCluster(options.scheduler) as workers,
             ):
-                advance(sum(grid.Case(c, seed) in results for c in combinations for seed in seeds))
+                advance(sum(sweeping.Case(c, seed) in results for c in combinations for seed in seeds))
                 for case, result in rehearse_all(
                     known.manifests, drills, variants, seeds, workers.as_completed, results
                 ):

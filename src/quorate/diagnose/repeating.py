@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS

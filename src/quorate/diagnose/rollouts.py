@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.diagnose.advice.steps import corrects_template, is_complete
 from quorate.diagnose.case import Case
-from quorate.diagnose.fixing.plan import PlanStep, RemedyError
+from quorate.diagnose.fixing.executor import PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.pods.states import preparing_job

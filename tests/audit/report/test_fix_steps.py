@@ -11,8 +11,7 @@ import pytest
 from tests.audit import auditing
 from tests.audit.results import budget, finding, result, stateful_set
 
-from quorate.audit.report.fix_steps import as_text
-from quorate.audit.report.report import Report, writers_of
+from quorate.audit.report import Report, as_text, writers_of
 from quorate.kube import Obj
 from quorate.model.command import KubeconfigOptions
 from quorate.model.fix import Create, Fix, edit, edit_container

@@ -8,8 +8,7 @@ import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
-from quorate.diagnose.fixing.plan import Plan
-from quorate.diagnose.fixing.result import FixResult, report, report_all
+from quorate.diagnose.fixing.executor import FixResult, Plan, report, report_all
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each, world_target
 from quorate.diagnose.report.fixing import FixPrinter
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult

@@ -15,7 +15,7 @@ from quorate.cli.main import main
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.playbook import built_in, built_in_names
 from quorate.diagnose.report.data import SCHEMA_VERSION, schema
-from quorate.diagnose.report.formats import diagnosis_formats
+from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import parse_target, resolve
 from quorate.sources.dump.reader import Dump

@@ -6,8 +6,7 @@ import pytest
 import yaml
 
 from quorate.model.manifests import Manifest
-from quorate.rehearse.chart_values.candidates import candidates, release_of, shapes
-from quorate.rehearse.chart_values.known import known_charts, known_values_for
+from quorate.rehearse.chart_values.candidates import candidates, known_charts, known_values_for, release_of, shapes
 from quorate.rehearse.fixes import combine
 
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"

@@ -7,8 +7,7 @@ import yaml
 from tests.rehearse.conftest import Etcd
 
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
-from quorate.rehearse.report.document import duration_cell
-from quorate.rehearse.report.formats import rehearsal_formats
+from quorate.rehearse.report.formats import duration_cell, rehearsal_formats
 
 
 def shown(report, width: int) -> str:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.rehearse.sweep.journal import Journal, JournalError
+from quorate.rehearse.sweep.sweeping import Journal, JournalError
 
 
 def written(path: Path, *results: int, header: str = "a") -> list[int]:

@@ -7,10 +7,18 @@ import pytest
 
 from quorate.drills.verdict import Outcome, Verdict
 from quorate.kube.clock import SECOND
-from quorate.rehearse.sweep.grid import Case, GridError, ReplayCommand, choices, combinations, seeds
-from quorate.rehearse.sweep.report import plot_file
-from quorate.rehearse.sweep.summary import SweepReport, distribution, summarise
-from quorate.rehearse.sweep.sweeping import CaseResult, from_data, to_data
+from quorate.rehearse.sweep.report import SweepReport, distribution, plot_file, summarise
+from quorate.rehearse.sweep.sweeping import (
+    Case,
+    CaseResult,
+    GridError,
+    ReplayCommand,
+    choices,
+    combinations,
+    from_data,
+    seeds,
+    to_data,
+)
 
 GRID = combinations([choices("--replicas", "kafka=3,5"), choices("--zones", "1")])
 

@@ -31,7 +31,7 @@ from quorate.drills.drill_file import default_drills
 from quorate.drills.trial import Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.rehearse.api import rehearse_manifests
-from quorate.rehearse.report.data import report_data
+from quorate.rehearse.report.formats import report_data
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.sources.manifests.reader import read_manifests

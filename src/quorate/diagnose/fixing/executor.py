@@ -1,22 +1,113 @@
-"""Preview and execute a plan. Each step first checks that its object has not changed, and that it passes the gate."""
+"""The plan of --fix, its execution and its result. Each step first checks that its object has not changed."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
 from difflib import unified_diff
-from typing import Literal, assert_never
+from typing import Any, Literal, assert_never
 
-from quorate.diagnose.fixing.plan import Plan, PlanStep, forbidden_reason
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import name_of, spec_of, status_of
+from quorate.kube.objects import metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
 from quorate.model.evidence import Evidence, collect
-from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
+from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
+
+# The plan of --fix: the actions of a fix, each with what must hold when it is sent; and what is never done.
+
+# The plan of --fix: the actions of a fix, each with what must hold when executor.py sends it.
+#
+# No step deletes without a grace period, removes a finalizer, or deletes a claim unless the user asks: see forbidden.py.
+
+
+class RemedyError(Exception):
+    """The remedy does not apply here. The message has a line for each reason. Nothing has been changed."""
+
+
+class MissingValueError(RemedyError):
+    """The remedy needs a value from the user. The message names the parameter for --set."""
+
+
+Request = Patch | Create | Delete | Evict
+"""The actions that are requests to the API server."""
+
+
+@dataclass(frozen=True, slots=True)
+class PlanStep:
+    """One step of a fix.
+
+    expected           the object as it was diagnosed; the step fails if it has changed. None: no check
+    unready            the step fails if the pod has become ready
+    wait_for_budget    the step waits until it passes the gate (quorum and PodDisruptionBudgets), instead of failing
+    """
+
+    summary: str
+    action: Request | Wait
+    expected: Obj | None = field(default=None, hash=False)
+    unready: bool = False
+
+    wait_for_budget: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """A planned fix. `facts` are shown before the user agrees. `needs_yes`: the prompt is not enough, the user must give --yes."""
+
+    summary: str
+    steps: tuple[PlanStep, ...]
+    risks: tuple[str, ...] = ()
+    facts: tuple[str, ...] = ()
+    needs_yes: bool = False
+    remedy: str = ""
+
+    @classmethod
+    def of(cls, summary: str, action: Request, expected: Obj, *risks: str) -> "Plan":
+        """Return the plan with one step."""
+        return cls(summary, (PlanStep(summary, action, expected),), risks)
+
+
+# Actions that no remedy may execute. Every step is checked before it is sent.
+
+CLAIMS = "persistentvolumeclaims"
+VOLUMES = "persistentvolumes"
+CLAIM_REMEDY = "remove-claim"
+"""The only remedy that may delete a claim. The user has to name it and to give --yes."""
+
+
+def forbidden_reason(remedy: str, action: Action) -> str | None:
+    """Return why the action is never done automatically; None if it is allowed."""
+    match action:
+        case Patch(ref, body, "merge"):
+            if "finalizers" in metadata_of(body):
+                return f"the finalizers of {ref.label} guard what would be lost without them"
+        case Patch(ref, body, "json"):
+            if any(_touches_finalizers(op) for op in body):
+                return f"the finalizers of {ref.label} guard what would be lost without them"
+        case Delete(ref):
+            if ref.resource == VOLUMES:
+                return f"{ref.label} may be the only copy of its data"
+            if ref.resource == CLAIMS and remedy != CLAIM_REMEDY:
+                return f"{ref.label} may be the only copy of its data: only {CLAIM_REMEDY} removes a claim, and only with --yes"
+            if ref.resource not in (CLAIMS, "pods") and not action.orphan:
+                return f"deleting {ref.label} would delete its pods with it"
+        case Create(ref, obj):
+            if metadata_of(obj).get("ownerReferences"):
+                return f"{ref.label} belongs to a controller that creates it"
+        case _:
+            pass
+    return None
+
+
+def _touches_finalizers(op: dict[str, Any]) -> bool:
+    path = str(op.get("path") or "")
+    return path.startswith("/metadata/finalizers") or path in ("", "/metadata")
+
+
+# Preview and execute a plan. Each step first checks that its object has not changed, and that it passes the gate.
 
 # Show changes as a unified diff of YAML, without the fields that the API server manages.
 
@@ -316,3 +407,120 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
             waited = human_duration(writer.now - started)
             raise StepError(f"waited {waited} for {action.ref.label} {CONDITION_TEXTS[action.until]}, without success")
         writer.wait(POLL_INTERVAL)
+
+
+# The result of --fix, and its report for -o json and -o yaml. docs/fix.md describes the fields.
+#
+# Fields are added, never renamed or removed, within one apiVersion.
+
+Data = dict[str, Any]
+API_VERSION, KIND = "quorate.dev/v1", "FixReport"
+
+FixState = Literal["needless", "refused", "planned", "declined", "failed", "partly", "done", "fixed"]
+"""needless: nothing is wrong. refused: nothing was done, see the message. planned: --dry-run. declined: the user said no.
+failed: the first step failed. partly: a later step failed, or the server may have executed the first one. done: all steps succeeded, but a problem remains.
+fixed: all steps succeeded, and the workload is healthy."""
+
+
+@dataclass(frozen=True, slots=True)
+class FixResult:
+    """The result of a fix. `before` and `after` are the verdicts of the diagnoses, "" if there was none; `headline` is that of the last one."""
+
+    source: str
+    kind: str
+    namespace: str
+    name: str
+    state: FixState
+    before: str
+    cause: str = ""
+    fix: Plan | None = None
+    message: str = ""
+    steps: tuple[StepResult, ...] = ()
+    after: str = ""
+    headline: str = ""
+
+    @property
+    def label(self) -> str:
+        return f"{self.kind}/{self.name}" if self.kind else self.source
+
+    @property
+    def left(self) -> tuple[StepResult, ...]:
+        return tuple(s for s in self.steps if s.state in ("failed", "left"))
+
+    @property
+    def exit_code(self) -> int:
+        """0: healthy now. 1: a problem remains. 2: the fix was refused or failed."""
+        match self.state:
+            case "needless" | "fixed":
+                return 0
+            case "planned" | "declined":
+                return 0 if self.before in ("healthy", "progressing") else 1
+            case "done":
+                return 1
+            case _:
+                return 2
+
+
+def report_all(results: Sequence[FixResult]) -> Data:
+    """Return the report of one fix, or a list of reports if several causes were independent."""
+    if len(results) == 1:
+        return report(results[0])
+    return {"apiVersion": API_VERSION, "kind": f"{KIND}List", "items": [report(r) for r in results]}
+
+
+def report(result: FixResult) -> Data:
+    fix = result.fix
+    return {
+        "apiVersion": API_VERSION,
+        "kind": KIND,
+        "source": result.source,
+        "object": {"kind": result.kind, "namespace": result.namespace, "name": result.name},
+        "cause": result.cause or None,
+        "state": result.state,
+        "why": "; ".join(result.message.splitlines()),
+        "plan": None if fix is None else _plan(fix),
+        "steps": [_step(s) for s in result.steps],
+        "left": [s.step.summary for s in result.left if result.state in ("failed", "partly")],
+        "before": result.before or None,
+        "after": result.after or None,
+        "headline": result.headline,
+        "exitCode": result.exit_code,
+    }
+
+
+def _plan(fix: Plan) -> Data:
+    return {
+        "remedy": fix.remedy,
+        "says": fix.summary,
+        "risks": list(fix.risks),
+        "shows": list(fix.facts),
+        "needsYes": fix.needs_yes,
+    }
+
+
+def _step(result: StepResult) -> Data:
+    action = result.step.action
+    out: Data = {
+        "says": result.step.summary,
+        "verb": verb(action),
+        "object": {"kind": action.ref.kind, "namespace": action.ref.namespace, "name": action.ref.name},
+        "uid": ((result.step.expected or {}).get("metadata") or {}).get("uid"),
+        "state": result.state,
+        "diff": result.changes,
+        "why": result.message,
+    }
+    if isinstance(action, Create) and result.state != "done":
+        # After the old object was deleted this is the only copy.
+        out["manifest"] = action.obj
+    return out
+
+
+def verb(action: Action) -> str:
+    """Return the API verb of an action."""
+    if isinstance(action, Patch):
+        return "patch"
+    if isinstance(action, Evict):
+        return "evict"
+    if isinstance(action, Create):
+        return "create"
+    return "watch" if isinstance(action, Wait) else "delete"

@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.checks.mistakes import PUBLISH
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.fixing.plan import MissingValueError, Plan, PlanStep, RemedyError
+from quorate.diagnose.fixing.executor import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,

@@ -1,24 +1,244 @@
 """Fix a workload: diagnose it, choose a remedy, preview it, ask, execute it, and diagnose again until it is healthy."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
+from typing import Any
 
+from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.fixing.executor import StepResult, execute, preview
-from quorate.diagnose.fixing.plan import Plan, RemedyError
-from quorate.diagnose.fixing.planning import plan_fix, select
-from quorate.diagnose.fixing.result import FixResult
+from quorate.diagnose.fixing.executor import (
+    CLAIMS,
+    FixResult,
+    MissingValueError,
+    Plan,
+    PlanStep,
+    RemedyError,
+    StepResult,
+    execute,
+    forbidden_reason,
+    preview,
+)
+from quorate.diagnose.fixing.remedies import REMEDIES, RemedyContext, RemedyKind
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
-from quorate.diagnose.target import Target, TargetError
+from quorate.diagnose.target import Target, TargetError, identify
+from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import WORKLOADS, controller_of, namespace_of
+from quorate.kube.suggestions import nearest
+from quorate.model.command import command
+from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.external_owners import Owner, helm_release, owner_of_object
+from quorate.model.fix import Evict, Remedy, Wait
+from quorate.model.kubectl import shell_lines
 from quorate.simulator.world import World
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.sources.simulated import WorldTransport
+
+# Plan the fix of a diagnosis: which workload, which remedy, and what must be read for it.
+
+# Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names.
+
+Values = dict[str, str]
+
+
+def remedies_for(case: Case, finding: Hypothesis) -> list[Remedy]:
+    """Return the remedies for a finding, in the order in which they are tried."""
+    out = list(finding.advice.remedies)
+    for _, remedy in sorted(REMEDIES.items()):
+        suggested = remedy.suggest(case, finding) if remedy.suggest is not None else None
+        if suggested is not None and all(a.name != suggested.name for a in out):
+            out.append(suggested)
+    return out
+
+
+def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
+    """Plan the first remedy of a finding that applies. Raises RemedyError with the reason of each if none does."""
+    reasons: list[str] = []
+    missing_value: MissingValueError | None = None
+    for ref in remedies_for(case, finding):
+        remedy = REMEDIES[ref.name]
+        try:
+            return _plan(case, remedy, ref.target, {**dict(ref.parameters), **_checked(remedy, values)})
+        except MissingValueError as error:
+            missing_value = missing_value or MissingValueError(f"{remedy.id}: {error}")
+        except RemedyError as error:
+            reasons.append(f"{remedy.id}: {error}")
+    if missing_value is not None:
+        raise missing_value
+    if reasons:
+        raise RemedyError("\n".join(reasons))
+    by_hand = f"\nby hand: {finding.advice.title}" if finding.advice.title else ""
+    by_hand += "".join(f"\n  {line}" for line in shell_lines(finding.advice.steps))
+    raise RemedyError(f"no remedy for {finding.cause} can be run automatically{by_hand}")
+
+
+def remedy_named(name: str) -> RemedyKind:
+    """Return the remedy. Raises RemedyError if there is none of that name."""
+    remedy = REMEDIES.get(name)
+    if remedy is None:
+        suggestions = nearest(name, REMEDIES) or sorted(REMEDIES)
+        raise RemedyError(f"no such remedy: {name} ({', '.join(suggestions)})")
+    return remedy
+
+
+def choose_named(case: Case, findings: Sequence[Hypothesis], name: str, values: Values, target: str) -> Plan:
+    """Plan a remedy by its name, with the parameters of a finding that names it too. Raises RemedyError."""
+    remedy = remedy_named(name)
+    parameters = _checked(remedy, values)
+    refs = [a for f in findings for a in remedies_for(case, f) if a.name == name]
+    ref = next((a for a in refs if a.target == target), refs[0] if refs else None)
+    if ref is not None and target in (case.label, ref.target):
+        return _plan(case, remedy, ref.target, {**dict(ref.parameters), **parameters})
+    return _plan(case, remedy, target, parameters)
+
+
+def _checked(remedy: RemedyKind, values: Values) -> dict[str, Any]:
+    """Return the values. Raises RemedyError if the remedy does not accept one."""
+    for key, value in values.items():
+        if not value.strip():
+            raise RemedyError(f"--set {key}=: say a value after the equals sign")
+        if key not in remedy.parameters and "*" not in remedy.parameters:
+            accepted = "; ".join(f"{k}: {v}" for k, v in remedy.parameters.items()) or "nothing"
+            raise RemedyError(f"--set {key}: {remedy.id} does not take that (it takes {accepted})")
+    return dict(values)
+
+
+def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any]) -> Plan:
+    fix = replace(remedy.plan(RemedyContext(case, target, parameters)), remedy=remedy.id)
+    for step in fix.steps:
+        reason = forbidden_reason(fix.remedy, step.action)
+        if reason is not None:
+            raise RemedyError(f"{step.summary}: never done automatically: {reason}")
+        owner = _owner(case, step)
+        if owner is not None:
+            raise RemedyError(
+                f"{owner.name} owns what this would change ({owner.where}), and would revert it: make the change there, "
+                "or suspend it first"
+            )
+        release = helm_release(step.expected) if step.expected is not None else None
+        if release is not None:
+            name, namespace = release
+            rollback, history = (command("helm", verb, name, n=namespace) for verb in ("rollback", "history"))
+            raise RemedyError(
+                f"Helm release {name} has installed {step.action.ref.label}, and its next upgrade would revert this: change its values, "
+                f"or go back with {rollback} ({history} shows to what)"
+            )
+    return fix
+
+
+def _owner(case: Case, step: PlanStep) -> Owner | None:
+    """Return the external owner that would revert a step. There is none for an eviction: the controller re-creates the pod."""
+    if step.expected is None or isinstance(step.action, Wait | Evict):
+        return None
+    operator = owner_of_object(case.obj, case.evidence)
+    if operator is not None and operator.gitops:
+        operator = None
+    resource = step.action.ref.resource
+    if resource == "pods":
+        # A GitOps tool does not manage single pods. An operator replaces its pods in its own order.
+        ref = controller_of(step.expected)
+        is_own_pod = case.kind == "Pod" or (ref is not None and namespace_of(step.expected) == case.namespace)
+        return operator if is_own_pod else None
+    return owner_of_object(step.expected) or (operator if resource == CLAIMS else None)
+
+
+MIN_CONFIDENCE = 0.6
+"""Below this confidence in the cause, the user has to name the remedy."""
+
+
+def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> tuple[Diagnosis, str]:
+    """Return the diagnosis to act on, and the label of the remedy's target. Raises RemedyError."""
+    # A healthy Service or budget stands for its workloads.
+    with_pods = tuple(d for d in result.diagnoses if d.kind in (*WORKLOADS, *ALONE) or d.verdict == "problem")
+    diagnoses = with_pods or result.diagnoses
+    targets = [
+        identify(result.evidence, replace(t, namespace=t.namespace or request.namespace)) for t, _ in request.targets
+    ]
+    if len(targets) == 1 and targets[0].kind == "Node" and remedy and diagnoses:
+        return diagnoses[0], f"Node/{targets[0].name}"
+    unhealthy = [d for d in diagnoses if d.verdict not in ("healthy", "progressing")]
+    of_pods = [d for d in unhealthy if d.kind in (*WORKLOADS, *ALONE)]
+    if len(targets) == 1 and len(of_pods) == 1 and targets[0].kind not in (*WORKLOADS, *ALONE):
+        diagnoses = (of_pods[0],)  # What is wrong with a budget is a problem of its workload, too.
+    if len(diagnoses) > 1 and len(unhealthy) == 1 and not remedy:
+        return unhealthy[0], unhealthy[0].label
+    if len(diagnoses) > 1:
+        labels = ", ".join(d.label for d in (unhealthy or diagnoses)[:5])
+        raise RemedyError(f"--fix handles one workload at a time: choose one ({labels})")
+    if not diagnoses:
+        raise RemedyError("there is no workload to fix")
+    about = diagnoses[0].label
+    if len(targets) == 1 and targets[0].kind in ("Pod", "PersistentVolumeClaim", "PodDisruptionBudget"):
+        about = f"{targets[0].kind}/{targets[0].name}"
+    return diagnoses[0], about
+
+
+def plan_fix(
+    evidence: Evidence, diagnosis: Diagnosis, writer: ClusterWriter, remedy: str, values: Values, target: str
+) -> Plan:
+    """Choose the remedy and its parameters. `remedy` "": the cause selects it. Raises RemedyError, RequestError."""
+    subject = diagnosis.caused_by or diagnosis
+    obj = evidence.get(KINDS.get(subject.kind, ""), subject.namespace, subject.name)
+    if obj is None and subject.kind not in KINDS:
+        raise RemedyError(f"there is no remedy for a {subject.kind}")
+    if obj is None:
+        raise RemedyError(f"{diagnosis.label} itself was not read")
+    finding = diagnosis.first
+    case = Case(evidence, obj)
+    if remedy:
+        read = _read_more(evidence, writer, remedy_named(remedy).needs, diagnosis.namespace)
+        return choose_named(Case(read, obj), diagnosis.findings, remedy, values, target)
+    if finding is None:
+        raise RemedyError(f"{diagnosis.headline}: without a cause there is no remedy")
+    if finding.confidence < MIN_CONFIDENCE:
+        raise RemedyError(
+            f"{finding.cause} is only {finding.likelihood} ({finding.confidence:.0%}): check it, then choose a remedy with --remedy"
+        )
+    needs = [w for act in remedies_for(case, finding) for w in REMEDIES[act.name].needs]
+    return choose(Case(_read_more(evidence, writer, needs, diagnosis.namespace), obj), finding, values)
+
+
+FOR_EVERY_FIX = tuple(
+    ListRequest(resource)
+    for resource in (
+        "replicasets.apps",
+        "daemonsets.apps",
+        "controllerrevisions.apps",
+        "persistentvolumeclaims",
+        "resourcequotas",
+    )
+)
+"""What a diagnosis may have spared, and remedies count on."""
+
+
+def _read_more(
+    evidence: Evidence, writer: ClusterWriter, list_requests: Iterable[ListRequest], namespace: str
+) -> Evidence:
+    """Return the evidence with what a remedy also needs. Resources that may not be read stay unknown. Raises RequestError."""
+    if evidence.read is None:
+        return evidence  # it is complete
+    resources = set(evidence.read)
+    for list_request in dict.fromkeys((*list_requests, *FOR_EVERY_FIX)):
+        if evidence.was_read(list_request.resource, namespace) and list_request.scope != "everywhere":
+            continue
+        found = writer.list_or_code(list_request.resource, namespace if list_request.scope == "namespace" else "")
+        if isinstance(found, int):
+            resources.discard(list_request.resource)  # objects of one namespace say nothing about the others
+            continue
+        for obj in found:
+            meta = obj["metadata"]
+            obj.setdefault("spec", {})
+            old = evidence.get(list_request.resource, meta.get("namespace", ""), meta["name"])
+            evidence.objects.apply(list_request.resource, old, obj, 0)
+        resources.add(list_request.resource)
+    return replace(evidence, read=frozenset(resources), within={}, partly=frozenset())
+
 
 Agree = Callable[[FixResult], bool]
 """Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""

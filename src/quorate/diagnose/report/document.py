@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
+from quorate.diagnose.report.data import report
+from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.shared_causes import SharedCause, by_importance
 from quorate.diagnose.workload import KINDS, OTHERS
 from quorate.kube.clock import SECOND, Instant
@@ -33,6 +35,7 @@ from quorate.report.document import (
     status,
     table,
 )
+from quorate.report.formats import Formats
 
 MORE = "The text can tell no more. If something does not work, send the output of:"
 COUNTED = {"healthy": "healthy", "progressing": "in progress", "problem": "with a problem", "unknown": "unclear"}
@@ -311,3 +314,24 @@ def _playbook(run: PlaybookRun, whole: bool) -> list[Block]:
             blocks += labelled("Often assumed", f'"{dismissed.summary}". {message}', "warning")
         blocks += map(Item, run.mitigation)
     return optional(title, blocks, fold="closed", indent=2)
+
+
+# A diagnosis in all formats.
+
+
+def diagnosis_formats(
+    result: DiagnosisResult, *, one: bool = False, verbose: bool = False, full: bool = False
+) -> Formats:
+    """The options are for the terminal: see View."""
+    diagnoses, evidence = result.diagnoses, result.evidence
+
+    def document(format: str) -> Document:
+        if format != "text":
+            return incident_report(diagnoses, evidence.source)
+        view, about = View(one, verbose, full, live=result.requests > 0), result.node.message if result.node else ""
+        shown = (
+            overview(diagnoses, view, result.shared, about) if diagnoses or about else nothing_found(result.is_blind)
+        )
+        return Document("", [*shown, *notes(evidence.remarks, evidence.unread)])
+
+    return Formats(lambda: report(diagnoses, evidence.source, result.shared, result.exit_code), document)

@@ -2,8 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from quorate.diagnose.fixing.executor import StepResult
-from quorate.diagnose.fixing.result import FixResult
+from quorate.diagnose.fixing.executor import FixResult, StepResult
 from quorate.kube import go_yaml
 from quorate.model.fix import Create
 from quorate.model.redaction import redact

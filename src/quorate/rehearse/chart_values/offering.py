@@ -69,7 +69,7 @@ def _from_known_keys(
     fixes: Sequence[EvaluatedFix], sets: Mapping[str, Manifest], releases: Mapping[str, Release]
 ) -> dict[int, ChartValues]:
     """Return the values of well-known charts that are not at hand, by the identity of the fix."""
-    from quorate.rehearse.chart_values.known import known_values_for
+    from quorate.rehearse.chart_values.candidates import known_values_for
 
     found = {
         id(f): values
@@ -264,7 +264,7 @@ def offer_replication(report: Report, documents: Sequence[Manifest], prepare: Pr
 def _with_offer(
     report: Report, application: Application, documents: Sequence[Manifest], prepare: Prepare, play: Play
 ) -> Report:
-    from quorate.rehearse.chart_values.known import replicating_values
+    from quorate.rehearse.chart_values.candidates import replicating_values
 
     kind, evaluation = application.workloads[0].kind, report.fix_evaluation
     document = next(

@@ -10,7 +10,7 @@ from quorate.drills.models.history import Interval
 from quorate.drills.timeline import MemberSituation, Span, Timeline
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.wording import short_duration
-from quorate.rehearse.story import Alert, is_waiting, reason_text
+from quorate.rehearse.replay import Alert, is_waiting, reason_text
 from quorate.report.document import Figure
 
 # The time axis of a drill's picture: quiet stretches are drawn shorter, so that what happens in seconds shows beside hours.

@@ -4,9 +4,8 @@ from collections.abc import Sequence
 from itertools import zip_longest
 
 from quorate.drills.timeline import MemberSituation
-from quorate.rehearse.replay import HELP, RecordedDrill, Replay
+from quorate.rehearse.replay import HELP, RecordedDrill, Replay, is_waiting, member_text
 from quorate.rehearse.report.picture import TimeAxis, short_time, time_axis
-from quorate.rehearse.story import is_waiting, member_text
 from quorate.report.document import Span, Style, spans, status
 from quorate.report.terminal import Line, fitted
 

@@ -1,20 +1,131 @@
-"""Runs the rehearsals of a sweep, on all cores or elsewhere, and has their results, also as lines of JSON."""
+"""Runs a sweep: its rehearsals, the journal of their results, and the workers of a Dask cluster."""
 
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, fields, is_dataclass, replace
 from hashlib import sha256
-from typing import Any, Protocol, TypeVar
+from itertools import product
+from pathlib import Path
+from pkgutil import resolve_name
+from types import TracebackType
+from typing import IO, Any, Protocol, TypeVar
 
+import orjson
+
+from quorate import __version__
 from quorate.drills.cluster import ClusterOptions
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.verdict import Outcome
+from quorate.errors import QuorateError
+from quorate.model.command import Command, Syntax
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.engine import Report, rehearse_prepared
-from quorate.rehearse.sweep.grid import Case, Choice, Combination
+from quorate.system.files import try_lock
+from quorate.system.parallel import WorkerError, for_worker
+
+# Which rehearsals a sweep runs, seeds x combinations of parameters, and the command that repeats one.
+
+# Which rehearsals a sweep plays: seeds x combinations of parameters.
+
+SETTING = "--set"
+
+
+class GridError(QuorateError, ValueError):
+    """The seeds or the values cannot be understood. The message says what is expected."""
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """An option of `quorate rehearse` with one value. `name`: what it is about, for options like --set NAME=VALUE; else ""."""
+
+    option: str
+    name: str
+    value: str
+
+    @property
+    def label(self) -> str:
+        """The heading of its column, e.g. "takeover", "zones" or "kafka replicas"."""
+        word = self.option.removeprefix("--")
+        return word if not self.name else self.name if self.option == SETTING else f"{self.name} {word}"
+
+    @property
+    def argument(self) -> str:
+        return f"{self.name}={self.value}" if self.name else self.value
+
+
+Combination = tuple[Choice, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Case:
+    """One rehearsal."""
+
+    combination: Combination
+    seed: int
+
+
+def choices(option: str, text: str) -> tuple[Choice, ...]:
+    """Read the values of an option: "3,5", or "takeover=10s,30s" with a name. Raises GridError."""
+    name, _, values = text.rpartition("=")
+    found = tuple(dict.fromkeys(v.strip() for v in values.split(",")))
+    if not all(found) or (option == SETTING and not name):
+        example = "takeover=10s,30s" if option == SETTING else "1,3"
+        raise GridError(f"{option} {text}: expected values with commas between them, e.g. {option} {example}")
+    return tuple(Choice(option, name, value) for value in found)
+
+
+def combinations(parameters: Sequence[tuple[Choice, ...]]) -> tuple[Combination, ...]:
+    """Return all combinations of one value for each parameter; of no parameters the empty one."""
+    return tuple(product(*parameters))
+
+
+def seeds(text: str) -> range:
+    """Read "1000", the first thousand seeds, or "100-199". Raises GridError."""
+    first, dash, last = text.partition("-")
+    if first.isdecimal() and (last.isdecimal() if dash else not last):
+        found = range(int(first), int(last) + 1) if dash else range(int(first))
+        if found:
+            return found
+    raise GridError(
+        f"--seeds {text}: expected how many, or the first and the last, e.g. --seeds 1000 or --seeds 100-199"
+    )
+
+
+# The command that replays one rehearsal of a sweep.
+
+STDIN_FILE = "manifests.yaml"
+
+
+@dataclass(frozen=True, slots=True)
+class ReplayCommand:
+    """What the commands have in common.
+
+    options       those of `quorate rehearse` that all rehearsals share
+    drills        names of the drills
+    reads_stdin   whether manifests came from standard input
+    """
+
+    options: Sequence[str]
+    drills: Sequence[str]
+    reads_stdin: bool = False
+
+    def __call__(self, combination: Combination, seed: int, drill: str = "") -> str:
+        """Return a command that can be pasted. Its report has the same row for this drill, by default for all."""
+        chosen = [word for choice in combination for word in (choice.option, choice.argument)]
+        drills = [word for name in ([drill] if drill else self.drills) for word in ("--drill", name)]
+        words = ["quorate", "rehearse", *self.options, *chosen, *drills, "--seed", str(seed), "--no-fixes"]
+        return str(Command((*words, *((Syntax("<"), STDIN_FILE) if self.reads_stdin else ()))))
+
+    @property
+    def note(self) -> str:
+        """What has to be done before the command works; "" if nothing."""
+        return f"{STDIN_FILE} stands for the standard input of this sweep: save it there." if self.reads_stdin else ""
+
+
+# Runs the rehearsals of a sweep, on all cores or elsewhere, and has their results, also as lines of JSON.
 
 # The result of each rehearsal of a sweep, also as a line of JSON for its journal.
 
@@ -135,3 +246,159 @@ def sweep(
         for position, result in as_completed(play, tasks):
             results[cases[position]] = result
             yield cases[position], result
+
+
+# A journal of results: JSON lines, the first of which says to what the others belong. It outlives an interruption at any time.
+
+
+class JournalError(QuorateError):
+    """The journal cannot be used. The message says why and what to do, in one line."""
+
+
+class Journal:
+    """Appends results to a file that perhaps has some already. `header` must be the same as when the file was begun.
+
+    A line that was not written completely, and what follows it, is dropped.
+    """
+
+    def __init__(self, path: Path, header: dict[str, Any]) -> None:
+        self.path, self._header = path, orjson.dumps(header) + b"\n"
+        self._file: IO[bytes] | None = None
+
+    def __enter__(self) -> "Journal":
+        """Raises JournalError."""
+        try:
+            self._file = self.path.open("a+b")
+        except OSError as error:
+            raise JournalError(f"cannot write the journal {self.path}: {error.strerror}") from None
+        try:
+            self._check(self._file)
+        except BaseException:
+            self._file.close()
+            raise
+        return self
+
+    def _check(self, file: IO[bytes]) -> None:
+        if not try_lock(file.fileno()):
+            raise JournalError(f"{self.path}: another process writes this journal")
+        file.seek(0)
+        first = file.readline()
+        if self._header.startswith(first) and first != self._header:  # new, or interrupted at once
+            file.truncate(0)
+            file.write(self._header)
+            file.flush()
+        elif first != self._header:
+            raise JournalError(
+                f"{self.path} is the journal of other manifests, drills or options, or no journal: name another file"
+            )
+
+    def read(self) -> Iterator[Any]:
+        """Yield the results that are there."""
+        assert self._file is not None
+        self._file.seek(len(self._header))
+        end = len(self._header)
+        for line in self._file:
+            try:
+                result = orjson.loads(line) if line.endswith(b"\n") else None
+            except orjson.JSONDecodeError:
+                result = None
+            if result is None:
+                break
+            end += len(line)
+            yield result
+        self._file.truncate(end)
+
+    def append(self, result: Any) -> None:
+        """Raises JournalError."""
+        assert self._file is not None
+        try:
+            self._file.write(orjson.dumps(result) + b"\n")
+            self._file.flush()
+        except OSError as error:
+            raise JournalError(f"cannot write the journal {self.path}: {error.strerror}") from None
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        if self._file is not None:
+            self._file.close()
+
+
+# Play tasks on a Dask cluster. Tasks of a worker that is lost are played by another one.
+
+TIMEOUT = 10
+"""Seconds to reach the scheduler, and then for the first worker."""
+QUEUED = 2
+"""Tasks sent for each thread of the workers: the one that runs, and the next."""
+
+
+class DaskError(QuorateError):
+    """The cluster cannot be used. The message says why and what to do, in one line."""
+
+
+class DaskCluster:
+    """The workers of a Dask cluster, as ParallelMap has those of this machine."""
+
+    def __init__(self, address: str) -> None:
+        self._address = address
+        self._client: Any = None
+
+    def __enter__(self) -> "DaskCluster":
+        """Raises DaskError if there is no cluster, or if its workers do not have this version of quorate."""
+        try:
+            from distributed import Client
+            from distributed.comm.addressing import get_address_host_port
+        except ImportError:
+            raise DaskError("--scheduler needs Dask: pip install 'quorate[dask]'") from None
+        try:
+            get_address_host_port(self._address, strict=True)  # the client itself would hang after its error
+            self._client = Client(self._address, timeout=TIMEOUT, set_as_default=False)
+        except (OSError, ValueError) as error:
+            raise DaskError(f"no Dask scheduler at {self._address}: {error}") from None
+        try:
+            self._check_workers()
+        except BaseException:
+            self._client.close()
+            raise
+        return self
+
+    def _check_workers(self) -> None:
+        try:
+            self._client.wait_for_workers(1, timeout=TIMEOUT)
+        except TimeoutError:
+            raise DaskError(f"the Dask cluster {self._address} has no workers") from None
+        versions = self._client.run(resolve_name, "quorate:__version__", on_error="return")
+        for worker, version in versions.items():
+            if version != __version__:
+                found = "no quorate" if isinstance(version, Exception) else f"quorate {version}"
+                raise DaskError(f"the Dask worker {worker} has {found}: install quorate {__version__} there")
+
+    def as_completed(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
+        """Yield (position of the task, its result) as soon as each is done. Raises WorkerError."""
+        from asyncio import CancelledError
+
+        from distributed import as_completed
+
+        waiting, positions = iter(enumerate(tasks)), dict[Any, int]()
+        completed = as_completed(loop=self._client.loop)
+        while True:
+            # Workers come and go, so ask again how many threads there are.
+            free = max(1, QUEUED * sum(self._client.nthreads().values())) - len(positions)
+            for position, task in (entry for _, entry in zip(range(free), waiting, strict=False)):
+                future = self._client.submit(for_worker(call), task, pure=False)
+                positions[future.key] = position
+                completed.add(future)
+            if not positions:
+                return
+            future = next(completed)
+            try:
+                result = future.result()
+            except (Exception, CancelledError) as error:
+                raise WorkerError(f"the Dask cluster {self._address} gave up a task: {error}") from None
+            yield positions.pop(future.key), result
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        """Closing the client cancels what still runs."""
+        self._client.close()

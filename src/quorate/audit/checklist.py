@@ -1,0 +1,785 @@
+"""The checklists before production, for production and in an incident. An item is ticked only by evidence."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any, Literal
+
+from quorate.audit.api import run_audit
+from quorate.audit.configuration import Configuration
+from quorate.audit.engine import WorldSimulator, ignore_progress
+from quorate.audit.inventory import budget_text
+from quorate.audit.report import ref_data
+from quorate.audit.result import AuditResult
+from quorate.checks.alerts.coverage import SITUATION, fires, firing_alerts, replay_command
+from quorate.checks.alerts.rules import covering_alerts, loaded_rules
+from quorate.checks.backups.status import (
+    can_be_drilled,
+    drill_command,
+    list_command,
+    newest_backup,
+    newest_restore_test,
+)
+from quorate.checks.check import Check
+from quorate.checks.mistakes import retain_volume
+from quorate.checks.placement.nodes import are_apart_by_volumes
+from quorate.checks.placement.rules import member_groups
+from quorate.checks.registry import load
+from quorate.checks.resources import BUDGETS, CLAIMS, CLASSES, DUMP_AGAIN, PODS, SERVICES, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command, rehearse_command, scopes_of, sources_of
+from quorate.checks.storage.claims import MemberVolume, member_volumes, own_volumes
+from quorate.checks.trial import Simulator, Trial, trial_objects
+from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, DiagnosisRequest, diagnose_case, diagnose_cluster
+from quorate.drills.errors import RehearsalError
+from quorate.kube import selectors
+from quorate.kube import volume_snapshots as snapshots
+from quorate.kube.claims import is_growing, storage_class_name
+from quorate.kube.names import HOSTNAME
+from quorate.kube.objects import name_of, status_of
+from quorate.kube.pod import claim_names, is_ready, is_terminating
+from quorate.kube.times import human_duration
+from quorate.model.application import who_must_serve
+from quorate.model.command import Command, KubeconfigOptions, Syntax, describe, get, grep, kubectl, quorate
+from quorate.model.evidence import Evidence
+from quorate.model.finding import NO_FIX, Finding
+from quorate.model.fix import ObjectRef
+from quorate.model.kubectl import commands_for
+from quorate.model.pod_state import Stage
+from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span, code
+from quorate.report.formats import Formats
+from quorate.sources.cluster.client import ClusterClient
+
+# A checklist and its items. An item is ticked by evidence: that no check has found anything is no tick.
+
+# A checklist, its items, and the entries from which the state of an item follows.
+
+ItemState = Literal["not done", "could not tell", "needs a person", "done", "does not apply"]
+STATES: tuple[ItemState, ...] = ("not done", "could not tell", "needs a person", "done", "does not apply")
+"""An item has the first of these that one of its entries has."""
+
+
+@dataclass(frozen=True, slots=True)
+class ItemEntry:
+    """What is known about an item for one object.
+
+    text       the evidence, or what is missing
+    commands   that do what is missing, or would tell
+    subject    None: the whole namespace
+    check      the id of the check that has found it; "" for other evidence
+    """
+
+    state: ItemState
+    text: str
+    commands: tuple[Command, ...] = ()
+    subject: ObjectRef | None = None
+    check: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ChecklistItem:
+    """`id` is that in the SOURCES of checks, e.g. "p1"."""
+
+    id: str
+    title: str
+    entries: tuple[ItemEntry, ...]
+
+    @property
+    def state(self) -> ItemState:
+        return min((entry.state for entry in self.entries), key=STATES.index, default="could not tell")
+
+
+@dataclass(frozen=True, slots=True)
+class Checklist:
+    """`has_problem`: whether a workload is in trouble now; only the list for incidents knows."""
+
+    name: str
+    items: tuple[ChecklistItem, ...]
+    workloads: tuple[ObjectRef, ...]
+    has_problem: bool = False
+
+    @property
+    def exit_code(self) -> int:
+        """1 if an item is not done or there is a problem, else 2 if one could not be told, else 0."""
+        states = {item.state for item in self.items}
+        return 1 if self.has_problem or "not done" in states else 2 if "could not tell" in states else 0
+
+    @property
+    def summary(self) -> str:
+        """Return e.g. "2 done, 1 needs a person, 2 not done"."""
+        states = [item.state for item in self.items]
+        return ", ".join(f"{states.count(state)} {state}" for state in STATES if state in states)
+
+
+def in_order(entries: list[ItemEntry]) -> tuple[ItemEntry, ...]:
+    """Return each entry once, the worst first."""
+    return tuple(sorted(dict.fromkeys(entries), key=lambda entry: STATES.index(entry.state)))
+
+
+# Ticks an item by the findings of its checks, and by evidence of its own: that no check has found anything is no tick.
+
+
+@dataclass(frozen=True, slots=True)
+class ItemRule:
+    """An item of a checklist.
+
+    evidence   what the objects show about one application; the simulator is for what has to be played
+    also       ids of checks that bear on it, although their SOURCES do not name it
+    """
+
+    id: str
+    title: str
+    evidence: Callable[[AuditedWorkload, Simulator], Iterable[ItemEntry]]
+    also: tuple[str, ...] = ()
+
+    @property
+    def checks(self) -> list[Check]:
+        return [check for check in load() if self.id in check.sources or check.id in self.also]
+
+
+def checks_of(rules: Sequence[ItemRule]) -> list[Check]:
+    return list({check.id: check for rule in rules for check in rule.checks}.values())
+
+
+def tick(name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditResult, simulator: Simulator) -> Checklist:
+    """`result`: that of the checks of these rules."""
+    scopes = scopes_of(given)
+    workloads = [w for scope in scopes for w in scope.applications]
+    unjudged = [ItemEntry("could not tell", w.problem, subject=w.ref) for s in scopes for w in s.workloads if w.problem]
+    items = (
+        ChecklistItem(rule.id, rule.title, in_order([*_entries(rule, workloads, given, result, simulator), *unjudged]))
+        for rule in rules
+    )
+    return Checklist(name, tuple(items), tuple(w.ref for w in workloads))
+
+
+def _entries(
+    rule: ItemRule, workloads: Sequence[AuditedWorkload], given: Evidence, result: AuditResult, simulator: Simulator
+) -> Iterator[ItemEntry]:
+    ids = {check.id for check in rule.checks}
+    findings = [f for f in result.findings if f.check in ids and f.proof.kind != "refuted"]
+    undecided = [u for u in result.undecided if u.check in ids]
+    ignored = [i for i in result.ignored if i.what.check in ids and not i.what.is_undecided]
+    yield from (_of_finding(finding, given) for finding in findings)
+    yield from map(unknown_entry, undecided)
+    yield from (ItemEntry("does not apply", f"ignored: {i.reason}", (), i.what.subject, i.what.check) for i in ignored)
+    concerned = {f.workload or f.subject for f in (*findings, *(i.what for i in ignored))}
+    has_shared_finding = any(f.workload is None for f in findings)
+    for workload in workloads:
+        refs = {peer.ref for peer in workload.peers}
+        if refs & concerned:
+            continue
+        is_undecided = any(
+            u.subject in refs or (not u.subject.kind and u.subject.namespace in ("", workload.ref.namespace))
+            for u in undecided
+        )
+        for entry in rule.evidence(workload, simulator):
+            is_said = (entry.state == "not done" and has_shared_finding) or (
+                entry.state == "could not tell" and is_undecided
+            )
+            if not is_said:
+                yield replace(entry, subject=workload.ref)
+
+
+def _of_finding(finding: Finding, given: Evidence) -> ItemEntry:
+    """The audit shows the fix, with its caveat."""
+    namespace = (finding.workload or finding.subject).namespace or next(iter(given.namespaces or ()), "")
+    command = quorate("audit", *sources_of(given), n=given.is_live and namespace)
+    command = command.followed_by(*(("--dump", given.source) if given.kind == "dump" else ()), "--check", finding.check)
+    text = f"{finding.message}; {finding.proof_line}. Fix: {finding.fix.title}"
+    return ItemEntry("not done", text, (command,), finding.subject, finding.check)
+
+
+def unknown_entry(unknown: Finding) -> ItemEntry:
+    """Return the entry for what a check could not tell."""
+    reason, advice, about = unknown.proof.text, unknown.fix, unknown.subject if unknown.subject.kind else None
+    if advice == DUMP_AGAIN:  # too long to stand under every item
+        reason, advice = f"{reason}; quorate audit of this dump prints the command that makes a complete one", NO_FIX
+    return ItemEntry(
+        "could not tell", ": ".join(filter(None, (reason, advice.title))), commands_for(advice.steps), about
+    )
+
+
+def unread(workload: AuditedWorkload, *resources: str) -> ItemEntry | None:
+    """Return that one of these resources is not known; None if a cluster or a dump has shown all of them."""
+    scope = workload.scope
+    if not scope.is_live:
+        return ItemEntry("could not tell", "only a cluster shows it")
+    return next((unknown_entry(scope.unread(r)) for r in resources if not scope.was_read(r)), None)
+
+
+# The checklist in an incident, filled in from a diagnosis: symptoms, events, volumes, leader and quorum, and what to do.
+
+MAX_EVENTS = 3
+WITHOUT_VOLUMES: tuple[Stage, ...] = ("creating", "lost", "terminating")
+"""Stages in which a pod may wait for a volume to be attached, or hold it up."""
+
+
+@dataclass(frozen=True, slots=True)
+class DiagnosedWorkload:
+    """A workload and its diagnoses: one, or one for each pod if an operator makes them without a StatefulSet."""
+
+    workload: AuditedWorkload
+    cases: tuple[Case, ...]
+    diagnoses: tuple[Diagnosis, ...]
+
+    @property
+    def problems(self) -> list[Diagnosis]:
+        return [d for d in self.diagnoses if d.verdict in ("problem", "unknown")]
+
+    @property
+    def namespace(self) -> str:
+        return self.workload.ref.namespace
+
+
+def incident_checklist(given: Evidence) -> Checklist:
+    """Fill it in for the stateful workloads that are in trouble; for all if none is."""
+    everyone = [_diagnosed(w) for scope in scopes_of(given) for w in scope.workloads if w.replicas]
+    troubled = [p for p in everyone if p.problems]
+    items = (
+        ChecklistItem(
+            id, title, in_order([replace(e, subject=p.workload.ref) for p in troubled or everyone for e in fill(p)])
+        )
+        for id, title, fill in INCIDENT
+    )
+    return Checklist("incident", tuple(items), tuple(p.workload.ref for p in everyone), bool(troubled))
+
+
+def _diagnosed(workload: AuditedWorkload) -> DiagnosedWorkload:
+    objects = workload.pods if workload.is_equivalent else (workload.obj,)
+    cases = tuple(Case(workload.scope.evidence, obj) for obj in objects)
+    return DiagnosedWorkload(workload, cases, tuple(diagnose_case(case, None, ()) for case in cases))
+
+
+def symptoms(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    if unknown := unread(diagnosed.workload, PODS):
+        yield unknown
+    elif not diagnosed.problems:
+        ready = sum(map(is_ready, diagnosed.workload.pods))
+        yield ItemEntry("done", f"no problem is found; {ready} of {diagnosed.workload.replicas} members are ready")
+    for diagnosis in diagnosed.problems:
+        found = [symptom.message for symptom in diagnosis.symptoms] or [diagnosis.headline]
+        pods = ", ".join(diagnosis.blast_radius.pods)
+        since = f"; for {human_duration(diagnosis.at - diagnosis.onset)}" if diagnosis.onset is not None else ""
+        yield ItemEntry("done", f"{'; '.join(found)}{f'; affected: {pods}' if pods else ''}{since}")
+
+
+def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload = diagnosed.workload
+    objects = [workload.obj, *workload.pods, *(claim for case in diagnosed.cases for claim in case.claims)]
+    found = [
+        e for obj in objects if "uid" in obj["metadata"] for e in workload.scope.evidence.events_of(obj) if e.warning
+    ]
+    placed = {name_of(pod) for pod in workload.pods if pod["spec"].get("nodeName")}
+    found = [e for e in found if not (e.reason == "FailedScheduling" and e.name in placed)]
+    newest = {event.reason: event for event in sorted(found, key=lambda event: event.last)}
+    if not newest:
+        text = "its pods and claims have no warnings; events are kept for about an hour"
+        yield unread(workload, "events", PODS) or ItemEntry("done", text)
+    for event in sorted(newest.values(), key=lambda event: -event.last)[:MAX_EVENTS]:
+        age = human_duration(max(0, workload.scope.now - event.last))
+        yield ItemEntry("done", f"{event.regarding}, {age} ago: {event.reason}: {event.message}")
+
+
+def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload, evidence = diagnosed.workload, diagnosed.workload.scope.evidence
+    own = {volume.name: volume for volume in own_volumes(workload)}
+    if not own:
+        yield ItemEntry("does not apply", "it has no claims")
+        return
+    if unknown := unread(workload, PODS, CLAIMS):
+        yield unknown
+        return
+    waiting = [pod for case in diagnosed.cases for pod in case.in_stage(*WITHOUT_VOLUMES)]
+    unbound = [v.name for v in own.values() if v.claim is not None and not v.is_bound]
+    if unbound:
+        commands = (
+            describe("pvc", *unbound, n=diagnosed.namespace),
+            get("pods", A=True, o="wide") | grep("csi", i=True),
+        )
+        yield ItemEntry(
+            "needs a person", f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", commands
+        )
+    for pod in waiting:
+        names = {((own[n].claim or {}).get("spec") or {}).get("volumeName") for n in claim_names(pod.pod) if n in own}
+        found = [
+            a for a in evidence.list(ATTACHMENTS) if a["spec"].get("source", {}).get("persistentVolumeName") in names
+        ]
+        facts = "".join(f"; {_attachment(attachment)}" for attachment in found)
+        commands = (
+            get("volumeattachments") | grep(*sorted(filter(None, names)), F=True),
+            get("pods", A=True, o="wide", field_selector=f"spec.nodeName={pod.node}") | grep("csi", i=True),
+        )
+        if any(names):
+            text = f"{pod.name} ({pod.stage}) may be held up by its volume on {pod.node}{facts}; read the logs of the driver"
+            yield ItemEntry("needs a person", text, commands)
+    if not waiting and not unbound:
+        yield ItemEntry("done", "its claims are bound, and no member waits for a volume to be attached or mounted")
+
+
+def _attachment(attachment: dict[str, dict[str, object]]) -> str:
+    status, node = status_of(attachment), attachment["spec"].get("nodeName")
+    error = status.get("attachError") or status.get("detachError")
+    state = f"the volume is {'' if status.get('attached') else 'not '}attached to {node}"
+    return f"{state}: {error.get('message')}" if isinstance(error, dict) else state
+
+
+def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload, application = diagnosed.workload, diagnosed.workload.application
+    if application is None:
+        yield ItemEntry("could not tell", workload.problem)
+        return
+    if application.is_single or application.rules.leadership == "separate":
+        yield ItemEntry("does not apply", who_must_serve(application))
+        return
+    if unknown := unread(workload, PODS):
+        yield unknown
+        return
+    pods = [pod for peer in workload.peers for pod in peer.pods]
+    serving = {name_of(pod) for pod in pods if is_ready(pod) and not is_terminating(pod)}
+    away = [member.name for member in application.members if member.name not in serving]
+    if any(not peer.is_stateful_set for peer in workload.peers):
+        away = [member.name for member in application.members[len(serving) :]]  # their pods have other names
+    count = f"{len(serving)} of {application.replicas} members are ready; {who_must_serve(application)}"
+    if not application.is_known:
+        yield ItemEntry("needs a person", f"{count}, if it needs a majority: its software is not known")
+    elif application.are_enough_without(away):
+        yield ItemEntry("done", count)
+    else:
+        yield ItemEntry("not done", f"too few for writes: {count}")
+    if application.is_known and application.rules.leadership == "elected" and not application.is_single:
+        yield _leader(diagnosed, serving)
+
+
+def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
+    workload = diagnosed.workload
+    if application := workload.application:
+        by = next((w.leaders.by for w in application.workloads if w.leaders.by), "")
+        leaders = [name_of(application.pods[m]) if m in application.pods else m for m in application.leaders]
+        if len(leaders) == 1 and leaders[0] in serving:
+            return ItemEntry("done", f"{leaders[0]} leads, {by}")
+        if leaders:
+            doubt = "which is not ready" if len(leaders) == 1 else "all at the same time"
+            return ItemEntry("needs a person", f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
+    lines = kubectl(
+        "logs", n=diagnosed.namespace, l=selectors.text(workload.obj["spec"]["selector"]), prefix=True, tail=500
+    )
+    command = lines | grep("leader|primary|master", i=True, E=True) | Command(("tail",))
+    return ItemEntry("needs a person", "no label or lock says who leads: ask the software, or its logs", (command,))
+
+
+def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload = diagnosed.workload
+    if not diagnosed.problems:
+        yield ItemEntry("does not apply", "there is nothing to recover from")
+        return
+    for diagnosis in diagnosed.problems:
+        command, cause = quorate("diagnose", diagnosis.label.lower(), n=diagnosed.namespace, v=True), diagnosis.first
+        if cause is None:
+            yield ItemEntry("needs a person", "no cause was found", (*diagnosis.next_steps, command))
+            continue
+        risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
+        text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.title}{risk}"
+        yield ItemEntry("needs a person", text, (*commands_for(cause.advice.steps), command))
+    if workload.keeps_data and workload.is_stateful_set:
+        command = drill_command(workload).followed_by("--keep")
+        yield ItemEntry(
+            "needs a person",
+            "if it does not recover: escalate, and restore the newest backup beside it first",
+            (command,),
+        )
+
+
+INCIDENT = (
+    ("i1", "Symptoms and affected ordinals confirmed", symptoms),
+    ("i2", "Events of pods and claims checked", events),
+    ("i3", "CSI driver and attachments checked", attachments),
+    ("i4", "Leader and quorum verified", leader_and_quorum),
+    ("i5", "Runbook followed; else escalate and restore", runbook),
+)
+
+
+# The checklist before production: storage, names, metrics and backups work where the application was tried.
+
+NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
+RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")
+
+
+def storage_class(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    volumes = member_volumes(workload)
+    if not volumes:
+        yield NO_VOLUMES
+    elif unknown := unread(workload, CLAIMS):
+        yield unknown
+    elif unbound := [v.name for v in volumes if not v.is_bound]:
+        yield ItemEntry("not done", f"not bound: {', '.join(unbound)}", (diagnose_command(workload.ref),))
+    else:
+        classes = " and ".join(sorted({f"class {v.class_name}" if v.class_name else "no class" for v in volumes}))
+        yield ItemEntry("done", f"its claims are bound ({len(volumes)} of {len(volumes)}), with {classes}")
+
+
+def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    """A class may allow what its driver cannot do. Only a VolumeSnapshot and a claim that has grown show that it can."""
+    volumes = member_volumes(workload)
+    if not volumes:
+        yield NO_VOLUMES
+    elif unknown := unread(workload, CLAIMS, VOLUMES, CLASSES, snapshots.CLASSES):
+        yield unknown
+    elif not (bound := {v.class_name: v for v in reversed(volumes) if v.volume is not None}):
+        yield ItemEntry("could not tell", "none of its claims has a volume yet")
+    else:
+        for volume in bound.values():
+            yield _snapshots(workload.scope, volume)
+            yield _expansion(workload, volume)
+
+
+def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
+    if not volume.driver:
+        return ItemEntry("not done", f"the volume of {volume.name} has no CSI driver, so it can have no VolumeSnapshot")
+    if not volume.snapshot_classes:
+        return ItemEntry("not done", f"no VolumeSnapshotClass has the driver {volume.driver}")
+    for ready in filter(snapshots.is_ready, scope.list(snapshots.SNAPSHOTS)):
+        claim = scope.get(CLAIMS, snapshots.source_claim(ready))
+        if claim is not None and storage_class_name(claim) == volume.class_name:
+            return ItemEntry("done", f"{volume.driver} has taken VolumeSnapshot {name_of(ready)}")
+    command = quorate("claims", "backup", volume.name, n=scope.namespace)
+    return ItemEntry(
+        "needs a person", f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", (command,)
+    )
+
+
+def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
+    scope, name = workload.scope, volume.class_name
+    if not (volume.storage_class or {}).get("allowVolumeExpansion"):
+        return ItemEntry(
+            "not done",
+            f"class {name} does not allow expansion" if name else f"{volume.name} has no class, so it cannot grow",
+        )
+    for claim in (c for c in scope.list(CLAIMS) if storage_class_name(c) == name and not is_growing(c)):
+        if status_of(claim).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
+            return ItemEntry("done", f"claim {name_of(claim)} of class {name} has grown")
+    command = quorate("resize", workload.ref.argument, n=scope.namespace).followed_by("--storage", Syntax('"$SIZE"'))
+    text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
+    return ItemEntry("needs a person", text, (command,) if _is_plain_set(workload) else ())
+
+
+def _is_plain_set(workload: AuditedWorkload) -> bool:
+    return workload.is_stateful_set and not workload.operator
+
+
+def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    sets = [w for w in workload.peers if w.is_stateful_set]
+    if not sets:
+        yield ItemEntry("does not apply", "it has no StatefulSet")
+    elif workload.scope.is_live and (unknown := unread(workload, SERVICES, PODS)):
+        yield unknown
+    else:
+        yield from map(_names_of, sets)
+
+
+def _names_of(workload: AuditedWorkload) -> ItemEntry:
+    service, name = workload.governing_service, workload.obj["spec"].get("serviceName")
+    if service is None:
+        return ItemEntry(
+            "not done", f"there is no Service {name}" if name else f"{workload.ref.argument} has no serviceName"
+        )
+    if service["spec"].get("clusterIP") != "None":
+        return ItemEntry("not done", f"Service {name} is not headless")
+    if service not in workload.services:
+        return ItemEntry("not done", f"Service {name} does not select the pods of {workload.ref.argument}")
+    if not workload.scope.is_live:
+        return ItemEntry(
+            "could not tell", f"Service {name} is headless and selects its pods; only a cluster shows their names"
+        )
+    with_address = [p for p in workload.pods if status_of(p).get("podIP")]
+    published = [p for p in with_address if is_ready(p) or service["spec"].get("publishNotReadyAddresses")]
+    if len(published) < workload.replicas:
+        command = diagnose_command(workload.ref)
+        return ItemEntry(
+            "not done",
+            f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready",
+            (command,),
+        )
+    return ItemEntry("done", f"headless Service {name} publishes all members, such as {name_of(published[0])}.{name}")
+
+
+def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    """No object shows that a dashboard has the right figures."""
+    names = sorted({alert.name for alert in covering_alerts(workload)})
+    seen = f"{names[0]} reads its metrics; " if names else ""
+    command = quorate("watch", "indicators", n=workload.ref.namespace)
+    yield ItemEntry(
+        "needs a person", f"{seen}see that a dashboard shows ready members, replication lag and latency", (command,)
+    )
+
+
+def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    if not workload.keeps_data:
+        yield ItemEntry("does not apply", "it keeps no data in volumes")
+        return
+    status = newest_backup(workload)
+    schedule = next((s for s in status.schedules if not s.is_suspended), None)
+    if status.state == "unknown":
+        yield ItemEntry("could not tell", status.reason, commands_for(status.advice.steps))
+    elif schedule is not None and status.state in ("fresh", "scheduled"):
+        last = f"the newest is {status.text}" if status.state == "fresh" else "no run is seen yet"
+        yield ItemEntry("done", f"{schedule.label} backs it up ({schedule.cron}); {last}")
+    elif status.state == "fresh":
+        yield ItemEntry("needs a person", f"there is {status.text}, but no schedule is seen: make sure that one exists")
+    else:
+        yield ItemEntry("not done", status.text)
+    yield unread(workload, "configmaps") or _restore_test(workload)
+
+
+def _restore_test(workload: AuditedWorkload) -> ItemEntry:
+    test, drill = newest_restore_test(workload), drill_command(workload)
+    if test is None:
+        if can_be_drilled(workload):
+            return ItemEntry("not done", "no restore drill is on record", (drill,))
+        return ItemEntry(
+            "needs a person",
+            "restore a backup apart and look at the data: a drill can do so only for the volumes of a StatefulSet",
+        )
+    if test.problem:
+        return ItemEntry("not done", test.problem, (list_command(workload) if test.has_failed else drill,))
+    if test.verdict == "starts":
+        text = f"a restored member started {test.ago}, but its data was not checked: set $CHECK to a query of it"
+        return ItemEntry("needs a person", text, (drill.followed_by("--check-command", Syntax('"$CHECK"')),))
+    return ItemEntry("done", f"a restore drill passed {test.ago}, with a check of the data")
+
+
+PRE_PRODUCTION = (
+    ItemRule("p1", "StorageClass validated", storage_class, ("volume-zone",)),
+    ItemRule("p2", "CSI driver supports snapshots and expansion", driver_support),
+    ItemRule("p3", "Headless Service created, and DNS resolves", headless_service, ("service-not-headless",)),
+    ItemRule("p4", "Metrics instrumented, and dashboards in place", metrics),
+    ItemRule("p5", "Backups scheduled, and a test restore passed", backup_and_restore),
+)
+
+
+# The checklist for production: budgets, reclaim policies, placement, alerts and runbooks.
+
+SINGLE = ItemEntry("does not apply", "it has one member")
+MAX_LINKS = 3
+
+
+def budget(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    if workload.application is not None and workload.application.is_single:
+        yield SINGLE
+    elif workload.scope.is_live and (unknown := unread(workload, BUDGETS)):
+        yield unknown
+    else:
+        budgets = {name_of(b): b for peer in workload.peers for b in peer.budgets_with_roles}
+        yield from (
+            ItemEntry("done", f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items()
+        )
+        for peer in (p for p in workload.peers if not p.budgets_with_roles and (p.replicas > 1 or not budgets)):
+            yield ItemEntry("not done", f"no PodDisruptionBudget selects the pods of {peer.ref.argument}")
+
+
+def reclaim_policy(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    volumes = member_volumes(workload)
+    policies = {v.reclaim_policy for v in volumes}
+    if not volumes:
+        yield ItemEntry("does not apply", "it has no claims")
+    elif "" in policies:
+        yield unread(workload, CLAIMS, VOLUMES) or ItemEntry(
+            "could not tell", "not all of its claims have a volume or a class"
+        )
+    elif policies == {"Retain"}:
+        yield ItemEntry("done", "its volumes have the policy Retain")
+    else:
+        commands = commands_for(retain_volume(v.volume) for v in volumes if v.volume and v.reclaim_policy != "Retain")
+        yield ItemEntry(
+            "needs a person", "deleting a claim deletes its data: confirm that, or retain the volumes", commands
+        )
+
+
+def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    groups = [g for g in member_groups(workload.scope) if g.first in workload.peers]
+    if not groups:
+        yield ItemEntry("does not apply", "no member stands in for another one")
+    for group in groups:
+        rules = ", ".join(dict.fromkeys(rule.text for rule in group.rules))
+        nodes = {node for w in group.workloads for pod in w.pods if (node := pod["spec"].get("nodeName"))}
+        now = f"; {group.text} run on {len(nodes)} node{'s' * (len(nodes) > 1)}" if nodes else ""
+        if not rules:
+            yield ItemEntry("not done", f"no rule keeps {group.text} apart{now}")
+        elif group.is_covered_by([r for r in group.rules if r.is_required and r.key == HOSTNAME]):
+            yield ItemEntry("done", f"{rules}{now}")
+        elif are_apart_by_volumes(group, HOSTNAME):
+            yield ItemEntry("done", f"{rules}{now}, and their volumes keep them apart")
+        else:
+            command = rehearse_command(workload.scope, "--drill", "node-crash", "--drill", "zone-loss")
+            yield ItemEntry(
+                "needs a person", f"{rules}, with which members may share a node{now}: see what that costs", (command,)
+            )
+
+
+def alerts(workload: AuditedWorkload, simulator: Simulator) -> Iterator[ItemEntry]:
+    scope, covering = workload.scope, covering_alerts(workload)
+    rules, configuration = loaded_rules(scope), scope.evidence.monitoring.configuration
+    if not covering:
+        yield (
+            ItemEntry("could not tell", rules.unknown) if rules.unknown else ItemEntry("not done", "no alert covers it")
+        )
+        return
+    try:
+        trial = Trial(simulator, trial_objects(workload), workload.title, ())
+        fired = [a for a in firing_alerts(trial, rules.groups) if a.name in {c.name for c in covering}]
+    except RehearsalError as error:
+        yield ItemEntry("needs a person", f"test its alerts; they were not played: {error}", (replay_command(scope),))
+    else:
+        if fired:
+            yield ItemEntry("done", f"played: {SITUATION}, and {fires(fired[0])}")
+            covering = [c for c in covering if c.name in {a.name for a in fired}]
+        else:
+            text = (
+                f"{covering[0].name} does not fire when {SITUATION} in a simulation without exporters: test it by hand"
+            )
+            yield ItemEntry("needs a person", text, (replay_command(scope),))
+    if configuration is None:
+        yield ItemEntry("could not tell", "where its alerts go is not known: add --alertmanager URL")
+        return
+    deliveries = [(alert, alert.delivery(configuration, scope.namespace)) for alert in covering]
+    alert, best = min(deliveries, key=lambda pair: ("yes", "perhaps", "no").index(pair[1].sends))
+    route = f"{alert.name} to {' or '.join(best.receivers)}"
+    if best.sends == "perhaps":
+        yield ItemEntry(
+            "needs a person",
+            f"Alertmanager routes {route}, by labels that only the firing alert has: send a test alert",
+        )
+    else:
+        is_sent = best.sends == "yes"
+        yield ItemEntry(
+            "done" if is_sent else "not done",
+            f"Alertmanager routes {route}{'' if is_sent else ', where nothing is sent'}",
+        )
+
+
+def runbooks(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    """Links are not followed: whoever writes a rule would decide which addresses are called from here."""
+    covering, rules = covering_alerts(workload), loaded_rules(workload.scope)
+    if not covering:
+        yield (
+            ItemEntry("could not tell", rules.unknown)
+            if rules.unknown
+            else ItemEntry("not done", "it has no alert that names a runbook")
+        )
+    elif bare := sorted({alert.name for alert in covering if not alert.runbook}):
+        yield ItemEntry("not done", f"without a runbook: {', '.join(bare)}")
+    else:
+        links = sorted({a.runbook for a in covering if a.runbook.startswith(("http://", "https://"))})[:MAX_LINKS]
+        commands = tuple(Command(("curl", "-fsSL", "-o", "/dev/null", link)) for link in links)
+        yield ItemEntry(
+            "needs a person", "each of its alerts names a runbook: see that those on call can open them", commands
+        )
+
+
+PRODUCTION = (
+    ItemRule("r1", "PodDisruptionBudget set", budget, ("budget-too-loose", "budget-blocks")),
+    ItemRule("r2", "Reclaim policy confirmed", reclaim_policy, ("retention-deletes",)),
+    ItemRule(
+        "r3", "Anti-affinity and topology rules validated", spread, ("spread-impossible", "spread-selects-nothing")
+    ),
+    ItemRule("r4", "Alerts tested, and routing configured", alerts),
+    ItemRule("r5", "Runbooks available and accessible", runbooks),
+)
+
+
+# Fill in a checklist: by an audit with the checks of its items, or by a diagnosis.
+
+RULES = {"pre-production": PRE_PRODUCTION, "production": PRODUCTION}
+
+
+def fill_in(
+    name: str, given: Evidence, configuration: Configuration, *, on_progress: Callable[[str], None] = ignore_progress
+) -> Checklist:
+    """Return the checklist of this name. Raises WorkerError."""
+    if name == "incident":
+        return incident_checklist(given)
+    result = run_audit(given, checks_of(RULES[name]), configuration, on_progress=on_progress)
+    on_progress("ticking the items")
+    return tick(name, RULES[name], given, result, WorldSimulator())
+
+
+def input_of_incident(
+    cluster: ClusterClient, namespace: str, on_progress: Callable[[str], None] = ignore_progress
+) -> Evidence:
+    """Read what a diagnosis of the namespace reads, with the logs that it asks for. Raises ClusterError, TargetError."""
+    evidence = diagnose_cluster(cluster, DiagnosisRequest(namespace=namespace), on_progress).evidence
+    again = quorate("diagnose", n=namespace, requests=True)
+    remarks = tuple(remark.replace("add --requests", f"run {again}") for remark in evidence.remarks)
+    return replace(evidence, remarks=remarks)
+
+
+# A checklist as a document and as data.
+
+SIGNS: dict[ItemState, str] = {
+    "done": "[x]",
+    "not done": "[ ]",
+    "could not tell": "[?]",
+    "needs a person": "[!]",
+    "does not apply": "[-]",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ChecklistReport:
+    """`subject`: what was read. `kubeconfig`: what commands need to reach that cluster."""
+
+    checklist: Checklist
+    subject: str
+    kubeconfig: KubeconfigOptions
+
+    @property
+    def title(self) -> str:
+        return f"{self.checklist.name.capitalize()} checklist of {self.subject}"
+
+    def commands(self, entry: ItemEntry) -> list[str]:
+        return [str(command.for_cluster(self.kubeconfig)) for command in entry.commands]
+
+    def statement(self, item: ChecklistItem, entry: ItemEntry) -> str:
+        """Return the entry on one line; with its state if that is not the item's."""
+        has_several = len({ref.namespace for ref in self.checklist.workloads}) > 1
+        ref = entry.subject
+        name = f"{ref.argument}{f' in {ref.namespace}' if has_several and ref.namespace else ''}: " if ref else ""
+        return " ".join(f"{name}{'' if entry.state == item.state else f'{entry.state}: '}{entry.text}".split())
+
+    def with_commands(self, item: ChecklistItem) -> Iterator[tuple[ItemEntry, list[str]]]:
+        """Yield the entries; a command that several of them have stands after the last one."""
+        last = {command: entry for entry in item.entries for command in entry.commands}
+        for entry in item.entries:
+            yield entry, [str(c.for_cluster(self.kubeconfig)) for c in entry.commands if last[c] is entry]
+
+
+def checklist_document(report: ChecklistReport) -> Document:
+    blocks: list[Block] = []
+    for item in report.checklist.items:
+        entries = [
+            Item(report.statement(item, entry), code(commands)) for entry, commands in report.with_commands(item)
+        ]
+        blocks += (Gap(), Item((Span(item.title, "strong"), f": {item.state}"), entries, f"{SIGNS[item.state]} "))
+    return Document(report.title, [*blocks, Gap(), Paragraph(f"{report.checklist.summary}.")])
+
+
+def checklist_data(report: ChecklistReport) -> dict[str, Any]:
+    checklist = report.checklist
+    items = [
+        {"id": item.id, "title": item.title, "state": item.state, "entries": [_entry(e, report) for e in item.entries]}
+        for item in checklist.items
+    ]
+    return {"checklist": checklist.name, "source": report.subject, "exitCode": checklist.exit_code, "items": items}
+
+
+def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
+    return {
+        "state": entry.state,
+        "object": ref_data(entry.subject),
+        "text": entry.text,
+        "check": entry.check or None,
+        "commands": report.commands(entry),
+    }
+
+
+def checklist_formats(report: ChecklistReport) -> Formats:
+    return Formats(partial(checklist_data, report), lambda _: checklist_document(report))

@@ -1,1 +1,0 @@
-"""The checklists before production, for production and in an incident. An item is ticked only by evidence."""

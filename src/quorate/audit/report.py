@@ -1,0 +1,787 @@
+"""An audit as a document, as data, and for other programs."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import PurePath
+from typing import Any
+
+from quorate.audit.configuration import objects_by_ref
+from quorate.audit.result import AuditResult, Ignored, file_of, is_written, shown_place
+from quorate.checks.check import Check
+from quorate.checks.registry import check_named
+from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
+from quorate.checks.scope import Scope
+from quorate.kube import Obj
+from quorate.kube.objects import name_of
+from quorate.kube.regexes import lazy_regex
+from quorate.model.command import Command, KubeconfigOptions, command, quorate
+from quorate.model.disruption import restarts_pods
+from quorate.model.evidence import Evidence
+from quorate.model.external_owners import helm_release, owner_of_object
+from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated, is_at_least
+from quorate.model.fix import Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
+from quorate.model.kubectl import commands_for, compact_yaml
+from quorate.model.wording import join_words, plural
+from quorate.report.document import (
+    Block,
+    Code,
+    Document,
+    Gap,
+    Item,
+    Paragraph,
+    Row,
+    Section,
+    Span,
+    Table,
+    optional,
+    status,
+    table,
+    with_code,
+)
+from quorate.report.formats import Formats
+from quorate.report.junit import Case, Suite, Suites
+from quorate.report.sarif import Result, Rule, Run
+
+# What all formats show: the result, for whom it is, who writes its objects, and the sentences about it.
+
+# Who writes an object of a cluster, and would take back a change by kubectl.
+
+
+@dataclass(frozen=True, slots=True)
+class Writer:
+    """An operator, a GitOps tool or Helm.
+
+    source    where people change the object: "the repository that Argo CD applies"
+    command   that opens or shows the source; None if there is none
+    """
+
+    source: str
+    command: Command | None = None
+    is_operator: bool = False
+    is_gitops: bool = False
+
+
+def writers_of(findings: Sequence[Finding], given: Evidence) -> dict[ObjectRef, Writer]:
+    """Return the writers of the findings' objects and workloads, and of the objects that their fixes change."""
+    if not given.is_live:
+        return {}
+    objects, writers = objects_by_ref(given), {}
+    namespaces = {f.workload.namespace for f in findings if f.workload is not None}
+    operated = {w.ref: w for name in namespaces for w in Scope(given, name).workloads if w.operator}
+    for finding in findings:
+        for ref in (finding.subject, finding.workload, *(a.ref for a in finding.fix.actions if isinstance(a, Patch))):
+            if ref is not None and (workload := operated.get(ref)) is not None:
+                edit = workload.owner.edit if workload.owner else None
+                writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
+            elif ref in objects and (writer := _writer(objects[ref], given)) is not None:
+                writers[ref] = writer
+    return writers
+
+
+def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
+    owner, release = owner_of_object(obj, evidence), helm_release(obj)
+    if owner is not None and owner.gitops:
+        return Writer(f"the repository that {owner.name} applies", is_gitops=True)
+    if owner is not None:
+        source = f"{owner.label}, from which an operator makes it" if owner.label else owner.name
+        return Writer(source, owner.edit, is_operator=True)
+    if release is not None:
+        return Writer(
+            f"the values or the chart of the Helm release {release[0]}",
+            command("helm", "get", "values", release[0], n=release[1]),
+        )
+    return None
+
+
+# What all formats show: the result, for whom it is, and the sentences about it.
+
+MAX_CHECKS = 8
+"""More checks that could not tell for one reason are only counted."""
+VARYING_IN_REASONS = lazy_regex(r"\d+(?: (\w+?)s?\b)?|\b[A-Z]\w+/[\w.-]+")
+"""Numbers with the plural of their nouns, and objects such as Kafka/prod."""
+STATEFUL = "StatefulSets, and Deployments that hold data"
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """A result, and how to show it.
+
+    namespaces   those that were audited; None: all
+    writers      the operators, Helm releases and GitOps tools that write objects of a cluster
+    kubeconfig   what commands need to reach the audited cluster
+    verbose      whether text shows every fix, and the evidence
+    is_fixed     whether the result is what remains after --fix has written files
+    """
+
+    result: AuditResult
+    fail_on: Severity | None = "error"
+    namespaces: tuple[str, ...] | None = None
+    writers: Mapping[ObjectRef, Writer] = field(default_factory=dict)
+    kubeconfig: KubeconfigOptions = field(default_factory=KubeconfigOptions)
+    show_ignored: bool = False
+    verbose: bool = False
+    is_fixed: bool = False
+
+    @property
+    def subject(self) -> str:
+        """What was audited: "k8s/", "namespace prod of https://10.0.0.1 (context eu)"."""
+        context = f" (context {self.kubeconfig.context})" if self.kubeconfig.context else ""
+        fixed = ", after the fixes were written" if self.is_fixed else ""
+        return subject_of(self.result.source, self.namespaces) + context + fixed
+
+    @property
+    def verdict(self) -> str:
+        """The worst severity, else "could not tell", "nothing to audit" or "passed"."""
+        result = self.result
+        if result.findings:
+            return result.findings[0].severity
+        if result.undecided or result.unread:
+            return "could not tell"
+        return "passed" if result.workloads or result.baselined or result.ignored else "nothing to audit"
+
+
+@dataclass(frozen=True, slots=True)
+class Uncertainty:
+    """All that could not be told for one reason. `advice`: what would let the audit tell; may be ""."""
+
+    reason: str
+    concerns: str
+    advice: str = ""
+    is_command: bool = False
+
+
+def subject_of(source: str, namespaces: tuple[str, ...] | None) -> str:
+    """Return what was read: "k8s/", "namespace prod of https://10.0.0.1"."""
+    within = f"namespace {', '.join(namespaces)} of " if namespaces else ""
+    return within + ("standard input" if source == "-" else source)
+
+
+def object_name(ref: ObjectRef) -> str:
+    """Return "statefulset/db in prod"."""
+    return f"{ref.argument} in {ref.namespace}" if ref.namespace else ref.argument
+
+
+def statement(finding: Finding, result: AuditResult) -> str:
+    """Return what is wrong, with its proof, on one line."""
+    before = result.worsened.get(finding.key)
+    worse = f" (only a {before} in the baseline)" if before else ""
+    return " ".join(f"{finding.message}; {finding.proof_line}{worse}".split())
+
+
+def evidence(finding: Finding) -> list[str]:
+    proof = finding.proof
+    if not isinstance(proof, Simulated):
+        return list(finding.evidence)
+    verdicts = f"{proof.before} as it is, {proof.after} with the fix" if proof.before and proof.after else proof.before
+    played = [f"{proof.drill}: {'; '.join(filter(None, (verdicts, proof.detail)))}"] if proof.drill and verdicts else []
+    return [*finding.evidence, *played]
+
+
+def gaps(report: Report) -> list[Uncertainty]:
+    """Return what could not be told, by reason. Reasons that differ only in numbers and objects are one, unless verbose."""
+    by_reason: dict[str, list[Finding]] = {}
+    for undecided in report.result.undecided:
+        like = undecided.proof.text if report.verbose else VARYING_IN_REASONS.sub(r"\1", undecided.proof.text)
+        by_reason.setdefault(NOT_IN_DUMP if undecided.fix == DUMP_AGAIN else like, []).append(undecided)
+    found = [Uncertainty(reason, "no check has seen it") for reason in report.result.unread]
+    for group in by_reason.values():
+        first, *others = _distinct(u.proof.text for u in group)
+        reason = f"{first} (and {len(others)} like it)" if others else first
+        if group[0].fix == DUMP_AGAIN and others:
+            reason = f"{', '.join(r.partition(':')[0].partition('.')[0] for r in (first, *others))}: {NOT_IN_DUMP}"
+        checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
+        which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else plural(len(checks), "check")
+        fix, concerns = _advice(group), f"{which}, for {join_words(places)}"
+        found.append(
+            Uncertainty(reason, concerns, advice_text(fix, report.kubeconfig), bool(fix.steps) and not fix.title)
+        )
+    return found
+
+
+def _advice(group: Sequence[Finding]) -> Fix:
+    """Return the first advice; for all namespaces if each has been given the same for itself."""
+    own = list(dict.fromkeys(u.fix for u in group if u.fix != NO_FIX))
+    listings = {c.words[:5] for fix in own for c in commands_for(fix.steps) if c.starts_with("kubectl", "auth")}
+    if len(own) > 1 and len(listings) == 1:
+        return Fix("", (Command((*listings.pop(), "-A")),))
+    return next(iter(own), NO_FIX)
+
+
+def advice_text(fix: Fix, kubeconfig: KubeconfigOptions | None = None) -> str:
+    """Return what would let a check tell: a sentence or a command; "" if nothing is known."""
+    commands = (command.for_cluster(kubeconfig or KubeconfigOptions()) for command in commands_for(fix.steps))
+    return fix.title or "\n".join(map(str, commands))
+
+
+def place_of_undecided(undecided: Finding) -> str:
+    if undecided.subject.kind:
+        return object_name(undecided.subject)
+    return f"namespace {undecided.subject.namespace}" if undecided.subject.namespace else "the cluster"
+
+
+def _distinct(texts: Iterable[str]) -> Sequence[str]:
+    return list(dict.fromkeys(texts))
+
+
+def why_ignored(ignored: Ignored) -> str:
+    by = ignored.by if isinstance(ignored.by, str) else f"annotation of {ignored.by.argument}"
+    return f"{ignored.reason} ({by})"
+
+
+def accepted(result: AuditResult) -> list[tuple[str, str, str]]:
+    """Return (check, object, why it does not count) for what is ignored or in the baseline."""
+    rows = []
+    for ignored in result.ignored:
+        what = ignored.what
+        if not what.is_undecided:
+            rows.append((what.check, object_name(what.subject), f"{what.message}; ignored: {why_ignored(ignored)}"))
+        else:
+            text = f"could not tell: {what.proof.text}; ignored: {why_ignored(ignored)}"
+            rows.append((what.check, place_of_undecided(what), text))
+    rows += [(f.check, object_name(f.subject), f"{f.message}; in the baseline") for f in result.baselined]
+    for key in result.gone:
+        check, kind, namespace, name, _ = key.split("/", 4)
+        rows.append((check, object_name(ObjectRef(kind, namespace, name)), "in the baseline, and no longer found"))
+    return rows
+
+
+def skipped_line(result: AuditResult) -> str:
+    """Say which checks do not apply to this input; "" if all do."""
+    reasons = Counter(result.skipped.values())
+    parts = (f"{plural(n, 'check')} ({'it' if n == 1 else 'each'} {reason})" for reason, n in reasons.items())
+    return f"Skipped: {', '.join(parts)}; see quorate audit --list." if reasons and result.workloads else ""
+
+
+def summary_line(report: Report) -> str:
+    """Return the last line: the counts."""
+    result = report.result
+    severities = Counter(f.severity for f in result.findings)
+    parts = [", ".join(plural(severities[s], s) for s in SEVERITIES if severities[s])]
+    if report.verdict == "nothing to audit":
+        parts = [f"No stateful workload ({STATEFUL}): nothing to audit"]
+    elif not result.findings:
+        parts = ["No new findings" if result.baselined else "No findings"]
+    if result.workloads:
+        parts[0] += f" in {plural(len(result.workloads), 'stateful workload')}"
+    if result.undecided:
+        parts.append(f"{plural(len({u.check for u in result.undecided}), 'check')} could not tell")
+    counts = (
+        (result.unread, "could not be read"),
+        (result.ignored, "ignored"),
+        (result.baselined, "in the baseline"),
+        (result.gone, "of the baseline no longer found"),
+    )
+    return "; ".join((*parts, *(f"{len(items)} {text}" for items, text in counts if items))) + "."
+
+
+# How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for what others write.
+
+SETTABLE = ("podManagementPolicy", "serviceName")
+"""The immutable fields of a StatefulSet that `quorate resize --set` changes."""
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """A sentence, code, or both. `language` is "yaml" or "sh". `commands`: those in `code`, each by itself."""
+
+    text: str
+    code: str = ""
+    language: str = "sh"
+    commands: tuple[str, ...] = ()
+
+
+def fix_title(finding: Finding) -> str:
+    """Return what to do, and whether that was played."""
+    return finding.fix.title + (" (played: it helps)" if finding.fix_helps else "")
+
+
+def fix_steps(finding: Finding, report: Report) -> list[Step]:
+    """Return the steps. The risk comes first: it is read before anything is pasted."""
+    fix = finding.fix
+    steps = [Step(f"Mind: {fix.risk}")] if fix.risk else []
+    for change in one_for_each_object(fix.edits):
+        steps += [_in_manifest(change)] if report.result.kind == "manifests" else _in_cluster(change, finding, report)
+    if fix.immutable:
+        steps.append(_immutable(finding, report))
+    others = [step for step in fix.steps if step not in fix.edits]
+    futile = [step for step in others if isinstance(step, Patch) and step.ref in report.writers]
+    for ref in dict.fromkeys(patch.ref for patch in futile):
+        writer = report.writers[ref]
+        text = f"Change {ref.argument} through {writer.source}" + (":" if writer.command else ".")
+        steps.append(_shell(text, report, writer.command))
+    if commands := list(commands_for(step for step in others if step not in futile)):
+        steps.append(_shell("", report, *commands))
+    return steps
+
+
+def _shell(text: str, report: Report, *commands: Command | None) -> Step:
+    lines = tuple(str(command.for_cluster(report.kubeconfig)) for command in commands if command is not None)
+    return Step(text, "\n".join(lines), commands=lines)
+
+
+def as_text(finding: Finding, report: Report) -> str:
+    """Return the fix as plain lines."""
+    parts = (part for step in fix_steps(finding, report) for part in (step.text, step.code) if part)
+    return "\n".join((f"Fix: {fix_title(finding)}", *parts))
+
+
+def _in_manifest(change: Edit) -> Step:
+    label, file, text = change.ref.argument, file_of(change.place), compact_yaml(change.body)
+    if change.old is None:
+        where = file if is_written(change.place) else f"what is rendered{f', beside {file}' if file else ''}"
+        return Step(f"Add to {where}:", text, "yaml")
+    where = f", {change.place}" if is_written(change.place) else f", rendered from {file}" if file else ""
+    hint = " (a strategic merge patch)" if "$patch" in text else " (null: remove the field)" if ": null" in text else ""
+    return Step(f"In {label}{where}{hint}:", text, "yaml")
+
+
+def _writer_of(change: Edit, finding: Finding, report: Report) -> Writer | None:
+    """A new object belongs where its workload is written, unless it is for the whole cluster."""
+    ref = change.ref
+    if change.old is None and not ref.namespace:
+        return None
+    return report.writers.get(ref if change.old is not None else finding.workload or finding.subject)
+
+
+def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step]:
+    label, writer, fields = change.ref.argument, _writer_of(change, finding, report), change.body
+    if writer is not None:
+        text = (
+            f"Add this through {writer.source}:"
+            if change.old is None
+            else f"Change {label} through {writer.source}, to get:"
+        )
+        yield Step(text, compact_yaml(fields), "yaml")
+        if writer.command:
+            yield _shell("", report, writer.command)
+    elif finding.fix.withheld or (_is_immutable(change, finding) and not _recreates(change)):
+        why = " (no command is given, as it is not safe now)" if finding.fix.withheld else ""
+        yield Step(f"In {label}{why}:", compact_yaml(fields), "yaml")
+    else:
+        restarted = {c.ref for c in finding.fix.edits if restarts_pods(c, c.new)}
+        # Without the wait each of the sets would stop a member at the same time.
+        wait = [Wait(change.ref, "rolled-out")] if change.ref in restarted and len(restarted) > 1 else []
+        commands = commands_for((change, *wait), as_yaml=True)
+        yield _shell("This restarts its pods:" if change.ref in restarted else "", report, *commands)
+
+
+def _recreates(change: Edit) -> bool:
+    return isinstance(change, Patch) and bool(change.recreate)
+
+
+def _is_immutable(change: Edit, finding: Finding) -> bool:
+    """Whether this change of a fix touches its immutable field."""
+    path = finding.fix.immutable.partition("[")[0].split(".")[:2]
+    return change.old is not None and value_at(change.body, path) is not None
+
+
+def _immutable(finding: Finding, report: Report) -> Step:
+    """Say that the field is immutable, and whether `quorate resize` can change it."""
+    text = f"{finding.fix.immutable} is immutable in a cluster"
+    if any(isinstance(step, Manual) for step in finding.fix.steps):
+        return Step(f"{text}; quorate resize changes it without a restart.")
+    change = next((c for c in finding.fix.edits if _is_immutable(c, finding)), None)
+    if change is not None and _recreates(change) and report.result.kind != "manifests":
+        return Step(f"{text}, so {change.ref.argument} is deleted and created again.")
+    if change is None or change.old is None or change.new["kind"] != "StatefulSet":
+        return Step(f"{text}: it takes a new object.")
+    ref, writer = change.ref, _writer_of(change, finding, report)
+    options = list(_resize_options(change.old["spec"], change.new["spec"]))
+    if writer is not None and writer.is_operator:
+        return Step(f"{text}: only its operator can replace {ref.argument}.")
+    if not options:
+        return Step(f"{text}, and quorate resize cannot change it: this is for a new StatefulSet.")
+    options += ["--committed"] if writer is not None and writer.is_gitops else []
+    command = quorate("resize", ref.argument, n=ref.namespace).followed_by(*options)
+    return _shell(f"{text}; this changes it there without a restart:", report, command)
+
+
+def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
+    for field in SETTABLE:
+        if new.get(field) and old.get(field) != new[field]:
+            yield from ("--set", f"{field}={new[field]}")
+    before, after = _sizes(old), _sizes(new)
+    for name, size in after.items():
+        if size and before.get(name, size) != size:
+            yield from ("--storage", f"{name}={size}")
+
+
+def _sizes(spec: Obj) -> dict[str, object]:
+    templates = spec.get("volumeClaimTemplates") or ()
+    return {name_of(t): ((t["spec"].get("resources") or {}).get("requests") or {}).get("storage") for t in templates}
+
+
+# An audit as a document: a row for each finding, how to fix them, what could not be told. Also the list of checks.
+
+# The rows of a table of findings. In a long one, warnings and notes that say the same of many objects share a row.
+
+MAX_FIXES = 12
+"""With more findings than these, text shows one fix for each check, and findings may share a row."""
+MIN_ALIKE = 3
+MAX_NAMES = 20
+VARYING_IN_FINDINGS = lazy_regex(r" \(with [^)]*\)|\d[\d.hms]*(?: volumes?\b)?")
+"""Numbers, durations, and the names of other workloads."""
+
+
+@dataclass(frozen=True, slots=True)
+class FindingRow:
+    """`alike`: the further findings for which it stands."""
+
+    number: int
+    finding: Finding
+    alike: tuple[Finding, ...] = ()
+
+    @property
+    def others(self) -> str:
+        """Such as "likewise 3 more: db, logs in prod; db in test"; "" if there are none."""
+        names: dict[str, list[str]] = {}
+        for finding in self.alike[:MAX_NAMES]:
+            names.setdefault(finding.subject.namespace, []).append(finding.subject.name)
+        listed = "; ".join(
+            ", ".join(own) + (f" in {namespace}" if namespace else "") for namespace, own in names.items()
+        )
+        rest = "; -v shows all" if len(self.alike) > MAX_NAMES else ""
+        return f"likewise {len(self.alike)} more: {listed}{rest}" if self.alike else ""
+
+
+def rows_of(report: Report) -> list[FindingRow]:
+    findings = report.result.findings
+    groups: dict[object, list[Finding]] = {}
+    likenesses = [_likeness(f, report) for f in findings]
+    counts = Counter(likenesses)
+    for position, (finding, likeness) in enumerate(zip(findings, likenesses, strict=True)):
+        groups.setdefault(likeness if likeness and counts[likeness] >= MIN_ALIKE else position, []).append(finding)
+    return [FindingRow(number, first, tuple(alike)) for number, (first, *alike) in enumerate(groups.values(), 1)]
+
+
+def _likeness(finding: Finding, report: Report) -> tuple[str, ...]:
+    """Return what findings of one row have in common; () for one that needs its own, as each error and each line of a file does."""
+    if _shows_all(report) or finding.severity == "error" or finding.place or finding.key in report.result.worsened:
+        return ()
+    return finding.check, finding.severity, VARYING_IN_FINDINGS.sub("", f"{finding.message}; {finding.proof_line}")
+
+
+def _shows_all(report: Report) -> bool:
+    return report.verbose or len(report.result.findings) <= MAX_FIXES
+
+
+def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[int, Finding, int]]:
+    """Return (the number of its row, finding, how many further findings of its check it stands for)."""
+    if _shows_all(report):
+        return [(row.number, row.finding, 0) for row in rows]
+    counts = Counter(f.check for f in report.result.findings)
+    return [(r.number, r.finding, counts.pop(r.finding.check) - 1) for r in rows if r.finding.check in counts]
+
+
+def more_fixes(finding: Finding, more: int) -> str:
+    return f"{plural(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"
+
+
+# What the audit says about its checks: their list, and the explanation of one.
+
+
+def check_data(check: Check) -> dict[str, Any]:
+    return {
+        "id": check.id,
+        "title": check.title,
+        "description": description(check),
+        "severity": check.severity,
+        "evidence": check.reads,
+        "proof": check.proof,
+        "fix": check.fix,
+        "silent": check.silent,
+        "needs": list(check.needs),
+        "needsCluster": check.live,
+    }
+
+
+def list_formats(checks: Sequence[Check]) -> Formats:
+    rows = ((check.id + " *" * check.live, status(check.severity), check.title) for check in checks)
+    note = Paragraph("* needs a cluster or a dump. More about a check: quorate audit --explain CHECK")
+    document = Document("", [table(("Check", "At worst", "Finds"), rows, prose=20), Gap(), note])
+    return Formats(lambda: list(map(check_data, checks)), lambda _: document)
+
+
+def description(check: Check) -> str:
+    """Return what is wrong and why it matters, in one paragraph."""
+    return " ".join(check.description.split())
+
+
+def facts(check: Check) -> list[tuple[str, str]]:
+    """Return what else there is to know about a check, each with its heading."""
+    pairs = (("Reads", check.reads), ("Proof", check.proof), ("Fix", check.fix), ("Silent", check.silent))
+    return [(heading, text) for heading, text in pairs if text.strip(" -")]
+
+
+def check_formats(check: Check) -> Formats:
+    worst = check.severity + ("; needs a cluster or a dump" if check.live else "")
+    items = (Item(text, mark=f"{heading}:".ljust(10)) for heading, text in (("At worst", worst), *facts(check)))
+    document = Document(f"{check.id}: {check.title}", [Gap(), Paragraph(description(check)), Gap(), *items])
+    return Formats(lambda: check_data(check), lambda _: document)
+
+
+# An audit as a document: a row for each finding, the worst first; how to fix them; what could not be told; the counts.
+
+HEADINGS = ("#", "Severity", "Check", "Object", "What is wrong, and the proof")
+MIN_TEXT_WIDTH = 70
+"""If fewer columns remain beside the names, what is wrong is printed below them."""
+MAX_GAPS = 15
+
+
+def audit_document(report: Report, format: str = "table") -> Document:
+    """Markdown and HTML begin with the counts and have the evidence; HTML also has every finding and every check."""
+    result, is_page = report.result, format in ("markdown", "html")
+    report = replace(report, verbose=True) if format == "html" else report
+    rows = rows_of(report)
+    named = list(zip(rows, _names(report, rows), strict=True))
+    counts = Paragraph(summary_line(report), "strong" if is_page else status(report.verdict).style)
+    not_counted = [Item(f"{check}, {where}: {why}") for check, where, why in accepted(result) if report.show_ignored]
+    blocks = [
+        Gap(),
+        Table(HEADINGS, [_row(row, name, report, is_page) for row, name in named], right=(0,), prose=MIN_TEXT_WIDTH),
+        *optional("How to fix them" if len(result.findings) > 1 else "How to fix it", _fixes(report, named, format)),
+        *optional("Could not tell", _gaps(report, None if report.verbose or is_page else MAX_GAPS)),
+        *optional("Not counted", not_counted, fold="closed"),
+        Gap(),
+        Paragraph(skipped_line(result), "dim"),
+    ]
+    if is_page:
+        remarks = f"{plural(len(result.warnings), 'remark')} on the input"
+        blocks += optional(remarks, map(Item, result.warnings), fold="closed")
+    if format == "html" and result.workloads:
+        ids = sorted((*result.checks, *result.skipped))
+        checks = ((id, status(result.status(id)), check_named(id).title, result.skipped.get(id, "")) for id in ids)
+        blocks.append(Section("All checks", [table(("Check", "Result", "Looks for", "Why skipped"), checks)], "closed"))
+    return Document(f"Audit of {report.subject}", [counts, *blocks] if is_page else [*blocks, counts], report.verdict)
+
+
+def _names(report: Report, rows: Sequence[FindingRow]) -> list[str]:
+    """Name the object of each row: with its namespace if there are several, with its file if another has its name."""
+    findings = report.result.findings
+    several = len({ref.namespace for ref in (*report.result.workloads, *(f.subject for f in findings))} - {""}) > 1
+    files = Counter(ref for ref, _ in {(f.subject, file_of(f.place)) for f in findings})
+    return [
+        (object_name(f.subject) if several else f.subject.argument)
+        + (f" ({file_of(f.place)})" if files[f.subject] > 1 else "")
+        for f in (row.finding for row in rows)
+    ]
+
+
+def _row(row: FindingRow, name: str, report: Report, is_page: bool) -> Row:
+    finding = row.finding
+    check, name = Span(finding.check, link=f"finding-{row.number}"), object_name(finding.subject) if is_page else name
+    notes = (shown_place(finding.place) if is_page else "", row.others)
+    cells = (str(row.number), status(finding.severity), check, name, statement(finding, report.result))
+    return Row(cells, [Span(note, "dim") for note in notes if note])
+
+
+def _fixes(report: Report, named: Sequence[tuple[FindingRow, str]], format: str) -> Iterator[Block]:
+    for number, finding, more in fixes_to_show(report, [row for row, _ in named]):
+        blocks = [*_fix(finding, report, format), Paragraph(more_fixes(finding, more) if more else "", "dim")]
+        is_open = format == "html" and finding.severity == "error" and number <= MAX_FIXES
+        title = f"{named[number - 1][1]}: {fix_title(finding)}"
+        yield Section(title, blocks, "open" if is_open else "closed", f"finding-{number}", f"{number}. ")
+
+
+def _fix(finding: Finding, report: Report, format: str) -> Iterator[Block]:
+    if format == "html":
+        yield Paragraph((status(finding.severity), f" {finding.check}: {statement(finding, report.result)}"))
+        yield Paragraph(description(check_named(finding.check)), "dim")
+    if not finding.fix.edits and (place := shown_place(finding.place)):
+        yield Paragraph(f"In {place}", "dim")
+    if report.verbose or format == "markdown":
+        yield from (Item(Span(fact, "dim")) for fact in evidence(finding))
+    for step in fix_steps(finding, report):
+        yield Paragraph(with_code(step.text) if format == "html" else step.text, "dim" if step.code else "")
+        yield from [Code(step.code, step.language)] if step.code else ()
+
+
+def _gaps(report: Report, limit: int | None) -> Iterator[Block]:
+    found = gaps(report)
+    for gap in found[:limit]:
+        advice = Code(gap.advice) if gap.is_command else Paragraph(gap.advice)
+        yield Item(Span(gap.reason, "warning"), [Paragraph(gap.concerns), advice])
+    if limit is not None and len(found) > limit:
+        yield Paragraph(f"and {plural(len(found) - limit, 'more reason')}: add -v", "dim")
+
+
+# An audit in all formats: as plain data (docs/audit-ci.md describes the fields), JUnit and SARIF.
+
+# The result as plain data, as `-o json` prints it. docs/audit-ci.md describes the fields.
+
+Data = dict[str, Any]
+
+
+def report_data(report: Report) -> Data:
+    result = report.result
+    return {
+        "apiVersion": "quorate.dev/v1",
+        "kind": "AuditReport",
+        "input": result.kind,
+        "source": result.source,
+        "verdict": report.verdict,
+        "exitCode": result.exit_code(report.fail_on),
+        "counts": {
+            **{severity: sum(f.severity == severity for f in result.findings) for severity in SEVERITIES},
+            "couldNotTell": len(result.undecided) + len(result.unread),
+            "ignored": len(result.ignored),
+            "inBaseline": len(result.baselined),
+            "goneFromBaseline": len(result.gone),
+        },
+        "findings": [_finding(f, report) for f in result.findings],
+        "couldNotTell": [_undecided(u) for u in result.undecided],
+        "unread": list(result.unread),
+        "ignored": [_ignored(i, report) for i in result.ignored],
+        "inBaseline": [_finding(f, report) for f in result.baselined],
+        "goneFromBaseline": list(result.gone),
+        "checks": {id: result.status(id) for id in sorted((*result.checks, *result.skipped))},
+        "workloads": [ref_data(w) for w in result.workloads],
+        "warnings": list(result.warnings),
+    }
+
+
+def _ignored(ignored: Ignored, report: Report) -> Data:
+    what = ignored.what
+    found = {"finding": _finding(what, report)} if not what.is_undecided else {"couldNotTell": _undecided(what)}
+    return {"reason": ignored.reason, "by": str(ignored.by), **found}
+
+
+def ref_data(ref: ObjectRef | None) -> Data | None:
+    return None if ref is None or not ref.kind else {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name}
+
+
+def _finding(finding: Finding, report: Report) -> Data:
+    proof, fix, steps = finding.proof, finding.fix, fix_steps(finding, report)
+    simulated = proof if isinstance(proof, Simulated) else Simulated("")
+    return {
+        "key": finding.key,
+        "check": finding.check,
+        "severity": finding.severity,
+        "object": ref_data(finding.subject),
+        "workload": ref_data(finding.workload),
+        "field": finding.field,
+        "place": shown_place(finding.place),
+        "message": finding.message,
+        "evidence": list(finding.evidence),
+        "proof": {
+            "kind": proof.kind,
+            "text": proof.text,
+            "drill": simulated.drill,
+            "before": simulated.before,
+            "after": simulated.after,
+            "detail": simulated.detail,
+        },
+        "fix": {
+            "title": fix.title,
+            "played": simulated.fix_helps,
+            "caveat": fix.risk,
+            "immutable": fix.immutable,
+            "changes": [_change(c) for c in fix.edits],
+            "commands": [command for step in steps for command in step.commands],
+            "steps": [{"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in steps],
+        },
+    }
+
+
+def _change(change: Edit) -> Data:
+    return {
+        "object": ref_data(change.ref),
+        "new": change.old is None,
+        "place": shown_place(change.place),
+        "patch": change.body,
+    }
+
+
+def _undecided(undecided: Finding) -> Data:
+    return {
+        "check": undecided.check,
+        "namespace": undecided.subject.namespace,
+        "object": ref_data(undecided.subject),
+        "reason": undecided.proof.text,
+        "advice": advice_text(undecided.fix),
+    }
+
+
+# An audit in all formats, and what only JUnit and SARIF say of it.
+#
+# Only findings that fail the command are failures. What could not be told is an error if it could have failed it, else skipped.
+
+HERE = PurePath()
+ALL = "all stateful workloads"
+
+
+def audit_formats(report: Report, folder: PurePath = HERE, root: PurePath = HERE) -> Formats:
+    """`folder`: that to which places are relative. `root`: that of its repository."""
+    return Formats(
+        partial(report_data, report),
+        partial(audit_document, report),
+        partial(_suites, report),
+        partial(_run, report, folder, root),
+    )
+
+
+def _suites(report: Report) -> Suites:
+    """Return a suite for each check, with a case for each finding."""
+    result = report.result
+    suites = [Suite(id, list(_cases(id, report))) for id in sorted((*result.checks, *result.skipped))]
+    unread = [
+        Case("input", why.partition(": ")[0], "error" if report.fail_on else "skipped", f"could not tell: {why}")
+        for why in result.unread
+    ]
+    return Suites("quorate audit", [*suites, Suite("input", unread)] if unread else suites)
+
+
+def _cases(check: str, report: Report) -> Iterator[Case]:
+    result, status = report.result, report.result.status(check)
+    for finding in (f for f in result.findings if f.check == check):
+        message = f"{finding.severity}: {statement(finding, result)}"
+        details = (message, shown_place(finding.place), *evidence(finding), as_text(finding, report))
+        fails = report.fail_on is not None and is_at_least(finding.severity, report.fail_on)
+        yield Case(check, _name(finding), "failure" if fails else "passed", message, details)
+    for finding in (f for f in result.baselined if f.check == check):
+        yield Case(check, _name(finding), "skipped", f"in the baseline: {finding.message}")
+    for ignored in (i for i in result.ignored if i.what.check == check):
+        yield Case(check, _name(ignored.what), "skipped", f"ignored: {why_ignored(ignored)}")
+    for undecided in (u for u in result.undecided if u.check == check):
+        could_fail, message = result.could_fail(check, report.fail_on), f"could not tell: {undecided.proof.text}"
+        yield Case(check, _name(undecided), "error" if could_fail else "skipped", message, [advice_text(undecided.fix)])
+    if status == "skipped":
+        yield Case(check, ALL, "skipped", result.skipped[check])
+    elif status == "passed":
+        yield Case(check, ALL) if result.workloads else Case(check, ALL, "skipped", "there is no stateful workload")
+
+
+def _name(what: Finding) -> str:
+    return (
+        f"{object_name(what.subject)}: {what.field}".rstrip(": ") if not what.is_undecided else place_of_undecided(what)
+    )
+
+
+def _run(report: Report, folder: PurePath, root: PurePath) -> Run:
+    result = report.result
+    rules = [
+        Rule(c.id, c.title, description(c), dict(facts(c)), result.severities.get(c.id, c.severity))
+        for c in map(check_named, result.checks)
+    ]
+    results = [
+        *(_result(finding, report) for finding in result.findings),
+        *(
+            _result(i.what, report, i.reason, not isinstance(i.by, str))
+            for i in result.ignored
+            if not i.what.is_undecided
+        ),
+        *(_result(finding, report, "in the baseline") for finding in result.baselined),
+    ]
+    notifications: list[tuple[Severity, str]] = [
+        ("warning", f"Could not tell: {gap.reason}: {gap.concerns}. {gap.advice}") for gap in gaps(report)
+    ]
+    notifications += [("note", warning) for warning in result.warnings]
+    return Run("audit", rules, results, folder, root, notifications, result.exit_code(report.fail_on) != 2)
+
+
+def _result(finding: Finding, report: Report, accepted: str = "", is_annotated: bool = False) -> Result:
+    caveat = f" Mind: {finding.fix.risk}" if finding.fix.risk else ""
+    text = f"{object_name(finding.subject)}: {statement(finding, report.result)}. Fix: {fix_title(finding)}.{caveat}"
+    return Result(finding, text, shown_place(finding.place), finding.key, accepted, is_annotated)

@@ -1,1 +1,0 @@
-"""An audit as a table, as data, and for other programs."""
