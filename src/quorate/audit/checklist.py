@@ -75,6 +75,13 @@ class ItemEntry:
     check: str = ""
 
 
+def _entry_of(state: ItemState, text: str, *commands: Command) -> ItemEntry:
+    return ItemEntry(state, text, commands)
+
+
+not_done, could_not_tell, needs_a_person, done, does_not_apply = (partial(_entry_of, state) for state in STATES)
+
+
 @dataclass(frozen=True, slots=True)
 class ChecklistItem:
     """`id` is that in the SOURCES of checks, e.g. "p1"."""
@@ -169,7 +176,7 @@ def _entries(
         if refs & concerned:
             continue
         is_undecided = any(
-            u.subject in refs or (not u.subject.kind and u.subject.namespace in ("", workload.ref.namespace))
+            u.subject in refs or (not u.subject.kind and u.subject.namespace in ("", workload.namespace))
             for u in undecided
         )
         for entry in rule.evidence(workload, simulator):
@@ -203,7 +210,7 @@ def unread(workload: AuditedWorkload, *resources: str) -> ItemEntry | None:
     """Return that one of these resources is not known; None if a cluster or a dump has shown all of them."""
     scope = workload.scope
     if not scope.is_live:
-        return ItemEntry("could not tell", "only a cluster shows it")
+        return could_not_tell("only a cluster shows it")
     return next((unknown_entry(scope.unread(r)) for r in resources if not scope.was_read(r)), None)
 
 
@@ -228,7 +235,7 @@ class DiagnosedWorkload:
 
     @property
     def namespace(self) -> str:
-        return self.workload.ref.namespace
+        return self.workload.namespace
 
 
 def incident_checklist(given: Evidence) -> Checklist:
@@ -255,12 +262,12 @@ def symptoms(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         yield unknown
     elif not diagnosed.problems:
         ready = sum(map(is_ready, diagnosed.workload.pods))
-        yield ItemEntry("done", f"no problem is found; {ready} of {diagnosed.workload.replicas} members are ready")
+        yield done(f"no problem is found; {ready} of {diagnosed.workload.replicas} members are ready")
     for diagnosis in diagnosed.problems:
         found = [symptom.message for symptom in diagnosis.symptoms] or [diagnosis.headline]
         pods = ", ".join(diagnosis.blast_radius.pods)
         since = f"; for {human_duration(diagnosis.at - diagnosis.onset)}" if diagnosis.onset is not None else ""
-        yield ItemEntry("done", f"{'; '.join(found)}{f'; affected: {pods}' if pods else ''}{since}")
+        yield done(f"{'; '.join(found)}{f'; affected: {pods}' if pods else ''}{since}")
 
 
 def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
@@ -274,17 +281,17 @@ def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     newest = {event.reason: event for event in sorted(found, key=lambda event: event.last)}
     if not newest:
         text = "its pods and claims have no warnings; events are kept for about an hour"
-        yield unread(workload, "events", PODS) or ItemEntry("done", text)
+        yield unread(workload, "events", PODS) or done(text)
     for event in sorted(newest.values(), key=lambda event: -event.last)[:MAX_EVENTS]:
         age = human_duration(max(0, workload.scope.now - event.last))
-        yield ItemEntry("done", f"{event.regarding}, {age} ago: {event.reason}: {event.message}")
+        yield done(f"{event.regarding}, {age} ago: {event.reason}: {event.message}")
 
 
 def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     workload, evidence = diagnosed.workload, diagnosed.workload.scope.evidence
     own = {volume.name: volume for volume in own_volumes(workload)}
     if not own:
-        yield ItemEntry("does not apply", "it has no claims")
+        yield does_not_apply("it has no claims")
         return
     if unknown := unread(workload, PODS, CLAIMS):
         yield unknown
@@ -296,9 +303,7 @@ def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
             describe("pvc", *unbound, n=diagnosed.namespace),
             get("pods", A=True, o="wide") | grep("csi", i=True),
         )
-        yield ItemEntry(
-            "needs a person", f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", commands
-        )
+        yield needs_a_person(f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", *commands)
     for pod in waiting:
         names = {((own[n].claim or {}).get("spec") or {}).get("volumeName") for n in claim_names(pod.pod) if n in own}
         found = [
@@ -311,9 +316,9 @@ def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         )
         if any(names):
             text = f"{pod.name} ({pod.stage}) may be held up by its volume on {pod.node}{facts}; read the logs of the driver"
-            yield ItemEntry("needs a person", text, commands)
+            yield needs_a_person(text, *commands)
     if not waiting and not unbound:
-        yield ItemEntry("done", "its claims are bound, and no member waits for a volume to be attached or mounted")
+        yield done("its claims are bound, and no member waits for a volume to be attached or mounted")
 
 
 def _attachment(attachment: dict[str, dict[str, object]]) -> str:
@@ -326,10 +331,10 @@ def _attachment(attachment: dict[str, dict[str, object]]) -> str:
 def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     workload, application = diagnosed.workload, diagnosed.workload.application
     if application is None:
-        yield ItemEntry("could not tell", workload.problem)
+        yield could_not_tell(workload.problem)
         return
     if application.is_single or application.rules.leadership == "separate":
-        yield ItemEntry("does not apply", who_must_serve(application))
+        yield does_not_apply(who_must_serve(application))
         return
     if unknown := unread(workload, PODS):
         yield unknown
@@ -341,11 +346,11 @@ def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         away = [member.name for member in application.members[len(serving) :]]  # their pods have other names
     count = f"{len(serving)} of {application.replicas} members are ready; {who_must_serve(application)}"
     if not application.is_known:
-        yield ItemEntry("needs a person", f"{count}, if it needs a majority: its software is not known")
+        yield needs_a_person(f"{count}, if it needs a majority: its software is not known")
     elif application.are_enough_without(away):
-        yield ItemEntry("done", count)
+        yield done(count)
     else:
-        yield ItemEntry("not done", f"too few for writes: {count}")
+        yield not_done(f"too few for writes: {count}")
     if application.is_known and application.rules.leadership == "elected" and not application.is_single:
         yield _leader(diagnosed, serving)
 
@@ -356,37 +361,31 @@ def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
         by = next((w.leaders.by for w in application.workloads if w.leaders.by), "")
         leaders = [name_of(application.pods[m]) if m in application.pods else m for m in application.leaders]
         if len(leaders) == 1 and leaders[0] in serving:
-            return ItemEntry("done", f"{leaders[0]} leads, {by}")
+            return done(f"{leaders[0]} leads, {by}")
         if leaders:
             doubt = "which is not ready" if len(leaders) == 1 else "all at the same time"
-            return ItemEntry("needs a person", f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
-    lines = kubectl(
-        "logs", n=diagnosed.namespace, l=selectors.text(workload.obj["spec"]["selector"]), prefix=True, tail=500
-    )
+            return needs_a_person(f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
+    lines = kubectl("logs", n=diagnosed.namespace, l=selectors.text(workload.spec["selector"]), prefix=True, tail=500)
     command = lines | grep("leader|primary|master", i=True, E=True) | Command(("tail",))
-    return ItemEntry("needs a person", "no label or lock says who leads: ask the software, or its logs", (command,))
+    return needs_a_person("no label or lock says who leads: ask the software, or its logs", command)
 
 
 def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     workload = diagnosed.workload
     if not diagnosed.problems:
-        yield ItemEntry("does not apply", "there is nothing to recover from")
+        yield does_not_apply("there is nothing to recover from")
         return
     for diagnosis in diagnosed.problems:
         command, cause = quorate("diagnose", diagnosis.label.lower(), n=diagnosed.namespace, v=True), diagnosis.first
         if cause is None:
-            yield ItemEntry("needs a person", "no cause was found", (*diagnosis.next_steps, command))
+            yield needs_a_person("no cause was found", *diagnosis.next_steps, command)
             continue
         risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
         text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.title}{risk}"
-        yield ItemEntry("needs a person", text, (*commands_for(cause.advice.steps), command))
+        yield needs_a_person(text, *commands_for(cause.advice.steps), command)
     if workload.keeps_data and workload.is_stateful_set:
         command = drill_command(workload).followed_by("--keep")
-        yield ItemEntry(
-            "needs a person",
-            "if it does not recover: escalate, and restore the newest backup beside it first",
-            (command,),
-        )
+        yield needs_a_person("if it does not recover: escalate, and restore the newest backup beside it first", command)
 
 
 INCIDENT = (
@@ -400,7 +399,7 @@ INCIDENT = (
 
 # The checklist before production: storage, names, metrics and backups work where the application was tried.
 
-NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
+NO_VOLUMES = does_not_apply("it has no claims")
 RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")
 
 
@@ -411,10 +410,10 @@ def storage_class(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry
     elif unknown := unread(workload, CLAIMS):
         yield unknown
     elif unbound := [v.name for v in volumes if not v.is_bound]:
-        yield ItemEntry("not done", f"not bound: {', '.join(unbound)}", (diagnose_command(workload.ref),))
+        yield not_done(f"not bound: {', '.join(unbound)}", diagnose_command(workload.ref))
     else:
         classes = " and ".join(sorted({f"class {v.class_name}" if v.class_name else "no class" for v in volumes}))
-        yield ItemEntry("done", f"its claims are bound ({len(volumes)} of {len(volumes)}), with {classes}")
+        yield done(f"its claims are bound ({len(volumes)} of {len(volumes)}), with {classes}")
 
 
 def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
@@ -425,7 +424,7 @@ def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
     elif unknown := unread(workload, CLAIMS, VOLUMES, CLASSES, snapshots.CLASSES):
         yield unknown
     elif not (bound := {v.class_name: v for v in reversed(volumes) if v.volume is not None}):
-        yield ItemEntry("could not tell", "none of its claims has a volume yet")
+        yield could_not_tell("none of its claims has a volume yet")
     else:
         for volume in bound.values():
             yield _snapshots(workload.scope, volume)
@@ -434,32 +433,29 @@ def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
 
 def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
     if not volume.driver:
-        return ItemEntry("not done", f"the volume of {volume.name} has no CSI driver, so it can have no VolumeSnapshot")
+        return not_done(f"the volume of {volume.name} has no CSI driver, so it can have no VolumeSnapshot")
     if not volume.snapshot_classes:
-        return ItemEntry("not done", f"no VolumeSnapshotClass has the driver {volume.driver}")
+        return not_done(f"no VolumeSnapshotClass has the driver {volume.driver}")
     for ready in filter(snapshots.is_ready, scope.list(snapshots.SNAPSHOTS)):
         claim = scope.get(CLAIMS, snapshots.source_claim(ready))
         if claim is not None and storage_class_name(claim) == volume.class_name:
-            return ItemEntry("done", f"{volume.driver} has taken VolumeSnapshot {name_of(ready)}")
+            return done(f"{volume.driver} has taken VolumeSnapshot {name_of(ready)}")
     command = quorate("claims", "backup", volume.name, n=scope.namespace)
-    return ItemEntry(
-        "needs a person", f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", (command,)
-    )
+    return needs_a_person(f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", command)
 
 
 def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
     scope, name = workload.scope, volume.class_name
     if not (volume.storage_class or {}).get("allowVolumeExpansion"):
-        return ItemEntry(
-            "not done",
-            f"class {name} does not allow expansion" if name else f"{volume.name} has no class, so it cannot grow",
+        return not_done(
+            f"class {name} does not allow expansion" if name else f"{volume.name} has no class, so it cannot grow"
         )
     for claim in (c for c in scope.list(CLAIMS) if storage_class_name(c) == name and not is_growing(c)):
         if status_of(claim).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
-            return ItemEntry("done", f"claim {name_of(claim)} of class {name} has grown")
+            return done(f"claim {name_of(claim)} of class {name} has grown")
     command = quorate("resize", workload.ref.argument, n=scope.namespace).followed_by("--storage", Syntax('"$SIZE"'))
     text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
-    return ItemEntry("needs a person", text, (command,) if _is_plain_set(workload) else ())
+    return needs_a_person(text, *((command,) if _is_plain_set(workload) else ()))
 
 
 def _is_plain_set(workload: AuditedWorkload) -> bool:
@@ -469,7 +465,7 @@ def _is_plain_set(workload: AuditedWorkload) -> bool:
 def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     sets = [w for w in workload.peers if w.is_stateful_set]
     if not sets:
-        yield ItemEntry("does not apply", "it has no StatefulSet")
+        yield does_not_apply("it has no StatefulSet")
     elif workload.scope.is_live and (unknown := unread(workload, SERVICES, PODS)):
         yield unknown
     else:
@@ -477,56 +473,48 @@ def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEn
 
 
 def _names_of(workload: AuditedWorkload) -> ItemEntry:
-    service, name = workload.governing_service, workload.obj["spec"].get("serviceName")
+    service, name = workload.governing_service, workload.service_name
     if service is None:
-        return ItemEntry(
-            "not done", f"there is no Service {name}" if name else f"{workload.ref.argument} has no serviceName"
-        )
+        return not_done(f"there is no Service {name}" if name else f"{workload.ref.argument} has no serviceName")
     if service["spec"].get("clusterIP") != "None":
-        return ItemEntry("not done", f"Service {name} is not headless")
+        return not_done(f"Service {name} is not headless")
     if service not in workload.services:
-        return ItemEntry("not done", f"Service {name} does not select the pods of {workload.ref.argument}")
+        return not_done(f"Service {name} does not select the pods of {workload.ref.argument}")
     if not workload.scope.is_live:
-        return ItemEntry(
-            "could not tell", f"Service {name} is headless and selects its pods; only a cluster shows their names"
-        )
+        return could_not_tell(f"Service {name} is headless and selects its pods; only a cluster shows their names")
     with_address = [p for p in workload.pods if status_of(p).get("podIP")]
     published = [p for p in with_address if is_ready(p) or service["spec"].get("publishNotReadyAddresses")]
     if len(published) < workload.replicas:
         command = diagnose_command(workload.ref)
-        return ItemEntry(
-            "not done",
-            f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready",
-            (command,),
+        return not_done(
+            f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready", command
         )
-    return ItemEntry("done", f"headless Service {name} publishes all members, such as {name_of(published[0])}.{name}")
+    return done(f"headless Service {name} publishes all members, such as {name_of(published[0])}.{name}")
 
 
 def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     """No object shows that a dashboard has the right figures."""
     names = sorted({alert.name for alert in covering_alerts(workload)})
     seen = f"{names[0]} reads its metrics; " if names else ""
-    command = quorate("watch", "indicators", n=workload.ref.namespace)
-    yield ItemEntry(
-        "needs a person", f"{seen}see that a dashboard shows ready members, replication lag and latency", (command,)
-    )
+    command = quorate("watch", "indicators", n=workload.namespace)
+    yield needs_a_person(f"{seen}see that a dashboard shows ready members, replication lag and latency", command)
 
 
 def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     if not workload.keeps_data:
-        yield ItemEntry("does not apply", "it keeps no data in volumes")
+        yield does_not_apply("it keeps no data in volumes")
         return
     status = newest_backup(workload)
     schedule = next((s for s in status.schedules if not s.is_suspended), None)
     if status.state == "unknown":
-        yield ItemEntry("could not tell", status.reason, commands_for(status.advice.steps))
+        yield could_not_tell(status.reason, *commands_for(status.advice.steps))
     elif schedule is not None and status.state in ("fresh", "scheduled"):
         last = f"the newest is {status.text}" if status.state == "fresh" else "no run is seen yet"
-        yield ItemEntry("done", f"{schedule.label} backs it up ({schedule.cron}); {last}")
+        yield done(f"{schedule.label} backs it up ({schedule.cron}); {last}")
     elif status.state == "fresh":
-        yield ItemEntry("needs a person", f"there is {status.text}, but no schedule is seen: make sure that one exists")
+        yield needs_a_person(f"there is {status.text}, but no schedule is seen: make sure that one exists")
     else:
-        yield ItemEntry("not done", status.text)
+        yield not_done(status.text)
     yield unread(workload, "configmaps") or _restore_test(workload)
 
 
@@ -534,17 +522,16 @@ def _restore_test(workload: AuditedWorkload) -> ItemEntry:
     test, drill = newest_restore_test(workload), drill_command(workload)
     if test is None:
         if can_be_drilled(workload):
-            return ItemEntry("not done", "no restore drill is on record", (drill,))
-        return ItemEntry(
-            "needs a person",
-            "restore a backup apart and look at the data: a drill can do so only for the volumes of a StatefulSet",
+            return not_done("no restore drill is on record", drill)
+        return needs_a_person(
+            "restore a backup apart and look at the data: a drill can do so only for the volumes of a StatefulSet"
         )
     if test.problem:
-        return ItemEntry("not done", test.problem, (list_command(workload) if test.has_failed else drill,))
+        return not_done(test.problem, list_command(workload) if test.has_failed else drill)
     if test.verdict == "starts":
         text = f"a restored member started {test.ago}, but its data was not checked: set $CHECK to a query of it"
-        return ItemEntry("needs a person", text, (drill.followed_by("--check-command", Syntax('"$CHECK"')),))
-    return ItemEntry("done", f"a restore drill passed {test.ago}, with a check of the data")
+        return needs_a_person(text, drill.followed_by("--check-command", Syntax('"$CHECK"')))
+    return done(f"a restore drill passed {test.ago}, with a check of the data")
 
 
 PRE_PRODUCTION = (
@@ -558,7 +545,7 @@ PRE_PRODUCTION = (
 
 # The checklist for production: budgets, reclaim policies, placement, alerts and runbooks.
 
-SINGLE = ItemEntry("does not apply", "it has one member")
+SINGLE = does_not_apply("it has one member")
 MAX_LINKS = 3
 
 
@@ -569,84 +556,73 @@ def budget(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         yield unknown
     else:
         budgets = {name_of(b): b for peer in workload.peers for b in peer.budgets_with_roles}
-        yield from (
-            ItemEntry("done", f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items()
-        )
+        yield from (done(f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items())
         for peer in (p for p in workload.peers if not p.budgets_with_roles and (p.replicas > 1 or not budgets)):
-            yield ItemEntry("not done", f"no PodDisruptionBudget selects the pods of {peer.ref.argument}")
+            yield not_done(f"no PodDisruptionBudget selects the pods of {peer.ref.argument}")
 
 
 def reclaim_policy(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     volumes = member_volumes(workload)
     policies = {v.reclaim_policy for v in volumes}
     if not volumes:
-        yield ItemEntry("does not apply", "it has no claims")
+        yield does_not_apply("it has no claims")
     elif "" in policies:
-        yield unread(workload, CLAIMS, VOLUMES) or ItemEntry(
-            "could not tell", "not all of its claims have a volume or a class"
-        )
+        yield unread(workload, CLAIMS, VOLUMES) or could_not_tell("not all of its claims have a volume or a class")
     elif policies == {"Retain"}:
-        yield ItemEntry("done", "its volumes have the policy Retain")
+        yield done("its volumes have the policy Retain")
     else:
         commands = commands_for(retain_volume(v.volume) for v in volumes if v.volume and v.reclaim_policy != "Retain")
-        yield ItemEntry(
-            "needs a person", "deleting a claim deletes its data: confirm that, or retain the volumes", commands
-        )
+        yield needs_a_person("deleting a claim deletes its data: confirm that, or retain the volumes", *commands)
 
 
 def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     groups = [g for g in member_groups(workload.scope) if g.first in workload.peers]
     if not groups:
-        yield ItemEntry("does not apply", "no member stands in for another one")
+        yield does_not_apply("no member stands in for another one")
     for group in groups:
         rules = ", ".join(dict.fromkeys(rule.text for rule in group.rules))
         nodes = {node for w in group.workloads for pod in w.pods if (node := pod["spec"].get("nodeName"))}
         now = f"; {group.text} run on {len(nodes)} node{'s' * (len(nodes) > 1)}" if nodes else ""
         if not rules:
-            yield ItemEntry("not done", f"no rule keeps {group.text} apart{now}")
+            yield not_done(f"no rule keeps {group.text} apart{now}")
         elif group.is_covered_by([r for r in group.rules if r.is_required and r.key == HOSTNAME]):
-            yield ItemEntry("done", f"{rules}{now}")
+            yield done(f"{rules}{now}")
         elif are_apart_by_volumes(group, HOSTNAME):
-            yield ItemEntry("done", f"{rules}{now}, and their volumes keep them apart")
+            yield done(f"{rules}{now}, and their volumes keep them apart")
         else:
             command = rehearse_command(workload.scope, "--drill", "node-crash", "--drill", "zone-loss")
-            yield ItemEntry(
-                "needs a person", f"{rules}, with which members may share a node{now}: see what that costs", (command,)
-            )
+            yield needs_a_person(f"{rules}, with which members may share a node{now}: see what that costs", command)
 
 
 def alerts(workload: AuditedWorkload, simulator: Simulator) -> Iterator[ItemEntry]:
     scope, covering = workload.scope, covering_alerts(workload)
     rules, configuration = loaded_rules(scope), scope.evidence.monitoring.configuration
     if not covering:
-        yield (
-            ItemEntry("could not tell", rules.unknown) if rules.unknown else ItemEntry("not done", "no alert covers it")
-        )
+        yield (could_not_tell(rules.unknown) if rules.unknown else not_done("no alert covers it"))
         return
     try:
         trial = Trial(simulator, trial_objects(workload), workload.title, ())
         fired = [a for a in firing_alerts(trial, rules.groups) if a.name in {c.name for c in covering}]
     except RehearsalError as error:
-        yield ItemEntry("needs a person", f"test its alerts; they were not played: {error}", (replay_command(scope),))
+        yield needs_a_person(f"test its alerts; they were not played: {error}", replay_command(scope))
     else:
         if fired:
-            yield ItemEntry("done", f"played: {SITUATION}, and {fires(fired[0])}")
+            yield done(f"played: {SITUATION}, and {fires(fired[0])}")
             covering = [c for c in covering if c.name in {a.name for a in fired}]
         else:
             text = (
                 f"{covering[0].name} does not fire when {SITUATION} in a simulation without exporters: test it by hand"
             )
-            yield ItemEntry("needs a person", text, (replay_command(scope),))
+            yield needs_a_person(text, replay_command(scope))
     if configuration is None:
-        yield ItemEntry("could not tell", "where its alerts go is not known: add --alertmanager URL")
+        yield could_not_tell("where its alerts go is not known: add --alertmanager URL")
         return
     deliveries = [(alert, alert.delivery(configuration, scope.namespace)) for alert in covering]
     alert, best = min(deliveries, key=lambda pair: ("yes", "perhaps", "no").index(pair[1].sends))
     route = f"{alert.name} to {' or '.join(best.receivers)}"
     if best.sends == "perhaps":
-        yield ItemEntry(
-            "needs a person",
-            f"Alertmanager routes {route}, by labels that only the firing alert has: send a test alert",
+        yield needs_a_person(
+            f"Alertmanager routes {route}, by labels that only the firing alert has: send a test alert"
         )
     else:
         is_sent = best.sends == "yes"
@@ -660,19 +636,13 @@ def runbooks(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     """Links are not followed: whoever writes a rule would decide which addresses are called from here."""
     covering, rules = covering_alerts(workload), loaded_rules(workload.scope)
     if not covering:
-        yield (
-            ItemEntry("could not tell", rules.unknown)
-            if rules.unknown
-            else ItemEntry("not done", "it has no alert that names a runbook")
-        )
+        yield (could_not_tell(rules.unknown) if rules.unknown else not_done("it has no alert that names a runbook"))
     elif bare := sorted({alert.name for alert in covering if not alert.runbook}):
-        yield ItemEntry("not done", f"without a runbook: {', '.join(bare)}")
+        yield not_done(f"without a runbook: {', '.join(bare)}")
     else:
         links = sorted({a.runbook for a in covering if a.runbook.startswith(("http://", "https://"))})[:MAX_LINKS]
         commands = tuple(Command(("curl", "-fsSL", "-o", "/dev/null", link)) for link in links)
-        yield ItemEntry(
-            "needs a person", "each of its alerts names a runbook: see that those on call can open them", commands
-        )
+        yield needs_a_person("each of its alerts names a runbook: see that those on call can open them", *commands)
 
 
 PRODUCTION = (

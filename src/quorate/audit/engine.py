@@ -56,7 +56,7 @@ def fingerprinter(workloads: Sequence[AuditedWorkload]) -> Callable[[Any], str]:
     rules = (
         (application.software.id, application.rules, [m.arbiter for m in application.members]) if application else ()
     )
-    names = list(dict.fromkeys((*(w.ref.name for w in workloads), workloads[0].ref.namespace)))
+    names = list(dict.fromkeys((*(w.name for w in workloads), workloads[0].namespace)))
     pattern = re.compile(
         rf"(?<![A-Za-z0-9])(?:{'|'.join(map(re.escape, sorted(names, key=len, reverse=True)))})(?![A-Za-z0-9])"
     )

@@ -60,7 +60,7 @@ class WorkloadInventory:
 
 def inventory_of(given: Evidence) -> WorkloadInventory:
     scopes = [scope for scope in scopes_of(given) if scope.namespace]
-    workloads = sorted((w for s in scopes for w in s.workloads), key=lambda w: (w.ref.namespace, w.ref.name))
+    workloads = sorted((w for s in scopes for w in s.workloads), key=lambda w: (w.namespace, w.name))
     gaps = (
         s.unread(resource).proof.text for s in scopes for resource in (SETS, DEPLOYMENTS) if not s.was_read(resource)
     )
@@ -121,7 +121,7 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
     if not entries:
         return []
     workload = max(entries, key=_fitness).workload
-    namespace, is_set = workload.ref.namespace, workload.is_stateful_set
+    namespace, is_set = workload.namespace, workload.is_stateful_set
     target, container = workload.ref.argument, workload.pod_spec["containers"][0].get("name")
     only_sets = "" if is_set else "quorate does this for StatefulSets only"
     days = (
@@ -213,7 +213,7 @@ def _cells(entry: InventoryEntry) -> list[str]:
     workload = entry.workload
     members = str(workload.replicas) if entry.ready is None else f"{entry.ready}/{workload.replicas}"
     return [
-        workload.ref.namespace,
+        workload.namespace,
         workload.ref.argument,
         entry.software or UNKNOWN,
         members,

@@ -399,9 +399,9 @@ def _immutable(finding: Finding, report: Report) -> Step:
 
 
 def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
-    for field in SETTABLE:
-        if new.get(field) and old.get(field) != new[field]:
-            yield from ("--set", f"{field}={new[field]}")
+    for key in SETTABLE:
+        if new.get(key) and old.get(key) != new[key]:
+            yield from ("--set", f"{key}={new[key]}")
     before, after = _sizes(old), _sizes(new)
     for name, size in after.items():
         if size and before.get(name, size) != size:

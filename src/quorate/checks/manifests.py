@@ -129,14 +129,12 @@ def schema(scope: Scope) -> Iterator[Finding]:
     are checked, too.
     """
     for workload in (w for w in scope.workloads if w.problem):
-        yield Finding(
-            subject=workload.ref,
-            field="metadata.annotations",
-            message=_short(workload.problem.removeprefix(f"StatefulSet {workload.ref.name}: ")),
-            evidence=(workload.problem,),
+        yield workload.finding(
+            "metadata.annotations",
+            _short(workload.problem.removeprefix(f"StatefulSet {workload.name}: ")),
+            workload.problem,
             proof=Observed("no drill can be played with it"),
             fix=Fix("correct the annotation of quorate.dev, or remove it"),
-            workload=workload.ref,
         )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]
     server, kinds = BareServer(), {obj["kind"] for _, obj in given}

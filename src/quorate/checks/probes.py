@@ -24,7 +24,7 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, grace_period, is_ready
 from quorate.kube.times import duration_text, parse_duration
 from quorate.model.application import MIN_START, who_must_serve
-from quorate.model.events import instant
+from quorate.model.events import deleted_at, instant, transition_at
 from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknown, refuted
 from quorate.model.fix import Edit, Fix, Patch, apply_actions, edit, edit_container, edit_pod_spec
 from quorate.model.pod_state import exit_of
@@ -95,7 +95,7 @@ def handler_of(probe: Obj) -> Obj:
 
 def declared_duration(workload: AuditedWorkload, annotation: str) -> Duration:
     """Return the value of an annotation of the pod template; 0 if it is absent or invalid, as simulated kubelets take it."""
-    annotations = annotations_of(workload.obj["spec"]["template"])
+    annotations = annotations_of(workload.spec["template"])
     with suppress(ValueError):
         return parse_duration(str(annotations.get(annotation) or ""))
     return 0
@@ -191,7 +191,7 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
         if not any(proposed) and not application.holds_data:
             continue
         workload, container = lacking[0], main_container(lacking[0].obj)
-        names = join_words(w.ref.name for w in lacking)
+        names = join_words(w.name for w in lacking)
         changes = tuple(filter(None, proposed)) if all(proposed) else ()
         any_probes = tuple(
             edit_container(w.obj, main_container(w.obj)["name"], {"readinessProbe": ANY_PROBE}) for w in lacking
@@ -206,21 +206,19 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
         if sidecars:
             fact = f"container {container['name']} of {names} has no readiness probe"
             message = f"only its sidecar {sidecars[0][1]} has a readiness probe, so updates do not wait for its members"
-        yield Finding(
-            subject=workload.ref,
-            field=container_field(container, "readinessProbe"),
-            message=message,
-            evidence=(f"{fact}; {who_must_serve(application)}",),
+        yield workload.finding(
+            container_field(container, "readinessProbe"),
+            message,
+            f"{fact}; {who_must_serve(application)}",
             simulation=partial(_simulate_updates, Comparison(drills), setup, () if changes else any_probes),
             fix=_readiness_fix(lacking, changes),
-            workload=workload.ref,
             severity="error" if application.holds_data else "warning",
         )
 
 
 def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...]) -> Fix:
     """With a probe, a member that starts has no name in DNS, and under OrderedReady no successor. So far it had both."""
-    first, names = lacking[0], join_words(w.ref.name for w in lacking)
+    first, names = lacking[0], join_words(w.name for w in lacking)
     assert first.application is not None
     services = {name_of(s): s for w in lacking if (s := _service_that_would_hide(w)) is not None}
     published = tuple(edit(s, PUBLISH) for s in services.values())
@@ -314,24 +312,20 @@ def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart)
     allowed = max(LEAST_STARTUP, 3 * start.takes)
     change = add_startup_probe(workload.obj, container, allowed)
     doubt = () if start.is_certain else ("whether the probe passes during such a start is not known",)
-    return Finding(
-        subject=workload.ref,
-        field=container_field(container, field),
-        message=f"its {kind} probe has killed a start after {patience}"
+    return workload.finding(
+        container_field(container, field),
+        f"its {kind} probe has killed a start after {patience}"
         if start.was_seen
         else f"its {kind} probe may give up on a start after {patience}",
-        evidence=(
-            start.source,
-            f"the {kind} probe of container {container['name']} may kill it {patience} after its start",
-            *doubt,
-        ),
+        start.source,
+        f"the {kind} probe of container {container['name']} may kill it {patience} after its start",
+        *doubt,
         simulation=partial(_play_slow_start, container["name"], start.takes),
         fix=Fix(
             f"give container {container['name']} a startup probe that waits {short_duration(allowed)}",
             (change,),
             risk=restart_caveat(workload),
         ),
-        workload=workload.ref,
         severity="warning" if start.is_certain else "note",
     )
 
@@ -404,20 +398,16 @@ def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
         probe.get("httpGet") or {}
     ).get("path")
     what = f"asks {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
-    return Finding(
-        subject=workload.ref,
-        field=container_field(container, "livenessProbe"),
-        message=f"its liveness probe passes {passes}",
-        evidence=(
-            f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",
-        ),
+    return workload.finding(
+        container_field(container, "livenessProbe"),
+        f"its liveness probe passes {passes}",
+        f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",
         simulation=partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
         fix=Fix(
             "remove the liveness probe, or let it ask only the member's own process",
             (edit_container(workload.obj, container["name"], {"livenessProbe": None}),),
             risk=f"without one, nothing restarts a member that hangs; {restart_caveat(workload)}",
         ),
-        workload=workload.ref,
     )
 
 
@@ -509,15 +499,7 @@ def _short_grace(
     change = edit_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
     caveat = f"{caveat}{restart_caveat(workload)}. The present pods still stop within the old period"
     fix = Fix(f"set terminationGracePeriodSeconds to {seconds}", (change,), risk=caveat)
-    finding = Finding(
-        subject=workload.ref,
-        field=GRACE_FIELD,
-        message=message,
-        evidence=tuple(evidence),
-        fix=fix,
-        workload=workload.ref,
-        severity=severity,
-    )
+    finding = workload.finding(GRACE_FIELD, message, *evidence, fix=fix, severity=severity)
     return replace(finding, simulation=proof) if callable(proof) else replace(finding, proof=proof)
 
 
@@ -588,7 +570,7 @@ def _seen(workload: AuditedWorkload) -> Finding | None:
 
 def _killed(pod: Obj, container: str) -> str:
     """The deletionTimestamp is the end of the grace period."""
-    deadline = instant(pod["metadata"].get("deletionTimestamp"))
+    deadline = deleted_at(pod)
     for status in status_of(pod).get("containerStatuses") or ():
         state = (status.get("state") or {}).get("terminated") or {}
         ended, at = exit_of(state), instant(state.get("finishedAt"))
@@ -610,9 +592,7 @@ def _predecessor_killed(workload: AuditedWorkload, pod: Obj, container: str) -> 
     if stopped is None or not grace <= created - stopped <= grace + REPLACED_WITHIN:
         return ""
     # With OrderedReady the new pod may have waited for another one instead.
-    changes = (
-        instant((condition(p, "Ready") or {}).get("lastTransitionTime")) or 0 for p in workload.pods if p is not pod
-    )
+    changes = (transition_at(condition(p, "Ready")) or 0 for p in workload.pods if p is not pod)
     if any(stopped + grace - SECOND <= at <= created for at in changes):
         return ""
     return f"the last stop of {meta['name']} took all of it, until the kill"

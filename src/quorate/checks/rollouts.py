@@ -20,7 +20,7 @@ from quorate.kube.stateful_sets import RECORD_PREFIX, ordinals
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.managed_fields import last_applied, spec_writes
@@ -82,7 +82,7 @@ def least_age(workload: AuditedWorkload) -> Duration | None:
         if w.at and any(f.startswith(("template", "updateStrategy")) for f in w.fields)
     ]
     updated = (p for p in workload.pods if revision_hash(p) == status_of(workload).get("updateRevision"))
-    times = writes or [at for p in updated if (at := instant(p["metadata"].get("creationTimestamp"))) is not None]
+    times = writes or [at for p in updated if (at := created_at(p)) is not None]
     return max(0, workload.scope.now - max(times)) if times else None
 
 
@@ -103,12 +103,12 @@ def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
 def rollout_command(workload: AuditedWorkload, *verb: str, **options: Option) -> Command:
     """Return `quorate rollout` for it; without a namespace if its manifest names none."""
     is_implicit = workload.ref in workload.scope.evidence.implicit
-    return quorate("rollout", *verb, workload.ref.argument, n=not is_implicit and workload.ref.namespace, **options)
+    return quorate("rollout", *verb, workload.ref.argument, n=not is_implicit and workload.namespace, **options)
 
 
 def restart_caveat(workload: AuditedWorkload) -> str:
     """Return what a change of the pod template costs, and the careful way."""
-    if workload.ref.kind != "StatefulSet" or workload.replicas < 2 or workload.operator:
+    if workload.kind != "StatefulSet" or workload.replicas < 2 or workload.operator:
         return "the change restarts the pods"
     return f"the change restarts the members; `{rollout_command(workload, f='FILE')}` judges each before the next"
 
@@ -153,7 +153,7 @@ def partition_forgotten(scope: Scope) -> Iterator[Finding]:
 
 
 def _is_young(workload: AuditedWorkload, age: Duration | None) -> bool:
-    created = instant(workload.obj["metadata"].get("creationTimestamp")) or 0
+    created = created_at(workload.obj) or 0
     return (workload.scope.now - created if age is None else age) < CANARY
 
 
@@ -170,16 +170,14 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
             "leave the partition until all members are ready: it may keep the others from a bad revision",
             (diagnose_command(workload.ref),),
         )
-    return Finding(
-        subject=workload.ref,
-        field=PARTITION_FIELD,
-        message=f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
-        evidence=(revision_evidence(workload, held),),
+    return workload.finding(
+        PARTITION_FIELD,
+        f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
+        revision_evidence(workload, held),
         proof=Observed(
             f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}"
         ),
         fix=fix,
-        workload=workload.ref,
         severity="note" if age is None else "warning",
     )
 
@@ -187,16 +185,12 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
 def _will_hold_back(workload: AuditedWorkload) -> Finding:
     change = edit(workload.obj, NO_PARTITION)
     caveat = f"if a canary is under way, this updates all other members. {_next_time(workload)}"
-    return Finding(
-        subject=workload.ref,
-        field=PARTITION_FIELD,
-        message=f"every update stops at partition {partition_of(workload)}",
-        evidence=(
-            f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",
-        ),
+    return workload.finding(
+        PARTITION_FIELD,
+        f"every update stops at partition {partition_of(workload)}",
+        f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",
         simulation=_simulate_partition,
         fix=Fix("set the partition to 0", (change,), risk=caveat, written="if named"),
-        workload=workload.ref,
         severity="note",
     )
 
@@ -249,16 +243,14 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
         elif old:
             age = least_age(workload)
             since = "" if age is None else f", for {human_duration(age)} or more"
-            yield Finding(
-                subject=workload.ref,
-                field="spec.updateStrategy.type",
-                message=f"OnDelete leaves {pod_names(old)} at an old revision",
-                evidence=(revision_evidence(workload, old),),
+            yield workload.finding(
+                "spec.updateStrategy.type",
+                f"OnDelete leaves {pod_names(old)} at an old revision",
+                revision_evidence(workload, old),
                 proof=Observed(
                     f"{len(old)} of {workload.replicas} members {'is' if len(old) == 1 else 'are'} behind{since}"
                 ),
                 fix=_fix(workload, old),
-                workload=workload.ref,
             )
 
 
@@ -302,7 +294,7 @@ def revert_blocked(scope: Scope) -> Iterator[Finding]:
     happened, or where a group is down meanwhile.
     """
     for workload in scope.stateful_sets:
-        is_ordered = workload.obj["spec"].get("podManagementPolicy") != "Parallel"
+        is_ordered = workload.spec.get("podManagementPolicy") != "Parallel"
         if not is_ordered or is_on_delete(workload) or is_being_changed(workload):
             continue
         if (pod := _blocking_pod(workload)) is not None:
@@ -329,14 +321,11 @@ def _unready_for(workload: AuditedWorkload, pod: Obj) -> Duration:
 
 def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
     name = name_of(pod)
-    return Finding(
-        subject=workload.ref,
-        field=POLICY_FIELD,
-        message=f"{name} blocks the way back from a bad update",
-        evidence=(
-            f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}",
-            "with OrderedReady the controller replaces no pod while one is not ready",
-        ),
+    return workload.finding(
+        POLICY_FIELD,
+        f"{name} blocks the way back from a bad update",
+        f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}",
+        "with OrderedReady the controller replaces no pod while one is not ready",
         proof=Observed(
             f"it keeps a revision that was given up, and is not ready for {human_duration(_unready_for(workload, pod))}"
         ),
@@ -345,7 +334,6 @@ def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
             (Delete(ObjectRef.of(pod)),),
             risk="see first that this template is good, and that its version can read what the other one has written",
         ),
-        workload=workload.ref,
     )
 
 
@@ -364,20 +352,16 @@ def _needs_its_last_member(workload: AuditedWorkload) -> bool:
 def _would_be_down(workload: AuditedWorkload) -> Finding:
     assert workload.application is not None
     update, abort = rollout_command(workload, f="FILE"), rollout_command(workload, "abort")
-    return Finding(
-        subject=workload.ref,
-        field=POLICY_FIELD,
-        message="a revert does not end the outage of a bad update",
-        evidence=(
-            who_must_serve(workload.application),
-            "with OrderedReady the controller replaces no pod while one is not ready",
-        ),
+    return workload.finding(
+        POLICY_FIELD,
+        "a revert does not end the outage of a bad update",
+        who_must_serve(workload.application),
+        "with OrderedReady the controller replaces no pod while one is not ready",
         simulation=_simulate_revert,
         fix=Fix(
             f"update with `{update}`: `{abort}` replaces a bad member",
             risk="writes still stop until the abort; only a group that can do without a member avoids that",
         ),
-        workload=workload.ref,
     )
 
 
@@ -417,44 +401,34 @@ def max_unavailable_ignored(scope: Scope) -> Iterator[Finding]:
     one member at a time. It is on in 1.35.0 to 1.35.3, and from 1.37.
     """
     for workload in (w for w in scope.stateful_sets if not is_on_delete(w)):
-        stored = rolling_update(workload.obj["spec"]).get("maxUnavailable")
+        stored = rolling_update(workload.spec).get("maxUnavailable")
         if scope.is_live:
             applied = rolling_update(last_applied(workload.obj)).get("maxUnavailable")
             if stored is None and _means_several(applied, workload):
-                yield Finding(
-                    subject=workload.ref,
-                    field=UNAVAILABLE_FIELD,
-                    message=f"the server has dropped maxUnavailable: {applied}",
-                    evidence=(f"the configuration that was applied last has maxUnavailable: {applied}",),
+                yield workload.finding(
+                    UNAVAILABLE_FIELD,
+                    f"the server has dropped maxUnavailable: {applied}",
+                    f"the configuration that was applied last has maxUnavailable: {applied}",
                     proof=Observed("it was applied, and the set does not have it"),
                     fix=Fix(TITLE_OF_FIX, risk=CAVEAT),
-                    workload=workload.ref,
                 )
             elif stored is None and applied is None and workload.replicas > 1 and (manager := _applier(workload)):
-                yield Finding(
-                    subject=workload.ref,
-                    field=UNAVAILABLE_FIELD,
-                    message="the server has dropped maxUnavailable",
-                    evidence=(
-                        f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",
-                    ),
+                yield workload.finding(
+                    UNAVAILABLE_FIELD,
+                    "the server has dropped maxUnavailable",
+                    f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",
                     proof=Observed(f"{manager} has applied it, and the set does not have it"),
                     fix=Fix(TITLE_OF_FIX, risk=CAVEAT),
-                    workload=workload.ref,
                     severity="note",
                 )
         elif _means_several(stored, workload) and (versions := _dropped_by(scope.evidence.version)):
             change = edit(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
-            yield Finding(
-                subject=workload.ref,
-                field=UNAVAILABLE_FIELD,
-                message=f"Kubernetes {versions} drops maxUnavailable: {stored}",
-                evidence=(
-                    "the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",
-                ),
+            yield workload.finding(
+                UNAVAILABLE_FIELD,
+                f"Kubernetes {versions} drops maxUnavailable: {stored}",
+                "the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",
                 simulation=partial(_simulate_creation, workload.ref),
                 fix=Fix(TITLE_OF_FIX, (change,), risk=CAVEAT),
-                workload=workload.ref,
             )
 
 

@@ -1,8 +1,9 @@
 """What a check sees: one namespace with its stateful workloads, and the objects of the cluster."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property, partial
-from typing import TypeVar, cast
+from typing import Any, Literal, TypeVar, cast
 
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
 from quorate.kube import Obj
@@ -13,7 +14,7 @@ from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
 from quorate.model.evidence import Evidence, is_namespaced
 from quorate.model.external_owners import Owner, owner_of_object
-from quorate.model.finding import Finding, undecided
+from quorate.model.finding import NOT_SIMULATED, Finding, Proof, Severity, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.managed_fields import spec_writes
 from quorate.model.workload import Workload
@@ -33,6 +34,45 @@ class AuditedWorkload(Workload):
         self.scope, self.ref = scope, ObjectRef.of(obj)
         self.application: Application | None = None
         self.peers: tuple[AuditedWorkload, ...] = (self,)
+
+    def finding(
+        self,
+        field: str,
+        message: str,
+        *evidence: str,
+        fix: Fix,
+        subject: ObjectRef | None = None,
+        severity: Severity = "error",
+        proof: Proof = NOT_SIMULATED,
+        simulation: Callable[[Any], Proof] | None = None,
+        if_refuted: Literal["note"] | None = None,
+        explains: tuple[str, ...] = (),
+    ) -> Finding:
+        """Return a mistake from which this workload suffers. It is in a field of `subject`, by default of the workload."""
+        found = Finding(subject=subject or self.ref, workload=self.ref, field=field, message=message, evidence=evidence)
+        return replace(
+            found,
+            severity=severity,
+            proof=proof,
+            fix=fix,
+            simulation=simulation,
+            if_refuted=if_refuted,
+            explains=explains,
+        )
+
+    @property
+    def spec(self) -> Obj:
+        return self.obj["spec"]
+
+    @property
+    def service_name(self) -> str:
+        """The name of its governing Service, which need not exist; "" if it names none."""
+        return self.spec.get("serviceName") or ""
+
+    @property
+    def templates(self) -> Sequence[Obj]:
+        """Its volumeClaimTemplates."""
+        return self.spec.get("volumeClaimTemplates") or ()
 
     @property
     def keeps_data(self) -> bool:
@@ -147,6 +187,11 @@ class Scope:
     def applications(self) -> Iterator[AuditedWorkload]:
         """The first workload of each application that has members."""
         return (w for w in self.workloads if w.application is not None and w.application.title == w.title)
+
+    @property
+    def with_data(self) -> Iterator[AuditedWorkload]:
+        """Those of `applications` that keep data in volumes."""
+        return (w for w in self.applications if w.keeps_data)
 
     def workload(self, ref: ObjectRef | None) -> AuditedWorkload | None:
         return self._by_ref.get(ref)

@@ -86,6 +86,10 @@ class Trial:
     def fixed(self) -> tuple[Obj, ...]:
         return apply_actions(self.objects, self.changes)
 
+    def outcome(self, objects: Sequence[Obj], drill: Drill) -> Outcome:
+        """Simulate a drill against the workload's application among these objects. Raises RehearsalError."""
+        return self.simulator.outcome(objects, self.workload, drill)
+
     def application(self, objects: Sequence[Obj]) -> Application:
         """Return the workload's application as it is deployed. Raises RehearsalError."""
         specs = self.simulator.deploy(objects).workloads
@@ -121,18 +125,17 @@ class Comparison:
         fixed, worst = apply_actions(objects, trial.changes), "pass"
         for given, situation in self.drills:
             drill = built_in_drill(given) if isinstance(given, str) else given
-            before = trial.simulator.outcome(objects, trial.workload, drill)
+            before = trial.outcome(objects, drill)
             if not severity(before):
                 continue
             worst = before.verdict
-            after = trial.simulator.outcome(fixed, trial.workload, drill)
+            after = trial.outcome(fixed, drill)
             if severity(after) < severity(before):
                 application = trial.application(objects)
-                return Simulated(
+                return compared(
                     f"{situation} {consequence(before, application)}",
-                    drill.name,
-                    *verdict_texts(before, after),
-                    before.why,
+                    before,
+                    after,
                     fix_helps=True,
                     at_most=supported_severity(before, application),
                 )
@@ -162,6 +165,13 @@ def again_with_others_fixed(
             return proof
     proof = compare(trial, others_fixed)
     return replace(proof, text=f"with the other findings fixed, {proof.text}") if not proof.is_harmless else proof
+
+
+def compared(
+    text: str, before: Outcome, after: Outcome, fix_helps: bool = False, at_most: Severity = "error"
+) -> Simulated:
+    """Return the proof by the outcomes of one drill, without and with a change."""
+    return Simulated(text, before.drill, *verdict_texts(before, after), before.why, fix_helps, at_most)
 
 
 def built_in_drill(name: str) -> Drill:
@@ -221,7 +231,7 @@ def _parts(workload: AuditedWorkload, obj: Obj) -> Iterator[Obj]:
     yield from (*workload.budgets, *workload.context)
     claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
     yield from claims
-    names = {storage_class_name(c) for c in (*claims, *(workload.obj["spec"].get("volumeClaimTemplates") or ()))}
+    names = {storage_class_name(c) for c in (*claims, *(workload.templates))}
     yield from (c for c in scope.list(CLASSES) if name_of(c) in names)
     if names and not scope.is_live:
         yield from (v for v in scope.list(VOLUMES) if storage_class_name(v) in names)

@@ -6,7 +6,7 @@ from fnmatch import fnmatch
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.objects import status_of
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant
 
 BACKUPS = "backups.velero.io"
 CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc")
@@ -15,7 +15,7 @@ CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc")
 def taken_at(volume_snapshot: Obj) -> Instant:
     """Return when the data was as the VolumeSnapshot has it."""
     taken = instant(status_of(volume_snapshot).get("creationTime"))
-    return taken or instant(volume_snapshot["metadata"].get("creationTimestamp")) or 0
+    return taken or created_at(volume_snapshot) or 0
 
 
 def started_at(backup: Obj) -> Instant:

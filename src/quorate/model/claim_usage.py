@@ -11,7 +11,7 @@ from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.model.backups import taken_at
-from quorate.model.events import about_of, instant
+from quorate.model.events import about_of, created_at, instant, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.managed_fields import managed_fields_of, spec_writes
 
@@ -95,7 +95,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
     volumes, backups = {name_of(v): v for v in seen.list(VOLUMES)}, _backups(seen)
 
     def claim(obj: Obj) -> Claim:
-        (namespace, name), created = key_of(obj), instant(obj["metadata"].get("creationTimestamp")) or 0
+        (namespace, name), created = key_of(obj), created_at(obj) or 0
         (prefix, ordinal), users = parse_pod_name(name), pods.get(key_of(obj), [])
         of_set, controller = sets.get((namespace, prefix)), controller_of(obj)
         needing = [(of_set, *_idleness(of_set, ordinal))] if of_set is not None else []
@@ -114,7 +114,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         unused = condition(obj, "Unused") or {}
         exact = not users and unused.get("status") == "True"
         if exact:
-            since = instant(unused.get("lastTransitionTime"))
+            since = transition_at(unused)
         backup = max(backups.get(key_of(obj), 0), backups.get(uid_of(obj), 0))
         return Claim(
             obj,
@@ -159,7 +159,7 @@ def _idleness(workload: Obj, ordinal: int | None) -> tuple[str, Instant | None]:
     spec = workload["spec"]
     ended = next((c for t in ("Complete", "Failed") if (c := condition(workload, t)) and c["status"] == "True"), None)
     if workload["kind"] == "Job" and ended:
-        return "finished", instant(ended.get("lastTransitionTime"))
+        return "finished", transition_at(ended)
     if workload["kind"] == "StatefulSet" and ordinal is not None and ordinals(workload):
         idle = "" if ordinal in ordinals(workload) else "scaled down"
     else:
@@ -198,5 +198,5 @@ def _backups(seen: Evidence) -> dict[Key | str, Instant]:
         found[key] = max(found.get(key, 0), taken_at(snapshot))
     for backup in (b for resource in VELERO for b in seen.list(resource) if status_of(b).get("phase") == "Completed"):
         uid = labels_of(backup).get("velero.io/pvc-uid") or ""
-        found[uid] = max(found.get(uid, 0), instant(backup["metadata"].get("creationTimestamp")) or 0)
+        found[uid] = max(found.get(uid, 0), created_at(backup) or 0)
     return found

@@ -8,7 +8,7 @@ from typing import Any, Literal
 from quorate.kube import api_resources
 from quorate.kube.clock import Instant
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import instant
+from quorate.model.events import instant, transition_at
 from quorate.model.redaction import redact
 
 Obj = dict[str, Any]
@@ -86,7 +86,7 @@ def _conditions(status: Obj, where: str) -> Iterator[Complaint]:
         if not (value in ("True", "") if bad else value in ("False", "Unknown") and good):
             continue
         message = redact(str(condition.get("message") or "").strip())
-        at = instant(condition.get("lastTransitionTime"))
+        at = transition_at(condition)
         busy = (_BUSY.match(reason) or (value == "Unknown" and not message)) and not _BROKEN.search(message)
         yield Complaint(
             "busy" if busy else "failed",

@@ -8,7 +8,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant
 from quorate.model.redaction import redact
 
 Obj = dict[str, Any]
@@ -129,7 +129,7 @@ class PodState:
 
     def in_stage_for(self, now: Instant, min_: Duration) -> bool:
         # A description does not tell since when, but it was not before the pod was made.
-        since = self.since if self.since is not None else instant(self.pod["metadata"].get("creationTimestamp"))
+        since = self.since if self.since is not None else created_at(self.pod)
         return since is None or now - since >= min_
 
     @property

@@ -1,7 +1,7 @@
 """Checks that an alert tells a person of an outage, and what to do."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from functools import partial
 
 from quorate.checks.alerts.rules import RULES, AlertRule, covering_alerts, loaded_rules, unread_rules
 from quorate.checks.check import check
@@ -58,23 +58,17 @@ def fires(alert: Alert) -> str:
     return f"{alert.name} fires after {short_duration(alert.after)}"
 
 
-@dataclass(frozen=True, slots=True)
-class AlertReplay:
-    """A Simulation: the finding matters if none of these rules fires. `observed` is the proof if that cannot be played."""
-
-    groups: tuple[Obj, ...]
-    observed: Observed
-
-    def __call__(self, trial: Trial) -> Proof:
-        try:
-            if before := firing_alerts(trial, self.groups):
-                return refuted(f"{SITUATION}, and {fires(before[0])}", DRILL)
-            after = firing_alerts(trial, rule_groups(rules())["groups"])
-        except RehearsalError:
-            return self.observed
-        if not after:
-            return self.observed
-        return Simulated(f"{SITUATION}, and no alert fires", DRILL, "no alert", fires(after[0]), fix_helps=True)
+def _replay_alerts(groups: tuple[Obj, ...], observed: Observed, trial: Trial) -> Proof:
+    """The finding matters if none of these rules fires. `observed` is the proof if that cannot be played."""
+    try:
+        if before := firing_alerts(trial, groups):
+            return refuted(f"{SITUATION}, and {fires(before[0])}", DRILL)
+        after = firing_alerts(trial, rule_groups(rules())["groups"])
+    except RehearsalError:
+        return observed
+    if not after:
+        return observed
+    return Simulated(f"{SITUATION}, and no alert fires", DRILL, "no alert", fires(after[0]), fix_helps=True)
 
 
 # alert-missing
@@ -123,18 +117,14 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
     commands = (Manual(load), replay_command(scope, "quorate.rules.yaml"))
     caveat = "the rules need kube-state-metrics, and cover all namespaces: load them once"
     caveat += "; add the labels that your Prometheus selects rules by with --label" if has_operator else ""
-    return Finding(
-        subject=workload.ref,
-        field="alerts",
-        message="no alert covers it",
-        evidence=(
-            f"no rule {rules.where} reads whether its pods are ready, or metrics of its own",
-            "alerts in Grafana or another system are not seen",
-        ),
+    return workload.finding(
+        "alerts",
+        "no alert covers it",
+        f"no rule {rules.where} reads whether its pods are ready, or metrics of its own",
+        "alerts in Grafana or another system are not seen",
         proof=observed,
-        simulation=AlertReplay(rules.groups, observed) if workload.ref in replayed else None,
+        simulation=partial(_replay_alerts, rules.groups, observed) if workload.ref in replayed else None,
         fix=Fix("load rules that cover it", commands, risk=caveat),
-        workload=workload.ref,
     )
 
 
@@ -144,14 +134,12 @@ def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterato
     if all(d.sends == "no" for _, d in routed):
         deliveries = dict(routed)
         receivers = " and ".join(sorted({f'"{name}"' for d in deliveries.values() for name in d.receivers}))
-        yield Finding(
-            subject=workload.ref,
-            field="alerts.route",
-            message="no alert about it reaches a person",
-            evidence=tuple(f"{name} goes to {', '.join(d.receivers)}" for name, d in list(deliveries.items())[:5]),
+        yield workload.finding(
+            "alerts.route",
+            "no alert about it reaches a person",
+            *(f"{name} goes to {', '.join(d.receivers)}" for name, d in list(deliveries.items())[:5]),
             proof=Observed(f"Alertmanager routes them to {receivers}, where nothing is sent"),
             fix=Fix(f"add a route for {next(iter(deliveries))} to a receiver that sends mail, pages or messages"),
-            workload=workload.ref,
         )
 
 

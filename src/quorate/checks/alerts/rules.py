@@ -187,5 +187,5 @@ class _Subject:
         """Whether its PrometheusRule has the labels that name the workload's application."""
         own = self.workload.pod_labels
         keys = [k for k in ("app", "app.kubernetes.io/name", "app.kubernetes.io/instance") if k in alert.source_labels]
-        is_beside = alert.source.namespace == self.workload.ref.namespace
+        is_beside = alert.source.namespace == self.workload.namespace
         return is_beside and bool(keys) and all(own.get(key) == alert.source_labels[key] for key in keys)

@@ -63,7 +63,7 @@ def backup_missing(scope: Scope) -> Iterator[Finding]:
     """No recent backup has the data of a workload. Replicas do not help against a wrong DELETE, a deleted claim or a
     bad upgrade.
     """
-    for workload in (w for w in scope.applications if w.keeps_data):
+    for workload in scope.with_data:
         status = newest_backup(workload)
         if status.state in ("none", "stale"):
             yield _no_recent_backup(workload, status)
@@ -71,14 +71,12 @@ def backup_missing(scope: Scope) -> Iterator[Finding]:
             yield unknown_backup(workload)
         elif status.state == "unknown" and status.schedules and not other_tool(workload):
             label = status.schedules[0].label
-            yield Finding(
-                subject=workload.ref,
-                field="backups",
-                message="nothing in the manifests backs it up",
-                evidence=(f"{label} is suspended",),
+            yield workload.finding(
+                "backups",
+                "nothing in the manifests backs it up",
+                f"{label} is suspended",
                 proof=Observed(f"{label} would, but is suspended"),
                 fix=Fix(f"resume {label}"),
-                workload=workload.ref,
                 severity="note",
             )
 
@@ -92,14 +90,8 @@ def _no_recent_backup(workload: AuditedWorkload, status: BackupStatus) -> Findin
         failure = "is suspended" if schedule.is_suspended else f"({schedule.cron}) has missed two turns or more"
         proof = f"{schedule.label} {failure}"
     fix = _repair(status.schedules[0]) if status.schedules else _schedule(workload)
-    return Finding(
-        subject=workload.ref,
-        field="backups",
-        message=message,
-        evidence=(f"the newest backup: {status.text}", UNSEEN_BACKUPS),
-        proof=Observed(proof),
-        fix=fix,
-        workload=workload.ref,
+    return workload.finding(
+        "backups", message, f"the newest backup: {status.text}", UNSEEN_BACKUPS, proof=Observed(proof), fix=fix
     )
 
 
@@ -146,7 +138,7 @@ def backup_not_quiesced(scope: Scope) -> Iterator[Finding]:
     after a power cut, which databases survive. Files that are copied one by one, or volumes that are copied at
     different moments, may not fit together.
     """
-    for workload in (w for w in scope.applications if w.keeps_data):
+    for workload in scope.with_data:
         status = newest_backup(workload)
         copies = _copies(status)
         if not copies and scope.evidence.kind == "cluster":
@@ -157,20 +149,18 @@ def backup_not_quiesced(scope: Scope) -> Iterator[Finding]:
             continue
         risks = [_risk(workload, spec) for _, spec in copies]
         if all(risks):
-            label, is_set = copies[0][0], workload.ref.kind == "StatefulSet" and scope.is_live
+            label, is_set = copies[0][0], workload.kind == "StatefulSet" and scope.is_live
             drill = drill_command(workload)
-            yield Finding(
-                subject=workload.ref,
-                field="backups",
-                message=f"{label} copies {risks[0]} while it writes",
-                evidence=(f"its pods have no annotation {HOOK}, and no hook of Velero selects them",),
+            yield workload.finding(
+                "backups",
+                f"{label} copies {risks[0]} while it writes",
+                f"its pods have no annotation {HOOK}, and no hook of Velero selects them",
                 proof=Unknown("only a restore shows whether the data is usable"),
                 fix=Fix(
                     "dump the data or stop the writes in a hook before the backup, or use the software's own backup",
                     (drill,) if is_set and not copies_files(copies[0][1], workload) else (),
                     risk="a hook that stops writes needs one after the backup that allows them again",
                 ),
-                workload=workload.ref,
             )
 
 
@@ -222,7 +212,7 @@ UNSEEN_RESTORES = "restores that were tested in another way are not seen"
 )
 def restore_untested(scope: Scope) -> Iterator[Finding]:
     """There is a backup, but nothing shows that it can be restored. That is best found out before the data is lost."""
-    for workload in (w for w in scope.applications if w.keeps_data):
+    for workload in scope.with_data:
         status, test = newest_backup(workload), newest_restore_test(workload)
         if not workload.is_stateful_set or (test is not None and not test.problem):
             continue
@@ -237,18 +227,17 @@ def _untested(workload: AuditedWorkload, backup: Backup, test: RestoreTest | Non
     title, commands = "restore it apart from the running members, now and every month", [drill_command(workload)]
     if test is not None and test.has_failed:
         title, commands = "find out why the drill failed, then repeat it", [list_command(workload), *commands]
-    return Finding(
-        subject=workload.ref,
-        field="backups",
-        message="nothing shows that its backup can be restored",
-        evidence=(f"the newest backup is {backup.label}", UNSEEN_RESTORES),
+    return workload.finding(
+        "backups",
+        "nothing shows that its backup can be restored",
+        f"the newest backup is {backup.label}",
+        UNSEEN_RESTORES,
         proof=Observed("no restore drill is on record" if test is None else test.problem),
         fix=Fix(
             title,
             tuple(commands),
             risk="the drill makes a copy of the volumes for its duration; --check-command also checks the data",
         ),
-        workload=workload.ref,
     )
 
 
@@ -274,7 +263,7 @@ def no_volume_snapshot_class(scope: Scope) -> Iterator[Finding]:
     backup tool nor by hand before a risky change.
     """
     classes = tuple(scope.list(CLASSES))
-    for workload in (w for w in scope.applications if w.keeps_data):
+    for workload in scope.with_data:
         volumes = {v.driver: v for v in member_volumes(workload) if v.driver and not v.snapshot_classes}
         if not volumes or newest_backup(workload).state in ("fresh", "scheduled") or other_tool(workload):
             continue

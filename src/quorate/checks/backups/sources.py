@@ -18,7 +18,7 @@ from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
 from quorate.model.command import describe, grep, kubectl
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant
 from quorate.model.finding import NO_FIX
 from quorate.model.fix import Fix, ObjectRef
 from quorate.software.configuration import configuration_of, image_name
@@ -41,10 +41,10 @@ def member_claims(workload: AuditedWorkload) -> list[list[str]]:
     """Return the names of the claims of each member."""
     if workload.is_equivalent and workload.pods:
         return [_mounted_claims(pod["spec"]) for pod in workload.pods]
-    templates = [name_of(t) for t in workload.obj["spec"].get("volumeClaimTemplates") or ()]
+    templates = [name_of(t) for t in workload.templates]
     if not templates:
         return [_mounted_claims(workload.pod_spec)]
-    return [[claim_name(t, workload.ref.name, i) for t in templates] for i in ordinals(workload.obj)]
+    return [[claim_name(t, workload.name, i) for t in templates] for i in ordinals(workload.obj)]
 
 
 def _mounted_claims(pod_spec: Obj) -> list[str]:
@@ -55,7 +55,7 @@ def _mounted_claims(pod_spec: Obj) -> list[str]:
 def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
     """Yield the CronJobs that take backups and name a Service, a member or a claim of the workload's application."""
     jobs = _backup_jobs(workload.scope)
-    names = {w.ref.name for w in workload.peers} | {name_of(s) for w in workload.peers for s in w.services}
+    names = {w.name for w in workload.peers} | {name_of(s) for w in workload.peers for s in w.services}
     names |= {claim for w in workload.peers for claims in member_claims(w) for claim in claims}
     name, namespace = rf"(?:{'|'.join(map(re.escape, names))})(?:-\d+)?", re.escape(workload.scope.namespace)
     near = rf"(?:(?<![\w-])|(?<=\s-h)){name}(?![\w-])"
@@ -107,7 +107,7 @@ def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
         yield f"it may send its data elsewhere itself: see {found[1]}", NO_FIX
     claims = [c for names in member_claims(workload) for name in names if (c := scope.get(CLAIMS, name)) is not None]
     classes = [c for name in sorted(set(map(storage_class_name, claims))) if (c := scope.get(CLASSES, name))]
-    for obj in (workload.obj, workload.obj["spec"]["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
+    for obj in (workload.obj, workload.spec["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
         meta = metadata_of(obj)
         keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
         for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
@@ -177,7 +177,7 @@ class BackupSchedule:
 
     @property
     def created(self) -> Instant | None:
-        return instant(self.obj["metadata"].get("creationTimestamp"))
+        return created_at(self.obj)
 
 
 def _label(kind: BackupKind, obj: Obj) -> str:
@@ -244,7 +244,7 @@ def copies_files(spec: Obj, workload: AuditedWorkload) -> bool:
 
 def pod_annotations(workload: AuditedWorkload) -> dict[str, str]:
     """Return those of the template and of the pods."""
-    objects = (workload.obj["spec"]["template"], *workload.pods)
+    objects = (workload.spec["template"], *workload.pods)
     return {k: v for o in objects for k, v in annotations_of(o).items()}
 
 
@@ -265,5 +265,5 @@ def _backups_of_operator(workload: AuditedWorkload) -> Iterator[Backup]:
             status = status_of(backup)
             phase = str(status.get("phase") or status.get("state") or "").lower()
             if owner in names and phase in ("completed", "complete", "succeeded", "ready"):
-                taken = instant(status.get("startedAt")) or instant(backup["metadata"].get("creationTimestamp"))
+                taken = instant(status.get("startedAt")) or created_at(backup)
                 yield Backup("operator", backup, taken or 0)

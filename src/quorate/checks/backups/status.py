@@ -69,7 +69,7 @@ def unknown_backup(workload: AuditedWorkload) -> Finding:
     """Return that a check could not tell: of the workload if another tool may back it up, else of its whole namespace."""
     status = newest_backup(workload)
     is_its_own = (status.reason, status.advice) == other_tool(workload)
-    return undecided(workload.ref if is_its_own else workload.ref.namespace, status.reason, status.advice)
+    return undecided(workload.ref if is_its_own else workload.namespace, status.reason, status.advice)
 
 
 def snapshot_command(workload: AuditedWorkload) -> Command | None:
@@ -77,7 +77,7 @@ def snapshot_command(workload: AuditedWorkload) -> Command | None:
     volumes = member_volumes(workload)
     if not volumes or not all(v.snapshot_classes for v in volumes):
         return None
-    return quorate("claims", "backup", *(v.name for v in volumes), n=workload.ref.namespace)
+    return quorate("claims", "backup", *(v.name for v in volumes), n=workload.namespace)
 
 
 def _status(workload: AuditedWorkload) -> BackupStatus:
@@ -161,7 +161,7 @@ class RestoreTest:
 
 def newest_restore_test(workload: AuditedWorkload) -> RestoreTest | None:
     """Return that of any set of its application; None if none is on record."""
-    scope, names = workload.scope, {w.ref.name for w in workload.peers}
+    scope, names = workload.scope, {w.name for w in workload.peers}
     history = scope.get("configmaps", HISTORY)
     tests = (
         RestoreTest(str(result.get("verdict")), max(0, scope.now - at))
@@ -178,8 +178,8 @@ def can_be_drilled(workload: AuditedWorkload) -> bool:
 
 
 def drill_command(workload: AuditedWorkload) -> Command:
-    return quorate("drill", "restore", workload.ref.argument, n=workload.ref.namespace)
+    return quorate("drill", "restore", workload.ref.argument, n=workload.namespace)
 
 
 def list_command(workload: AuditedWorkload) -> Command:
-    return quorate("drill", "restore", list=True, n=workload.ref.namespace)
+    return quorate("drill", "restore", list=True, n=workload.namespace)

@@ -1,9 +1,10 @@
 """Checks that exactly one PodDisruptionBudget selects the members."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import partial
 
-from quorate.checks.budgets.evictions import Drains, Eviction, HealthyPods, fewest_that_stop
+from quorate.checks.budgets.evictions import Drains, HealthyPods, fewest_that_stop, simulate_eviction
 from quorate.checks.budgets.selection import (
     Budget,
     PodGroup,
@@ -57,7 +58,7 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
         if application is None or first.ref in misspelt or any(peer.operator for peer in first.peers):
             continue
         # A Deployment beside the sets, such as a gateway with the image of the server, has no share in their quorum.
-        peers = [p for p in first.peers if p.ref.kind == "StatefulSet"] or first.peers
+        peers = [p for p in first.peers if p.kind == "StatefulSet"] or first.peers
         uncovered = [p for p in peers if not is_covered(p)]
         is_cache = application.software.clients.without_it or application.recognised.cache_by
         if not uncovered or sum(p.replicas for p in peers) < 2 or is_cache:
@@ -71,14 +72,12 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
         if application.holds_data and not application.has_volumes:
             evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
         is_separate = application.are_separate_servers
-        yield Finding(
-            subject=uncovered[0].ref,
-            field="spec.replicas",
-            message=f"no PodDisruptionBudget covers {which}",
-            evidence=tuple(evidence),
+        yield uncovered[0].finding(
+            "spec.replicas",
+            f"no PodDisruptionBudget covers {which}",
+            *evidence,
             simulation=_drains(peers, application),
             fix=fix,
-            workload=uncovered[0].ref,
             severity="error" if application.holds_data else "warning",
             if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
         )
@@ -159,10 +158,7 @@ def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
         )
         members = sum(group.replicas for group in groups)
         stopping = fewest_that_stop(application) if application is not None else members
-        new, title = (
-            with_selector(budget.obj, right),
-            f"select the pods of {workload.ref.name}: {selector(right).text()}",
-        )
+        new, title = (with_selector(budget.obj, right), f"select the pods of {workload.name}: {selector(right).text()}")
         if not 1 <= allowed_evictions(new, members) < max(2, stopping):
             new, title = (
                 one_at_a_time(new).new,
@@ -172,46 +168,37 @@ def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
         unmet = ",".join(term.text() for term in terms if not term.matches(workload.pod_labels))
         wrong = f"with {unmet} it selects no pod" if unmet else "it has no selector"
         holds_data = application is not None and application.holds_data
-        yield Finding(
+        yield workload.finding(
+            "spec.selector",
+            f"{wrong}, so {workload.name} has no budget",
+            f"the pods of {workload.ref.argument} have {of_labels(workload.pod_labels).text()}",
             subject=budget.ref,
-            field="spec.selector",
-            message=f"{wrong}, so {workload.ref.name} has no budget",
-            evidence=(f"the pods of {workload.ref.argument} have {of_labels(workload.pod_labels).text()}",),
-            simulation=ExpectedPods(groups, stopping if holds_data and members > 1 else 0),
+            simulation=partial(_count_pods, groups, stopping if holds_data and members > 1 else 0),
             fix=Fix(title, (Patch.between(budget.obj, new),)),
-            workload=workload.ref,
             severity="error" if members > 1 else "note",
         )
 
 
-@dataclass(frozen=True, slots=True)
-class ExpectedPods:
-    """A Simulation: how many pods the budget counts, and what a drain does then. `nodes`: at most so many are drained; 0: none."""
-
-    groups: tuple[PodGroup, ...]
-    nodes: int
-
-    def __call__(self, trial: Trial) -> Simulated:
-        (change,) = trial.changes
-        assert change.old is not None
-        before, after = (
-            s["currentHealthy"] for s in HealthyPods(trial, self.groups).set_budgets((change.old, change.new))
-        )
-        if before:
-            return refuted(f"it counts {before} pods", "budget-status")
-        counted = Simulated(
-            "it expects 0 pods, and holds back no eviction",
-            "budget-status",
-            "0 pods",
-            f"{after} pods",
-            fix_helps=after > 0,
-            at_most="warning",
-        )
-        try:
-            drained = Drains(self.nodes)(trial) if self.nodes else counted
-        except RehearsalError as error:
-            return replace(counted, detail=f"no drain was played: {error}")
-        return drained if not drained.is_harmless else counted
+def _count_pods(groups: tuple[PodGroup, ...], nodes: int, trial: Trial) -> Simulated:
+    """How many pods the budget counts, and what a drain does then. `nodes`: at most so many are drained; 0: none."""
+    (change,) = trial.changes
+    assert change.old is not None
+    before, after = (s["currentHealthy"] for s in HealthyPods(trial, groups).set_budgets((change.old, change.new)))
+    if before:
+        return refuted(f"it counts {before} pods", "budget-status")
+    counted = Simulated(
+        "it expects 0 pods, and holds back no eviction",
+        "budget-status",
+        "0 pods",
+        f"{after} pods",
+        fix_helps=after > 0,
+        at_most="warning",
+    )
+    try:
+        drained = Drains(nodes)(trial) if nodes else counted
+    except RehearsalError as error:
+        return replace(counted, detail=f"no drain was played: {error}")
+    return drained if not drained.is_harmless else counted
 
 
 # budgets-overlap
@@ -259,17 +246,18 @@ def _overlap(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]
     groups = (own, *(group for group in kept.groups if group.ref != own.ref))
     # A budget that blocks is another mistake.
     remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
-    return Finding(
-        subject=others[0].ref,
-        field="spec.selector",
-        message=f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
-        evidence=tuple(
+    return workload.finding(
+        "spec.selector",
+        f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
+        *(
             f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}"
             for b in budgets
         ),
-        simulation=Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))),
+        subject=others[0].ref,
+        simulation=partial(
+            simulate_eviction, groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))
+        ),
         fix=fix,
-        workload=workload.ref,
     )
 
 

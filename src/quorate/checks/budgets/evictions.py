@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.budgets.selection import PodGroup
 from quorate.checks.resources import BUDGETS, PODS, SETS
-from quorate.checks.trial import Comparison, Trial, built_in_drill
+from quorate.checks.trial import Comparison, Trial, built_in_drill, compared
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
-from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome, verdict_texts
+from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
@@ -77,33 +77,28 @@ def _stateful_set(name: str, group: PodGroup) -> Obj:
     }
 
 
-@dataclass(frozen=True, slots=True)
-class Eviction:
-    """A Simulation: the finding matters if the API server refuses to evict a pod of the first group while all pods are ready.
+def simulate_eviction(
+    groups: tuple[PodGroup, ...], budgets: tuple[Obj, ...], fixed: tuple[Obj, ...], trial: Trial
+) -> Simulated:
+    """The finding matters if the API server refuses to evict a pod of the first group while all pods are ready.
 
     fixed   the budgets after the fix
     """
-
-    groups: tuple[PodGroup, ...]
-    budgets: tuple[Obj, ...]
-    fixed: tuple[Obj, ...]
-
-    def __call__(self, trial: Trial) -> Simulated:
-        pods = HealthyPods(trial, self.groups)
-        pods.set_budgets(self.budgets)
-        refusal = pods.evict()
-        if refusal is None:
-            return refuted("a member was evicted", "eviction", "evicted")
-        pods.set_budgets(self.fixed)
-        after = pods.evict()
-        return Simulated(
-            f"with all pods ready, an eviction answers {refusal.code}, so a drain never ends",
-            "eviction",
-            str(refusal.code),
-            "evicted" if after is None else str(after.code),
-            refusal.message,
-            fix_helps=after is None,
-        )
+    pods = HealthyPods(trial, groups)
+    pods.set_budgets(budgets)
+    refusal = pods.evict()
+    if refusal is None:
+        return refuted("a member was evicted", "eviction", "evicted")
+    pods.set_budgets(fixed)
+    after = pods.evict()
+    return Simulated(
+        f"with all pods ready, an eviction answers {refusal.code}, so a drain never ends",
+        "eviction",
+        str(refusal.code),
+        "evicted" if after is None else str(after.code),
+        refusal.message,
+        fix_helps=after is None,
+    )
 
 
 def drill_with(name: str, step_name: str, **arguments: object) -> Drill:
@@ -152,7 +147,7 @@ def _lasting_outage(trial: Trial) -> Simulated | None:
     """If each restarted member needs a person, the drill fails with any budget. But a good one stops the drain, not the writes."""
     drill = drill_with("node-drain", "drain")
     try:
-        before, after = (trial.simulator.outcome(o, trial.workload, drill) for o in (trial.objects, trial.fixed))
+        before, after = (trial.outcome(o, drill) for o in (trial.objects, trial.fixed))
     except RehearsalError:
         return None
     if before.recovery is not None and after.recovery is not None:
@@ -169,4 +164,4 @@ def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated 
         return None
     without, with_it = (short_duration(o.longest_outage) for o in (before, after))
     text = f"a drain of two nodes at once stops writes for {without} instead of {with_it}"
-    return Simulated(text, drill.name, *verdict_texts(before, after), before.why, True, "warning")
+    return compared(text, before, after, fix_helps=True, at_most="warning")

@@ -1,20 +1,20 @@
 """Checks that a PodDisruptionBudget allows neither too few evictions nor too many."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 
-from quorate.checks.budgets.evictions import Drains, Eviction, drill_with
+from quorate.checks.budgets.evictions import Drains, drill_with, simulate_eviction
 from quorate.checks.budgets.selection import Budget, budgets_of, one_at_a_time
 from quorate.checks.check import check
 from quorate.checks.mistakes import ALWAYS_ALLOW
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Comparison, Trial
+from quorate.checks.trial import Comparison, Trial, compared
 from quorate.drills.errors import RehearsalError
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
-from quorate.drills.verdict import Outcome, verdict_texts
+from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import name_of
@@ -56,14 +56,13 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
         groups = tuple(group for group in budget.groups if group.replicas)
         pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
         when = " at the autoscaler's minimum" if any(group.autoscaler for group in groups) else ""
-        yield Finding(
+        yield workloads[0].finding(
+            budget.field,
+            f"{budget.limit} allows no eviction of {pods}{when}",
+            *_evidence(budget),
             subject=budget.ref,
-            field=budget.field,
-            message=f"{budget.limit} allows no eviction of {pods}{when}",
-            evidence=tuple(_evidence(budget)),
-            simulation=Eviction(groups, (budget.obj,), (change.new,)),
+            simulation=partial(simulate_eviction, groups, (budget.obj,), (change.new,)),
             fix=Fix("allow one eviction at a time: maxUnavailable: 1", (change,), risk=_cost(budget, workloads[0])),
-            workload=workloads[0].ref,
         )
 
 
@@ -177,20 +176,19 @@ def _too_loose(budget: Budget, workload: AuditedWorkload, application: Applicati
         evidence.append(f"percentages are rounded up: of {budget.pods} that is {budget.allowed}")
     has_quorum = _has_quorum(application)
     but = f"but {who_must_serve(application)}" if has_quorum else "which is all its members"
-    return Finding(
+    return workload.finding(
+        budget.field,
+        f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
+        *evidence,
         subject=budget.ref,
-        field=budget.field,
-        message=f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
-        evidence=tuple(evidence),
         simulation=Drains(away, is_far_fetched=not has_quorum, setup=setup),
         fix=Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)),
-        workload=workload.ref,
     )
 
 
 def _together(budgets: list[Budget], first: AuditedWorkload, application: Application) -> Iterator[Finding]:
     """Yield a finding if the budgets together let more members go than the others can do without."""
-    if not _has_quorum(application) or any(len(w.budgets) > 1 or w.ref.kind != "StatefulSet" for w in first.peers):
+    if not _has_quorum(application) or any(len(w.budgets) > 1 or w.kind != "StatefulSet" for w in first.peers):
         return
     are_enough, away = _are_enough_without(application), []
     for budget in budgets:
@@ -211,19 +209,18 @@ def _together(budgets: list[Budget], first: AuditedWorkload, application: Applic
     names, old = join_words(b.ref.name for b in guilty), join_words(b.ref.name for b in merged)
     title = f"replace the budgets {old} by one with maxUnavailable: 1 for {join_words(g.ref.name for b in merged for g in b.groups)}"
     caveat = "do it while no node is drained: a pod under two budgets cannot be evicted at all"
-    yield Finding(
-        subject=guilty[0].ref,
-        field="spec.selector",
-        message=f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
-        evidence=tuple(
+    yield first.finding(
+        "spec.selector",
+        f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
+        *(
             f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.argument for g in b.groups)}"
             for b in guilty
         ),
+        subject=guilty[0].ref,
         simulation=partial(_drain_together, tuple(away), _as_one(merged, selector if is_usable else None)),
         fix=Fix(
             title, risk=caveat if is_usable else f"their pods need a label in common that no others have; {caveat}"
         ),
-        workload=first.ref,
     )
 
 
@@ -292,14 +289,14 @@ def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
         (edit(budget.obj, ALWAYS_ALLOW),),
         risk="a drain then also evicts members that are not ready because they start or catch up",
     )
-    return Finding(
+    return workload.finding(
+        f"spec.{POLICY}",
+        f"it keeps broken members of {workload.name} on their nodes",
+        f"{budget.limit}, and {POLICY} is IfHealthyBudget by default",
+        reason,
         subject=budget.ref,
-        field=f"spec.{POLICY}",
-        message=f"it keeps broken members of {workload.ref.name} on their nodes",
-        evidence=(f"{budget.limit}, and {POLICY} is IfHealthyBudget by default", reason),
-        simulation=BrokenDrain(len(broken) or 1),
+        simulation=partial(_drain_with_broken, len(broken) or 1),
         fix=fix,
-        workload=workload.ref,
     )
 
 
@@ -310,30 +307,21 @@ def _is_broken(pod: Obj, now: Instant) -> bool:
     return is_unready and since is not None and now - parse_time(since) > BROKEN_AFTER
 
 
-@dataclass(frozen=True, slots=True)
-class BrokenDrain:
-    """A Simulation: the drill drain-broken with this many broken members."""
-
-    broken: int
-
-    def __call__(self, trial: Trial) -> Simulated:
-        drill = drill_with("drain-broken", "break", of="follower" if self.broken == 1 else self.broken)
-        try:
-            before = trial.simulator.outcome(trial.objects, trial.workload, drill)
-            after = trial.simulator.outcome(trial.fixed, trial.workload, drill) if _waits(before) else before
-        except RehearsalError as error:
-            return refuted(f"nothing shows it: {error}", drill.name)
-        is_harmless = after.recovery is not None and not after.lost_writes and after.lost_newest <= before.lost_newest
-        if not _waits(before) or _waits(after) or not is_harmless:
-            return refuted("AlwaysAllow ends no drain without harm", drill.name, before.verdict, after.verdict)
-        members = "a broken member" if self.broken == 1 else f"{self.broken} broken members"
-        return Simulated(
-            f"with {members} the drain still waits after 10m; with AlwaysAllow it ends",
-            drill.name,
-            *verdict_texts(before, after),
-            before.why,
-            fix_helps=True,
-        )
+def _drain_with_broken(broken: int, trial: Trial) -> Simulated:
+    """The drill drain-broken with this many broken members."""
+    drill = drill_with("drain-broken", "break", of="follower" if broken == 1 else broken)
+    try:
+        before = trial.outcome(trial.objects, drill)
+        after = trial.outcome(trial.fixed, drill) if _waits(before) else before
+    except RehearsalError as error:
+        return refuted(f"nothing shows it: {error}", drill.name)
+    is_harmless = after.recovery is not None and not after.lost_writes and after.lost_newest <= before.lost_newest
+    if not _waits(before) or _waits(after) or not is_harmless:
+        return refuted("AlwaysAllow ends no drain without harm", drill.name, before.verdict, after.verdict)
+    members = "a broken member" if broken == 1 else f"{broken} broken members"
+    return compared(
+        f"with {members} the drain still waits after 10m; with AlwaysAllow it ends", before, after, fix_helps=True
+    )
 
 
 def _waits(outcome: Outcome) -> bool:

@@ -185,7 +185,7 @@ def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]
         if selects_any(scope, budget.obj):
             continue
         candidates = [w for w in uncovered if not selects_by_role(budget.obj, w.pod_labels)]
-        named = [w for w in candidates if w.ref.name == _AFFIX.sub("", budget.ref.name)]
+        named = [w for w in candidates if w.name == _AFFIX.sub("", budget.ref.name)]
         meant = named or [w for w in candidates if is_alone or _almost_selects(budget, w)]
         if len({w.peers[0].ref for w in meant}) == 1:
             uncovered = [w for w in uncovered if w not in meant]
@@ -218,10 +218,10 @@ def _is_misspelt(written: str, right: str) -> bool:
 
 def selector_of(workload: AuditedWorkload, *, alone: bool = False) -> Obj:
     """Return a selector of the members that share a quorum with the workload's; of its own if `alone`, or if labels allow none."""
-    own: Obj = workload.obj["spec"]["selector"]
+    own: Obj = workload.spec["selector"]
     if workload.application is None:
         return own
-    peers = [workload] if alone else [p for p in workload.peers if p.ref.kind == workload.ref.kind]
+    peers = [workload] if alone else [p for p in workload.peers if p.kind == workload.kind]
     members = {id(peer.obj) for peer in peers}
     others = (o for resource in WITH_TEMPLATES for o in workload.scope.list(resource) if id(o) not in members)
     # As ReplicaSets the others have their labels, but are no members. Those of Deployments have the same labels again.

@@ -19,8 +19,7 @@ from quorate.checks.network.names import (
 )
 from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Simulation, Trial, built_in_drill
-from quorate.drills.verdict import verdict_texts
+from quorate.checks.trial import Simulation, Trial, built_in_drill, compared
 from quorate.kube import Obj
 from quorate.kube.objects import name_of
 from quorate.kube.pod import condition
@@ -77,7 +76,7 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
         return None if workload.ordered else discovery_in_use(workload, service)
     second = member(workload, 1)
     listed = re.compile(
-        rf"(?<![-\w])(?:{re.escape(second)}|{re.escape(workload.ref.name)}-\{{\d+\.+\d+\}})\.{re.escape(service)}(?![-\w])"
+        rf"(?<![-\w])(?:{re.escape(second)}|{re.escape(workload.name)}-\{{\d+\.+\d+\}})\.{re.escape(service)}(?![-\w])"
     )
     return next((NameUse(f"{second}.{service}", t.where) for t in own_texts(workload) if listed.search(t.text)), None)
 
@@ -112,14 +111,12 @@ def _deadlock(workload: AuditedWorkload, service: Obj, use: NameUse, play: Simul
         risk=caveat,
         immutable="spec.podManagementPolicy" if is_ordered else "",
     )
-    return Finding(
-        subject=workload.ref,
-        field="spec.podManagementPolicy" if is_ordered else "spec.serviceName",
-        message=message,
-        evidence=tuple(evidence),
+    return workload.finding(
+        "spec.podManagementPolicy" if is_ordered else "spec.serviceName",
+        message,
+        *evidence,
         simulation=play,
         fix=fix,
-        workload=workload.ref,
         severity="warning" if is_running else "error",
     )
 
@@ -136,12 +133,12 @@ def _first_start(quorum: int, trial: Trial) -> Simulated:
 
 def _restart_all(trial: Trial) -> Simulated:
     drill = built_in_drill("restart-all")
-    before = trial.simulator.outcome(trial.objects, trial.workload, drill)
-    after = before if before.recovery is not None else trial.simulator.outcome(trial.fixed, trial.workload, drill)
+    before = trial.outcome(trial.objects, drill)
+    after = before if before.recovery is not None else trial.outcome(trial.fixed, drill)
     if before.recovery is not None or after.recovery is None:
         return refuted("restart-all went no worse than with the fix", drill.name, before.verdict, after.verdict)
     text = "after a restart of all, none comes back"
-    return Simulated(text, drill.name, *verdict_texts(before, after), before.why, fix_helps=True)
+    return compared(text, before, after, fix_helps=True)
 
 
 # parallel-start
@@ -168,26 +165,21 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
     """
     for workload in running_sets(scope):
         application = workload.application
-        if (
-            application is None
-            or workload.replicas < 2
-            or workload.obj["spec"].get("podManagementPolicy") != "Parallel"
-        ):
+        if application is None or workload.replicas < 2 or workload.spec.get("podManagementPolicy") != "Parallel":
             continue
         software, found = application.software, application.recognised.found
         if not software.members.starts_in_order or found(software.members.starts_together_if) or found(ORDERS_ITSELF):
             continue
-        yield Finding(
-            subject=workload.ref,
-            field="spec.podManagementPolicy",
-            message=f"Parallel starts all members at once, but {software.name} must join one by one",
-            evidence=("podManagementPolicy is Parallel", "no start script waits for the member before"),
+        yield workload.finding(
+            "spec.podManagementPolicy",
+            f"Parallel starts all members at once, but {software.name} must join one by one",
+            "podManagementPolicy is Parallel",
+            "no start script waits for the member before",
             simulation=_start_at_once,
             fix=Fix(
                 "for a new group use OrderedReady, or add members one at a time",
                 risk="a group that exists may need Parallel to come back after all members were down",
             ),
-            workload=workload.ref,
         )
 
 

@@ -45,7 +45,7 @@ def running_sets(scope: Scope) -> Iterator[AuditedWorkload]:
 
 
 def member(workload: AuditedWorkload, position: int = 0) -> str:
-    return pod_name(workload.ref.name, ordinals(workload.obj).start + position)
+    return pod_name(workload.name, ordinals(workload.obj).start + position)
 
 
 def own_texts(workload: AuditedWorkload) -> list[Text]:
@@ -60,14 +60,14 @@ def own_texts(workload: AuditedWorkload) -> list[Text]:
 def member_name_in_use(workload: AuditedWorkload, service: str) -> NameUse | None:
     """Find the name of a member under this Service, in its own configuration or in that of another workload."""
     domain = rf"\.{re.escape(service)}(?![-\w])"
-    literal = re.compile(rf"(?<![-\w]){re.escape(workload.ref.name)}-\d+{domain}")
+    literal = re.compile(rf"(?<![-\w]){re.escape(workload.name)}-\d+{domain}")
     computed = re.compile(rf"(?:[)}}]|\$\w+|%[ds]){domain}")
     texts, first = own_texts(workload), f"{member(workload)}.{service}"
     names = {f"{member(workload, i)}.{service}" for i in range(workload.replicas)}
     for text in texts:
         if found := literal.search(text.text):
             return NameUse(found[0] if found[0] in names else first, text.where)
-    is_announced = workload.replicas > 1 and service == workload.obj["spec"].get("serviceName")
+    is_announced = workload.replicas > 1 and service == workload.service_name
     for text in texts:
         if computed.search(text.text) or (is_announced and OWN_NAME.search(text.text)):
             return NameUse(first, text.where)
@@ -82,7 +82,7 @@ def discovery_in_use(workload: AuditedWorkload, service: str) -> NameUse | None:
     """Find where the members ask DNS for the Service's own name to learn each other's addresses."""
     name = re.escape(service)
     host = re.compile(
-        rf"(?:[=+/,\[]\s*|[:\s]\s|(?:lookup|hosts|dig|short)\s)[\"']?{name}(?:\.(?:{re.escape(workload.ref.namespace)}\b|\$|\w+\.svc)|:\d|[\"',\]]|\s*$)"
+        rf"(?:[=+/,\[]\s*|[:\s]\s|(?:lookup|hosts|dig|short)\s)[\"']?{name}(?:\.(?:{re.escape(workload.namespace)}\b|\$|\w+\.svc)|:\d|[\"',\]]|\s*$)"
     )
     for text in own_texts(workload) if workload.replicas > 1 else ():
         for line in text.text.splitlines():
@@ -115,7 +115,7 @@ def pod_labels_in(scope: Scope) -> Iterator[tuple[ObjectRef, dict[str, str]]]:
 
 def selector_for(workload: AuditedWorkload) -> dict[str, str]:
     """Return the labels by which a Service selects its pods: those of its own selector, unless other workloads have them."""
-    labels = workload.obj["spec"]["selector"].get("matchLabels") or workload.pod_labels
+    labels = workload.spec["selector"].get("matchLabels") or workload.pod_labels
     others = (own for ref, own in pod_labels_in(workload.scope) if ref.kind != "Pod" and ref != workload.ref)
     return dict(workload.pod_labels if any(map(of_labels(labels).matches, others)) else labels)
 

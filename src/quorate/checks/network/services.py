@@ -55,29 +55,25 @@ def headless_service_missing(scope: Scope) -> Iterator[Finding]:
 
 
 def _missing(workload: AuditedWorkload) -> Finding | None:
-    name = workload.obj["spec"].get("serviceName")
+    name = workload.service_name
     if not name:
         return None
     use = member_name_in_use(workload, name) or discovery_in_use(workload, name)
     if use is None and workload.replicas < 2:
         return None
-    sharing = [w for w in running_sets(workload.scope) if w.obj["spec"].get("serviceName") == name]
+    sharing = [w for w in running_sets(workload.scope) if w.service_name == name]
     shared = {k: v for k, v in workload.pod_labels.items() if all(w.pod_labels.get(k) == v for w in sharing)}
     selector = shared if len(sharing) > 1 else selector_for(workload)
     service = headless_service(workload.namespace, name, selector, workload.pod_spec)
     fix = Fix(f"create the headless Service {name}", (service,) if selector else ())
     absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
-    finding = Finding(
-        subject=workload.ref,
-        field="spec.serviceName",
-        message=f"its governing Service {name} {absent}",
-        evidence=(
-            f"spec.serviceName is {name}",
-            use.evidence if use else "no pod template or ConfigMap uses the name of a member",
-        ),
+    finding = workload.finding(
+        "spec.serviceName",
+        f"its governing Service {name} {absent}",
+        f"spec.serviceName is {name}",
+        use.evidence if use else "no pod template or ConfigMap uses the name of a member",
         simulation=partial(_resolve, use.name if use else f"{member(workload)}.{name}"),
         fix=fix,
-        workload=workload.ref,
     )
     if use is not None:
         # A pod finds its own name in /etc/hosts.
@@ -90,7 +86,7 @@ def _missing(workload: AuditedWorkload) -> Finding | None:
 
 def _misnamed(workload: AuditedWorkload) -> Finding | None:
     """Find names in use under a headless Service that selects the members, but is not the one in serviceName."""
-    given = workload.obj["spec"].get("serviceName")
+    given = workload.service_name
     if given and member_name_in_use(workload, given) is not None:
         return None
     for name in (name_of(s) for s in workload.services if is_headless(s)):
@@ -101,14 +97,13 @@ def _misnamed(workload: AuditedWorkload) -> Finding | None:
                 risk="a running member gets its name when it restarts",
                 immutable="spec.serviceName",
             )
-            return Finding(
-                subject=workload.ref,
-                field="spec.serviceName",
-                message=f"serviceName is {given or 'not set'}, but its headless Service is {name}",
-                evidence=(use.evidence, "members have names only under the Service that serviceName names"),
+            return workload.finding(
+                "spec.serviceName",
+                f"serviceName is {given or 'not set'}, but its headless Service is {name}",
+                use.evidence,
+                "members have names only under the Service that serviceName names",
                 simulation=partial(_resolve, use.name),
                 fix=fix,
-                workload=workload.ref,
             )
     return None
 
@@ -178,22 +173,13 @@ def _not_headless(workload: AuditedWorkload, service: Obj) -> Finding | None:
     if discovery:
         message = f"its members look for each other through Service {name}, which is not headless"
     play = partial(_resolve_members, name, headless, "" if discovery else f"{member(workload)}.{name}")
-    return Finding(
-        subject=workload.ref,
-        field="spec.serviceName",
-        message=message,
-        evidence=evidence,
-        simulation=play,
-        fix=fix,
-        workload=workload.ref,
-        severity=severity,
-    )
+    return workload.finding("spec.serviceName", message, *evidence, simulation=play, fix=fix, severity=severity)
 
 
 def _has_distinct_members(workload: AuditedWorkload) -> bool:
     """Whether each has data of its own, so that it matters which one a client reaches."""
     application = workload.application
-    if application is None or workload.replicas < 2 or not workload.obj["spec"].get("volumeClaimTemplates"):
+    if application is None or workload.replicas < 2 or not workload.templates:
         return False
     return application.holds_data and not application.software.members.any_name
 
@@ -220,7 +206,7 @@ def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
     name = next((name_of(s) for s in workload.services if is_headless(s)), "")
     added = []
     if not name:
-        names = (f"{workload.ref.name[: MAX_NAME - 9]}-{suffix}" for suffix in ("headless", "members", "peers"))
+        names = (f"{workload.name[: MAX_NAME - 9]}-{suffix}" for suffix in ("headless", "members", "peers"))
         name = next((n for n in names if workload.scope.get(SERVICES, n) is None), "")
         if not name:
             return Fix("name a new headless Service in serviceName", immutable="spec.serviceName"), ""
@@ -281,7 +267,7 @@ def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
         wanted = {k: v for k, v in (spec.get("selector") or {}).items() if k not in SET_BY_CONTROLLERS}
         if not wanted or spec.get("type") == "ExternalName" or service["metadata"].get("ownerReferences"):
             continue
-        governed = [w for w in workloads if w.obj["spec"].get("serviceName") == name]
+        governed = [w for w in workloads if w.service_name == name]
         meant = governed or ([] if id(service) in selecting else [w for w in workloads if _is_for(service, wanted, w)])
         missed = [w for w in meant if _differences(wanted, w) and not _selects_role(wanted, w)]
         if not missed or (not governed and len(meant) > 1):
@@ -321,7 +307,7 @@ def _is_for(service: Obj, wanted: Mapping[str, str], workload: AuditedWorkload) 
     targets = {p.get("targetPort") or p.get("port") for p in service["spec"].get("ports") or ()}
     if ports and targets and ports.isdisjoint(targets):
         return False
-    if name_of(service) in (workload.ref.name + suffix for suffix in SUFFIXES):
+    if name_of(service) in (workload.name + suffix for suffix in SUFFIXES):
         return True
     return len(differences) == 1 and _is_misspelt(wanted[differences[0]], labels.get(differences[0], ""))
 
@@ -338,7 +324,7 @@ def _mismatch(
     ref, key = ObjectRef.of(service), _differences(wanted, workload)[0]
     has = f"{key}={workload.pod_labels[key]}" if key in workload.pod_labels else "no such label"
     evidence = [f"it selects {_text(service['spec']['selector'])}", f"the pods have {_text(workload.pod_labels)}"]
-    if workload.obj["spec"].get("serviceName") == ref.name:
+    if workload.service_name == ref.name:
         evidence.append(f"it governs {workload.ref.argument}, so {member(workload)}.{ref.name} does not resolve")
     selector = selector_for(workload) | {k: v for k, v in service["spec"]["selector"].items() if k not in wanted}
     change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": selector}})
@@ -348,14 +334,13 @@ def _mismatch(
             f"let it select labels that the pods of {workload.ref.argument} have, too",
             risk=f"it must go on selecting {other.argument}" if other else "it governs several StatefulSets",
         )
-    return Finding(
+    return workload.finding(
+        "spec.selector",
+        f"it selects {key}={wanted[key]}, but the pods of {workload.name} have {has}",
+        *evidence,
         subject=ref,
-        field="spec.selector",
-        message=f"it selects {key}={wanted[key]}, but the pods of {workload.ref.name} have {has}",
-        evidence=tuple(evidence),
         simulation=partial(_count_endpoints, ref.name),
         fix=fix,
-        workload=workload.ref,
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass
+from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.placement.nodes import are_volumes_known, label_of, nodes_with_data, other_node, usable_nodes
@@ -19,10 +19,10 @@ from quorate.checks.placement.simulations import (
 )
 from quorate.checks.resources import NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Trial, built_in_drill
+from quorate.checks.trial import Trial, built_in_drill, compared
 from quorate.drills.drill import Step
 from quorate.drills.runner import DrillRunner
-from quorate.drills.verdict import Outcome, verdict_texts
+from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.names import HOSTNAME, ZONE
@@ -74,14 +74,12 @@ def members_even(scope: Scope) -> Iterator[Finding]:
             else "writes to a majority of the copies: 2 of 2"
         )
         survives = {2: "no loss", 4: "one loss"}.get(count, "two losses")
-        yield Finding(
-            subject=workload.ref,
-            field="spec.replicas",
-            message=f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
-            evidence=(f"{application.software.name} {why}",),
-            simulation=HalfOfTheVoters(application),
+        yield workload.finding(
+            "spec.replicas",
+            f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
+            f"{application.software.name} {why}",
+            simulation=partial(_lose_half_of_the_voters, application),
             fix=_odd_number_fix(workload, application, count),
-            workload=workload.ref,
         )
 
 
@@ -127,23 +125,18 @@ def _odd_number_fix(workload: AuditedWorkload, application: Application, count: 
     return Fix(title, risk=f"add or remove the member as the manual of {application.software.name} says{joins}")
 
 
-@dataclass(frozen=True, slots=True)
-class HalfOfTheVoters:
-    """A Simulation: each member has its own node, and the nodes of half of the voters lose power."""
-
-    application: Application
-
-    def __call__(self, trial: Trial) -> Simulated:
-        count = len(_voters(self.application))
-        as_it_is = _outcome(trial, 0, count // 2)
-        larger = _outcome(trial, 1, count // 2)
-        if not is_less_harm(as_it_is, larger):
-            return refuted("one more member does not help", "node-crash")
-        is_no_better = _can_shrink(trial) and not is_less_harm(_outcome(trial, -1, count // 2), as_it_is)
-        nodes = "one node" if count == 2 else f"{count // 2} nodes"
-        text = f"the loss of {nodes} {harm(as_it_is, self.application)}"
-        text += f"{f', as with {count - 1}' if is_no_better else ''}; {count + 1} survive it"
-        return Simulated(text, "node-crash", *verdict_texts(as_it_is, larger), as_it_is.why)
+def _lose_half_of_the_voters(application: Application, trial: Trial) -> Simulated:
+    """Each member has its own node, and the nodes of half of the voters lose power."""
+    count = len(_voters(application))
+    as_it_is = _outcome(trial, 0, count // 2)
+    larger = _outcome(trial, 1, count // 2)
+    if not is_less_harm(as_it_is, larger):
+        return refuted("one more member does not help", "node-crash")
+    is_no_better = _can_shrink(trial) and not is_less_harm(_outcome(trial, -1, count // 2), as_it_is)
+    nodes = "one node" if count == 2 else f"{count // 2} nodes"
+    text = f"the loss of {nodes} {harm(as_it_is, application)}"
+    text += f"{f', as with {count - 1}' if is_no_better else ''}; {count + 1} survive it"
+    return compared(text, as_it_is, larger)
 
 
 def _own_set(trial: Trial) -> Obj:
@@ -248,14 +241,13 @@ def _together(group: MemberGroup, key: str, pods: dict[str, Obj], places: Places
     together = by_domain(domains)[crowded]
     where = f"on {crowded}" if key == HOSTNAME else f"in zone {crowded}"
     how_many = f"all of {group.text}" if len(together) == group.size else f"{len(together)} of {group.text}"
-    return Finding(
-        subject=group.first.ref,
-        field=f"pods[{key}]",
-        message=f"{how_many} run {where}",
-        evidence=(f"{_names(together, pods)} run {where}", who_must_serve(group.application)),
-        simulation=LivePlacement(group.application, key, places, better),
+    return group.first.finding(
+        f"pods[{key}]",
+        f"{how_many} run {where}",
+        f"{_names(together, pods)} run {where}",
+        who_must_serve(group.application),
+        simulation=partial(_lose_from_live_placement, group.application, key, places, better),
         fix=_move_fix(group, key, pods, domains, together, sum(better[m] != places[m] for m in places)),
-        workload=group.first.ref,
     )
 
 
@@ -329,22 +321,16 @@ def _eviction(pod: Obj, others: list[Obj], nodes: list[str]) -> tuple[Action | C
     )
 
 
-@dataclass(frozen=True, slots=True)
-class LivePlacement:
-    """A Simulation: the loss of the worst node or zone, with the members where they are, and where they could be."""
-
-    application: Application
-    key: str
-    now: Places
-    better: Places
-
-    def __call__(self, trial: Trial) -> Simulated:
-        drill = node_crash() if self.key == HOSTNAME else built_in_drill("zone-loss")
-        before, after = (outcome_at(trial, trial.objects, places, drill) for places in (self.now, self.better))
-        if not is_less_harm(before, after):
-            text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"
-            if before.longest_outage:
-                return refuted("other places would not shorten the outage", drill.name)
-            return Simulated(text, drill.name, at_most="note")
-        text = f"its loss {harm(before, self.application)}"
-        return Simulated(text, drill.name, *verdict_texts(before, after), before.why)
+def _lose_from_live_placement(
+    application: Application, key: str, now: Places, better: Places, trial: Trial
+) -> Simulated:
+    """The loss of the worst node or zone, with the members where they are, and where they could be."""
+    drill = node_crash() if key == HOSTNAME else built_in_drill("zone-loss")
+    before, after = (outcome_at(trial, trial.objects, places, drill) for places in (now, better))
+    if not is_less_harm(before, after):
+        text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"
+        if before.longest_outage:
+            return refuted("other places would not shorten the outage", drill.name)
+        return Simulated(text, drill.name, at_most="note")
+    text = f"its loss {harm(before, application)}"
+    return compared(text, before, after)

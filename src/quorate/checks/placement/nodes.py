@@ -141,7 +141,7 @@ def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
 
 def other_node(workload: AuditedWorkload, pod: Obj, excluded: set[str]) -> Obj | None:
     """Return the node that the pod would get if it were evicted while these nodes are cordoned."""
-    successor = _successor(workload, workload.obj["spec"]["template"], name_of(pod), pod)
+    successor = _successor(workload, workload.spec["template"], name_of(pod), pod)
     with _scratch_cluster(workload.scope) as cluster:
         return cluster.replace(pod, successor, False, excluded)
 
@@ -150,11 +150,7 @@ def _in_update_order(workload: AuditedWorkload) -> list[tuple[str, Obj | None]]:
     """Return (name, pod) of each member: those without a node first, then the highest ordinals."""
     pods = {name_of(p): p for p in workload.pods if not is_finished(p)}
     names = list(pods)
-    if (
-        workload.ref.kind == "StatefulSet"
-        and workload.application is not None
-        and not (workload.is_equivalent and pods)
-    ):
+    if workload.kind == "StatefulSet" and workload.application is not None and not (workload.is_equivalent and pods):
         names = [workload.pod_name(o) for o in reversed(workload.ordinals)]
     running = {name_of(p) for p in running_pods(workload)}
     return [(name, pods.get(name)) for name in sorted(names, key=running.__contains__)]
@@ -171,12 +167,7 @@ def _successor(workload: AuditedWorkload, template: Obj, name: str, old: Obj | N
     """Return the next pod of a member. The old pod has what admission adds, such as sidecars and tolerations."""
     spec = {k: v for k, v in (old or template)["spec"].items() if k not in (*SCHEDULING, "nodeName", "volumes")}
     spec |= {k: v for k in SCHEDULING if (v := template["spec"].get(k))}
-    meta = {
-        "name": f"{name}.next",
-        "namespace": workload.ref.namespace,
-        "uid": name,
-        "labels": labels_of_pods(workload),
-    }
+    meta = {"name": f"{name}.next", "namespace": workload.namespace, "uid": name, "labels": labels_of_pods(workload)}
     return {"metadata": meta, "spec": spec, "status": {}}
 
 

@@ -56,9 +56,7 @@ class SpreadRule:
     def looks_at(self, workload: AuditedWorkload) -> bool:
         """Whether it counts pods in the namespace of the workload. A manifest without a namespace may be applied to any."""
         names, is_open = self.term.get("namespaces"), self.term.get("namespaceSelector") is not None
-        return (
-            not names or is_open or workload.ref.namespace in names or workload.ref in workload.scope.evidence.implicit
-        )
+        return not names or is_open or workload.namespace in names or workload.ref in workload.scope.evidence.implicit
 
     def selects(self, workload: AuditedWorkload) -> bool:
         return self.looks_at(workload) and matches(self.term.get("labelSelector"), labels_of_pods(workload))
@@ -66,8 +64,8 @@ class SpreadRule:
 
 def labels_of_pods(workload: AuditedWorkload) -> dict[str, str]:
     """Return the labels of the template, with those that the StatefulSet controller adds to the first pod."""
-    added = {"statefulset.kubernetes.io/pod-name": f"{workload.ref.name}-0", "apps.kubernetes.io/pod-index": "0"}
-    return {**added, **workload.pod_labels} if workload.ref.kind == "StatefulSet" else workload.pod_labels
+    added = {"statefulset.kubernetes.io/pod-name": f"{workload.name}-0", "apps.kubernetes.io/pod-index": "0"}
+    return {**added, **workload.pod_labels} if workload.kind == "StatefulSet" else workload.pod_labels
 
 
 def is_zone(key: str) -> bool:
@@ -127,7 +125,7 @@ class MemberGroup:
     @property
     def text(self) -> str:
         """Such as "its 3 members"."""
-        others = ", ".join(w.ref.name for w in self.workloads[1:])
+        others = ", ".join(w.name for w in self.workloads[1:])
         return f"its {self.size} members{f' (with {others})' if others else ''}"
 
     @property
@@ -165,16 +163,14 @@ class MemberGroup:
 
     def with_anti_affinity(self, key: str) -> tuple[Edit, ...]:
         common = self.common_selector()
-        selectors = [common] if common is not None else [w.obj["spec"]["selector"] for w in self.workloads]
+        selectors = [common] if common is not None else [w.spec["selector"] for w in self.workloads]
         terms = [{"topologyKey": key, "labelSelector": s} for s in selectors]
         return tuple(with_terms(w, terms) for w in self.workloads)
 
     def with_constraint(self, key: str, max_skew: int = 1, **fields: str | int) -> tuple[Edit, ...]:
         common = self.common_selector()
         return tuple(
-            edit_pod_spec(
-                w.obj, constraint_patch(w.pod_spec, key, common or w.obj["spec"]["selector"], max_skew, **fields)
-            )
+            edit_pod_spec(w.obj, constraint_patch(w.pod_spec, key, common or w.spec["selector"], max_skew, **fields))
             for w in self.workloads
         )
 
@@ -214,7 +210,7 @@ def member_groups(scope: Scope) -> Iterator[MemberGroup]:
     for first in scope.applications:
         application = first.application
         assert application is not None
-        peers = [w for w in first.peers if w.ref.kind == "StatefulSet"] or list(first.peers)
+        peers = [w for w in first.peers if w.kind == "StatefulSet"] or list(first.peers)
         objects = [as_rehearsed(w.obj) for w in peers]
         by_id = dict(zip(map(id, objects), peers, strict=True))
         groups = (tuple(by_id[id(s)] for s in sets_of_members(objects, application, o)) for o in objects)

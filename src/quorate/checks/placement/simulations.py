@@ -14,6 +14,7 @@ from quorate.checks.trial import (
     Trial,
     again_with_others_fixed,
     built_in_drill,
+    compared,
     consequence,
     supported_severity,
 )
@@ -22,7 +23,7 @@ from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill, Step
 from quorate.drills.runner import DrillRunner
 from quorate.drills.trial import NO_RECORDING, run_drill
-from quorate.drills.verdict import LONG_OUTAGE, MAX_UNPLANNED_OUTAGE, Outcome, severity, verdict_texts
+from quorate.drills.verdict import LONG_OUTAGE, MAX_UNPLANNED_OUTAGE, Outcome, severity
 from quorate.kube import Obj, quantity
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.names import HOSTNAME, ZONE
@@ -127,18 +128,17 @@ class DomainLoss:
         return refuted(self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
 
     def _compare(self, drill: Drill, trial: Trial, objects: Sequence[Obj]) -> Simulated:
-        before = trial.simulator.outcome(objects, trial.workload, drill)
+        before = trial.outcome(objects, drill)
         if not severity(before):
             return refuted("", before="pass")
-        after = trial.simulator.outcome(apply_actions(objects, self.rule), trial.workload, drill)
+        after = trial.outcome(apply_actions(objects, self.rule), drill)
         if not is_less_harm(before, after):
             return refuted("")
         application = trial.application(objects)
-        return Simulated(
+        return compared(
             f"{self.situation} {harm(before, application)}",
-            drill.name,
-            *verdict_texts(before, after),
-            before.why,
+            before,
+            after,
             fix_helps=bool(trial.changes),
             at_most=supported_severity(before, application),
         )
@@ -249,10 +249,10 @@ def bare_pods(workload: AuditedWorkload, pod_spec: Obj) -> tuple[Obj, ...]:
     """Return the pods of a workload with nothing but their labels and what `pod_spec` says about their nodes."""
     spec = {k: pod_spec[k] for k in (*SCHEDULING, "tolerations") if pod_spec.get(k)}
     spec["containers"] = [{"name": "member", "image": "registry.k8s.io/pause:3.10"}]
-    meta = {"namespace": workload.ref.namespace, "labels": labels_of_pods(workload)}
+    meta = {"namespace": workload.namespace, "labels": labels_of_pods(workload)}
     ordinals = workload.ordinals
     return tuple(
-        {"apiVersion": "v1", "kind": "Pod", "metadata": {**meta, "name": f"{workload.ref.name}-{i}"}, "spec": spec}
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {**meta, "name": f"{workload.name}-{i}"}, "spec": spec}
         for i in ordinals
     )
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from functools import partial
 from itertools import cycle
 from math import ceil
 
@@ -178,14 +178,13 @@ def _shared_node(group: MemberGroup) -> Finding:
     setup = (*voter, *_as_in_one_zone(group), *_without_idle_terms(group, rules))
     loss = DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup)
     is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
-    return Finding(
-        subject=group.first.ref,
-        field=f"spec.template.spec.{ANTI_AFFINITY}",
-        message=message,
-        evidence=(*evidence, who_must_serve(application)),
+    return group.first.finding(
+        f"spec.template.spec.{ANTI_AFFINITY}",
+        message,
+        *evidence,
+        who_must_serve(application),
         simulation=Assuming(THIRD_VOTER if voter else "", loss),
         fix=fix,
-        workload=group.first.ref,
         severity=severity,
         if_refuted="note" if not is_required and is_worth_a_note else None,
     )
@@ -223,7 +222,7 @@ def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iter
 def _node_fix(group: MemberGroup) -> tuple[tuple[Edit, ...], Fix]:
     """Return (the rule to play, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
     scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
-    needed = group.size + (group.first.ref.kind == "Deployment")  # its rollout starts a further pod
+    needed = group.size + (group.first.kind == "Deployment")  # its rollout starts a further pod
     is_open = not group.are_interchangeable and not any(r.is_required and r.key != HOSTNAME for r in group.rules)
     zones = ". With several zones, spread over them too" if is_open and _may_have_zones(scope) else ""
     if not scope.is_live and group.size >= MANY:
@@ -301,7 +300,7 @@ def zones_missing(scope: Scope) -> Iterator[Finding]:
 def _allowed_zones(workload: AuditedWorkload) -> set[str] | None:
     """Return the zones to which its pods, or else the classes of its volumes, are limited; None if they are not."""
     own = allowed_values(workload.pod_spec, ZONE) or allowed_values(workload.pod_spec, OLD_ZONE)
-    templates = workload.obj["spec"].get("volumeClaimTemplates") or ()
+    templates = workload.templates
     classes = (workload.scope.get(CLASSES, storage_class_name(t)) or {} for t in templates)
     return own or {zone for storage_class in classes for zone in zones_of_class(storage_class)} or None
 
@@ -331,14 +330,13 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
             f"spec.template.spec.{field}",
             _zone_fix(group, "allow all zones, and spread the members over them", rule),
         )
-    return Finding(
-        subject=group.first.ref,
-        field=field,
-        message=f"{cause} ties {group.text} to zone {zone}",
-        evidence=(f"{cause} allows only {zone}", who_must_serve(group.application)),
+    return group.first.finding(
+        field,
+        f"{cause} ties {group.text} to zone {zone}",
+        f"{cause} allows only {zone}",
+        who_must_serve(group.application),
         simulation=DomainLoss("zone-loss", "the loss of that zone", rule),
         fix=fix,
-        workload=group.first.ref,
     )
 
 
@@ -370,16 +368,15 @@ def _not_spread(group: MemberGroup) -> Finding | None:
         message, severity = f"only their present volumes keep {group.text} spread over zones", "note"
     rule = group.with_constraint(ZONE)
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule over zones selects its own pods"]
-    return Finding(
-        subject=group.first.ref,
-        field=f"spec.template.spec.{CONSTRAINTS}",
-        message=message,
-        evidence=(*evidence, who_must_serve(application)),
+    return group.first.finding(
+        f"spec.template.spec.{CONSTRAINTS}",
+        message,
+        *evidence,
+        who_must_serve(application),
         simulation=DomainLoss(
             "zone-loss", f"with {'most' if is_required else group.all_word} in one zone, its loss", rule
         ),
         fix=_zone_fix(group, ADD_CONSTRAINT, rule),
-        workload=group.first.ref,
         severity=severity,
     )
 
@@ -443,24 +440,20 @@ def spread_selects_nothing(scope: Scope) -> Iterator[Finding]:
 
 
 def _idle_rule(group: MemberGroup, workload: AuditedWorkload, rule: SpreadRule) -> Finding:
-    corrected = {**rule.term, "labelSelector": group.common_selector() or workload.obj["spec"]["selector"]}
+    corrected = {**rule.term, "labelSelector": group.common_selector() or workload.spec["selector"]}
     before, after = (
         tuple(p for w in group.workloads for p in bare_pods(w, _as_required(rule, term)))
         for term in (rule.term, corrected)
     )
     requested = _selector_text(rule.term.get("labelSelector"))
     labels = ",".join(f"{k}={v}" for k, v in workload.pod_labels.items())
-    return Finding(
-        subject=workload.ref,
-        field=f"{rule.field}.labelSelector",
-        message=f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
-        evidence=(
-            f"the rule selects {requested}" if requested else "the rule has no labelSelector",
-            f"its pods have {labels}",
-        ),
-        simulation=OneNodeWithRoom(rule, before, after),
+    return workload.finding(
+        f"{rule.field}.labelSelector",
+        f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
+        f"the rule selects {requested}" if requested else "the rule has no labelSelector",
+        f"its pods have {labels}",
+        simulation=partial(_schedule_on_one_node, rule, before, after),
         fix=_selector_fix(group, rule, with_replaced_term(workload, rule, corrected)),
-        workload=workload.ref,
     )
 
 
@@ -488,27 +481,22 @@ def _selector_fix(group: MemberGroup, rule: SpreadRule, change: Edit) -> Fix:
     return schedulable_fix(group, rule.key, fix) if scope.is_live else fix
 
 
-@dataclass(frozen=True, slots=True)
-class OneNodeWithRoom:
-    """A Simulation: of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
-
-    rule: SpreadRule
-    before: tuple[Obj, ...]
-    after: tuple[Obj, ...]
-
-    def __call__(self, trial: Trial) -> Simulated:
-        nodes = [bare_node(name, {self.rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
-        before, after = (len(p) - len(left_pending(trial.simulator, nodes, p)) for p in (self.before, self.after))
-        if after >= before:
-            return refuted("the scheduler places the members in the same way with the right selector")
-        even = "" if self.rule.is_required else "even if it is required, "
-        return Simulated(
-            f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
-            "scheduling",
-            f"{before} on one node",
-            f"{after} on one node",
-            fix_helps=bool(trial.changes),
-        )
+def _schedule_on_one_node(
+    rule: SpreadRule, pods: tuple[Obj, ...], fixed_pods: tuple[Obj, ...], trial: Trial
+) -> Simulated:
+    """Of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
+    nodes = [bare_node(name, {rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
+    before, after = (len(p) - len(left_pending(trial.simulator, nodes, p)) for p in (pods, fixed_pods))
+    if after >= before:
+        return refuted("the scheduler places the members in the same way with the right selector")
+    even = "" if rule.is_required else "even if it is required, "
+    return Simulated(
+        f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
+        "scheduling",
+        f"{before} on one node",
+        f"{after} on one node",
+        fix_helps=bool(trial.changes),
+    )
 
 
 # spread-impossible
@@ -572,19 +560,19 @@ def _without_room(workload: AuditedWorkload, members: Sequence[AuditedWorkload],
     ]
     fix = _room_fix(members, rule, domains, size)
     specs = [c.new["spec"]["template"]["spec"] for c in fix.edits]
-    play = FirstPlacement(
+    play = partial(
+        _schedule_on_empty_nodes,
         tuple(_copies(scope, members)) if scope.is_live else tuple(nodes),
         _pods(members, [w.pod_spec for w in members], rule.key),
         _pods(members, specs, rule.key) if specs else (),
     )
-    return Finding(
-        subject=workload.ref,
-        field=rule.field,
-        message=message,
-        evidence=(*evidence, *([f"{autoscaler} may add nodes"] if autoscaler else ())),
+    return workload.finding(
+        rule.field,
+        message,
+        *evidence,
+        *([f"{autoscaler} may add nodes"] if autoscaler else ()),
         simulation=play,
         fix=fix,
-        workload=workload.ref,
         severity="warning" if autoscaler else "error",
     )
 
@@ -637,7 +625,7 @@ def _room_fix(members: Sequence[AuditedWorkload], rule: SpreadRule, domains: int
             risk="a looser rule does not help while the members run: their own rule, or their volumes, keep the next one away",
         )
     caveat = f"{most} members then fail with one {word}; {needed} {word}s would be safer"
-    if is_live and members[0].ref.kind == "StatefulSet":
+    if is_live and members[0].kind == "StatefulSet":
         caveat += ". Then delete the Pending pod: it keeps the old rule"
     elif not rule.is_constraint:
         caveat += ". Members that already run keep the next one away until they restart"
@@ -679,29 +667,24 @@ def _pods(members: Sequence[AuditedWorkload], specs: Sequence[Obj], key: str) ->
     return tuple(pods)
 
 
-@dataclass(frozen=True, slots=True)
-class FirstPlacement:
-    """A Simulation: the scheduler places the pods on empty nodes. `after`: the pods with the fix; none if it changes no object."""
-
-    nodes: tuple[Obj, ...]
-    before: tuple[Obj, ...]
-    after: tuple[Obj, ...]
-
-    def __call__(self, trial: Trial) -> Simulated:
-        pending = left_pending(trial.simulator, self.nodes, self.before)
-        if not pending:
-            return refuted("the scheduler finds a node for every member")
-        still = left_pending(trial.simulator, self.nodes, self.after) if self.after else None
-        who = (
-            f"{join_words(list(pending))} {'stay' if len(pending) > 1 else 'stays'}"
-            if len(pending) < 3
-            else f"{len(pending)} stay"
-        )
-        return Simulated(
-            f"{who} Pending, even on empty nodes",
-            "scheduling",
-            f"{len(pending)} Pending",
-            "" if still is None else f"{len(still)} Pending",
-            next(iter(pending.values())),
-            fix_helps=still == {},
-        )
+def _schedule_on_empty_nodes(
+    nodes: tuple[Obj, ...], pods: tuple[Obj, ...], fixed_pods: tuple[Obj, ...], trial: Trial
+) -> Simulated:
+    """The scheduler places the pods on empty nodes. `fixed_pods`: the pods with the fix; none if it changes no object."""
+    pending = left_pending(trial.simulator, nodes, pods)
+    if not pending:
+        return refuted("the scheduler finds a node for every member")
+    still = left_pending(trial.simulator, nodes, fixed_pods) if fixed_pods else None
+    who = (
+        f"{join_words(list(pending))} {'stay' if len(pending) > 1 else 'stays'}"
+        if len(pending) < 3
+        else f"{len(pending)} stay"
+    )
+    return Simulated(
+        f"{who} Pending, even on empty nodes",
+        "scheduling",
+        f"{len(pending)} Pending",
+        "" if still is None else f"{len(still)} Pending",
+        next(iter(pending.values())),
+        fix_helps=still == {},
+    )

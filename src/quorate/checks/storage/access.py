@@ -134,12 +134,12 @@ def claims_unprotected(scope: Scope) -> Iterator[Finding]:
 
 def _claim_of(workload: AuditedWorkload) -> Claim | None:
     """The controller gives the claims of a set the labels of its selector, except to those that were there before."""
-    spec, scope = workload.obj["spec"], workload.scope
+    spec, scope = workload.spec, workload.scope
     if workload.application is not None and workload.application.is_known and not workload.application.holds_data:
         return None
     first, templates = ordinals(workload.obj).start, spec.get("volumeClaimTemplates") or ()
     members = range(first, first + max(1, workload.replicas))
-    names = [claim_name(name_of(t), workload.ref.name, ordinal) for t in templates for ordinal in members]
+    names = [claim_name(name_of(t), workload.name, ordinal) for t in templates for ordinal in members]
     names = names or list(named_claims(workload.obj))
     found = [labels_of(c) for name in names if (c := scope.get(CLAIMS, name)) is not None]
     labels = (spec["selector"].get("matchLabels") or {}) if templates or found else {}

@@ -208,20 +208,16 @@ def volume_limit(scope: Scope) -> Iterator[Finding]:
         losses = (_loss(attachments, p, driver) for p in pods for driver in attachments.drivers(p))
         if (loss := next(filter(None, losses), None)) is not None:
             free = sum(count for _, count in loss.nodes)
-            yield Finding(
-                subject=workload.ref,
-                field="spec.template.spec.volumes",
-                message=f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
-                evidence=(
-                    f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
-                ),
+            yield workload.finding(
+                "spec.template.spec.volumes",
+                f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
+                f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
                 simulation=loss,
                 fix=Fix(
                     "add a node where its volumes are, or use types of nodes that attach more volumes",
                     (get("csinodes", o="custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count"),),
                     risk="a cluster autoscaler may add one, but only after the loss",
                 ),
-                workload=workload.ref,
             )
 
 
@@ -314,14 +310,12 @@ def _full(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> Fin
     is_steady = all(
         s.growth is not None and s.growth <= 0 and s.share < CRITICAL and s.inode_share < FULL for _, s in full
     )
-    return Finding(
-        subject=workload.ref,
-        field=source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
-        message=f"{name_of(claim)} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
-        evidence=tuple(f"{name_of(c)}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]),
+    return workload.finding(
+        source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
+        f"{name_of(claim)} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
+        *(f"{name_of(c)}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]),
         proof=Observed(_outlook(stats)),
         fix=_expansion_fix(workload, source, claim, stats),
-        workload=workload.ref,
         severity="note" if is_steady else "warning",
     )
 
@@ -347,7 +341,7 @@ def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, s
             risk="it is larger than the claim: a larger claim gains nothing",
         )
     if quantity.value(requested_storage(claim)) > size:
-        return Fix(f"see why {name} has not grown yet", (describe("pvc", name, n=workload.ref.namespace),))
+        return Fix(f"see why {name} has not grown yet", (describe("pvc", name, n=workload.namespace),))
     wanted = f"{ceil(max(1.5 * size, largest, min(stats.used + 30 * (stats.growth or 0), 4 * size)) / 2**30)}Gi"
     title, caveat = f"enlarge {join_words(names_in(source.claims))} to {wanted}", "a volume never shrinks again"
     if storage_class is not None and not storage_class.get("allowVolumeExpansion"):
@@ -382,24 +376,22 @@ def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
     """
     for workload in scope.stateful_sets:
         sources = [s for s in claim_sources(workload) if s.is_template and _smaller(s)]
-        if not sources or scope.get("configmaps", RECORD_PREFIX + workload.ref.name) is not None:
+        if not sources or scope.get("configmaps", RECORD_PREFIX + workload.name) is not None:
             continue
         source = sources[0]
         size, largest = requested_storage(source.obj), _largest(source)
         sizes = join_words(dict.fromkeys(map(requested_storage, source.claims)))
         small = names_in(c for c in _smaller(source) if c is not source.obj)
         is_behind = quantity.compare(size, largest) < 0
-        yield Finding(
-            subject=workload.ref,
-            field=source.field("resources.requests.storage"),
-            message=f"claim template {source.name} says {size}, its claims {sizes}",
-            evidence=tuple(f"{name_of(c)} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]),
+        yield workload.finding(
+            source.field("resources.requests.storage"),
+            f"claim template {source.name} says {size}, its claims {sizes}",
+            *(f"{name_of(c)} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]),
             simulation=partial(_simulate_scale_up, plain_set(workload, source), largest) if is_behind else None,
             proof=NOT_SIMULATED
             if is_behind
             else Observed(f"a template enlarges no claim that exists, so {small[0]} has less room than it says"),
             fix=_same_size_fix(workload, sources),
-            workload=workload.ref,
             severity="note" if workload.operator else "warning",
         )
 

@@ -184,7 +184,7 @@ def member_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
 
 def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
     scope, found = workload.scope, []
-    templates = workload.obj["spec"].get("volumeClaimTemplates") or ()
+    templates = workload.templates
     for member, names in enumerate(member_claims(workload)):
         for position, name in enumerate(names):
             claim = scope.get(CLAIMS, name)

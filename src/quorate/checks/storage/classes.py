@@ -25,12 +25,12 @@ from quorate.checks.storage.claims import (
 from quorate.checks.storage.simulations import (
     FIRST_START,
     NAMESPACE,
-    NeverBound,
     bound_claim,
     first_start,
     new_class,
     plain_set,
     scheduler_message,
+    simulate_never_bound,
     simulated_class,
     with_classes,
     with_nodes,
@@ -56,7 +56,7 @@ from quorate.kube.names import ZONE
 from quorate.kube.objects import name_of, spec_of
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, get
-from quorate.model.events import instant
+from quorate.model.events import created_at
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, edit, set_annotations
 from quorate.model.wording import join_words
@@ -101,18 +101,18 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
     known = names_in(scope.list(CLASSES))
     meant = [] if any(c["spec"].get("volumeName") for c in source.claims) else nearest(name, known, 1)
     classes = tuple(map(simulated_class, scope.list(CLASSES)))
-    return Finding(
+    return workload.finding(
+        source.field("storageClassName"),
+        f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
+        f"the cluster has {join_words(known) or 'no storage class'}",
+        _state(source),
         subject=ObjectRef.of(source.holder),
-        field=source.field("storageClassName"),
-        message=f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
-        evidence=(f"the cluster has {join_words(known) or 'no storage class'}", _state(source)),
-        simulation=NeverBound(plain_set(workload, source), classes, (*classes, new_class(name))),
+        simulation=partial(simulate_never_bound, plain_set(workload, source), classes, (*classes, new_class(name))),
         fix=Fix(
             f"create the class {name}, or name {meant[0] if meant else 'one that exists'}",
             _commands(workload, source),
             risk="the class of a claim and of a claim template is immutable; a claim that was never bound holds no data",
         ),
-        workload=workload.ref,
         severity="warning" if source.is_bound else "error",
     )
 
@@ -129,21 +129,24 @@ def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None
     if "/" in driver or "." not in driver or scope.get(CSI_DRIVERS, driver) is not None or driver in on_nodes:
         return None
     stateful_set = plain_set(workload, ClaimSource(claim, claim, (claim,), 1))
-    return Finding(
+    return workload.finding(
+        source.field("storageClassName"),
+        f"the driver {driver} of storage class {name} is not installed",
+        f"no CSIDriver and no CSINode has {driver}",
+        _state(source),
         subject=ObjectRef.of(source.holder),
-        field=source.field("storageClassName"),
-        message=f"the driver {driver} of storage class {name} is not installed",
-        evidence=(f"no CSIDriver and no CSINode has {driver}", _state(source)),
-        simulation=NeverBound(
-            stateful_set, (simulated_class(storage_class, provisioner=driver),), (simulated_class(storage_class),)
+        simulation=partial(
+            simulate_never_bound,
+            stateful_set,
+            (simulated_class(storage_class, provisioner=driver),),
+            (simulated_class(storage_class),),
         ),
         fix=Fix(f"install the CSI driver {driver}: the claims then get their volumes", (get("csidrivers"),)),
-        workload=workload.ref,
     )
 
 
 def _waits_for_provisioner(scope: Scope, claim: Obj) -> bool:
-    age = scope.now - (instant(claim["metadata"].get("creationTimestamp")) or 0)
+    age = scope.now - (created_at(claim) or 0)
     return (
         not claim["spec"].get("volumeName") and bool(annotation(claim, STORAGE_PROVISIONER)) and age > PROVISIONING_TIME
     )
@@ -212,15 +215,15 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     known = names_in(classes)
     used = [name for c in source.claims if (name := storage_class_name(c)) in known] or known
     mark = (mark_as_default(used[0]),) if len(set(used)) == 1 else ()
-    return Finding(
+    return workload.finding(
+        source.field("storageClassName"),
+        "it names no storage class, and the cluster has no default",
+        f"{source.name} has no storageClassName",
+        f"the cluster has {join_words(known) or 'no storage class'}",
         subject=ObjectRef.of(source.holder),
-        field=source.field("storageClassName"),
-        message="it names no storage class, and the cluster has no default",
-        evidence=(
-            f"{source.name} has no storageClassName",
-            f"the cluster has {join_words(known) or 'no storage class'}",
+        simulation=partial(
+            simulate_never_bound, plain_set(workload, source), classes, (new_class("default", as_default=True),)
         ),
-        simulation=NeverBound(plain_set(workload, source), classes, (new_class("default", as_default=True),)),
         fix=Fix(
             "mark a class as the default, or name one"
             if known
@@ -228,7 +231,6 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
             mark or (get("storageclass"),),
             risk="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
         ),
-        workload=workload.ref,
         severity="warning" if source.is_bound else "error",
     )
 
@@ -452,13 +454,11 @@ def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     if waits:
         caveat += f", so a member that is Pending stays so: {diagnose_command(workload.ref)}"
     runs = source.is_bound and bool(workload.pods) and not waits
-    return Finding(
+    return workload.finding(
+        source.field("storageClassName"),
+        f"class {name} picks a zone before the pod is placed",
+        f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
         subject=ObjectRef.of(source.holder),
-        field=source.field("storageClassName"),
-        message=f"class {name} picks a zone before the pod is placed",
-        evidence=(
-            f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
-        ),
         simulation=play,
         fix=Fix(
             f"give class {name} volumeBindingMode: {MODE}",
@@ -466,7 +466,6 @@ def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
             risk=caveat,
             immutable="volumeBindingMode",
         ),
-        workload=workload.ref,
         severity="warning" if runs else "error",
     )
 

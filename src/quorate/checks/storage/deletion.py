@@ -36,7 +36,7 @@ from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.claim_usage import DELETE_AFTER, DELETED, Claim, claims_of, marked_until, released_volumes
 from quorate.model.command import quorate
-from quorate.model.events import instant
+from quorate.model.events import created_at, deleted_at, instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, Manual, ObjectRef, edit
 from quorate.model.wording import join_words, plural, verb
@@ -70,7 +70,7 @@ def reclaim_deletes(scope: Scope) -> Iterator[Finding]:
     """
     if THROWN_AWAY.search(scope.namespace):
         return
-    for workload in (w for w in scope.applications if w.keeps_data):
+    for workload in scope.with_data:
         if any(map(deleting_rules, workload.peers)):
             continue  # retention-deletes says more
         finding = _of_volumes(workload) if scope.is_live else _of_class(workload)
@@ -85,18 +85,17 @@ def _of_volumes(workload: AuditedWorkload) -> Finding | None:
         return None
     backup = newest_backup(workload)
     is_unknown = backup.state == "unknown"
-    return Finding(
-        subject=workload.ref,
-        field="spec.volumeClaimTemplates" if workload.ref.kind == "StatefulSet" else "spec.template.spec.volumes",
-        message=f"reclaim policy Delete on {plural(len(names), 'volume')}, and no recent backup{' is seen' if is_unknown else ''}",
-        evidence=(f"{POLICY} is Delete: {join_words(names)}", f"newest backup: {backup.text}"),
+    return workload.finding(
+        "spec.volumeClaimTemplates" if workload.kind == "StatefulSet" else "spec.template.spec.volumes",
+        f"reclaim policy Delete on {plural(len(names), 'volume')}, and no recent backup{' is seen' if is_unknown else ''}",
+        f"{POLICY} is Delete: {join_words(names)}",
+        f"newest backup: {backup.text}",
         simulation=partial(_simulate_claim_deletion, new_class("default")),
         fix=Fix(
             "let the volumes outlive their claims, or back them up",
             tuple(map(retain_volume, names.values())),
             risk=f"{LEFT_OVER}. Further members get the policy of the class",
         ),
-        workload=workload.ref,
         severity="note" if is_unknown else "warning",
     )
 
@@ -162,14 +161,11 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
             continue
         change = edit(workload.obj, {"spec": {RETENTION: dict.fromkeys(rules, "Retain")}})
         autoscaler = _autoscaler(workload) if "whenScaled" in rules else ""
-        yield Finding(
-            subject=workload.ref,
-            field=f"spec.{RETENTION}",
-            message=f"{' and '.join(rules)} {'is' if len(rules) == 1 else 'are'} Delete{', and an autoscaler scales it' if autoscaler else ''}",
-            evidence=(
-                f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
-                *filter(None, [autoscaler]),
-            ),
+        yield workload.finding(
+            f"spec.{RETENTION}",
+            f"{' and '.join(rules)} {'is' if len(rules) == 1 else 'are'} Delete{', and an autoscaler scales it' if autoscaler else ''}",
+            f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
+            *filter(None, [autoscaler]),
             simulation=ClaimsDeleted(
                 plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload)
             ),
@@ -178,7 +174,6 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
                 (change,),
                 risk="no pod restarts. Claims that are left over then cost money until they are deleted: quorate claims lists them",
             ),
-            workload=workload.ref,
         )
 
 
@@ -189,7 +184,7 @@ def _is_alone(workload: AuditedWorkload) -> bool:
 def _autoscaler(workload: AuditedWorkload) -> str:
     for autoscaler in workload.scope.list(AUTOSCALERS):
         target = spec_of(autoscaler).get("scaleTargetRef") or {}
-        if (target.get("kind"), target.get("name")) == ("StatefulSet", workload.ref.name):
+        if (target.get("kind"), target.get("name")) == ("StatefulSet", workload.name):
             return f"HorizontalPodAutoscaler {name_of(autoscaler)} may scale it down at any time"
     return ""
 
@@ -197,10 +192,10 @@ def _autoscaler(workload: AuditedWorkload) -> str:
 def _scale_down_up(trial: Trial) -> Simulated | None:
     """Compare the lost writes, not the verdicts: a server that is scaled away may be missed with any policy."""
     drill = built_in_drill("scale-down-up")
-    before = trial.simulator.outcome(trial.objects, trial.workload, drill)
+    before = trial.outcome(trial.objects, drill)
     if not before.lost_writes:
         return None
-    after, application = trial.simulator.outcome(trial.fixed, trial.workload, drill), trial.application(trial.objects)
+    after, application = trial.outcome(trial.fixed, drill), trial.application(trial.objects)
     if after.lost_writes >= before.lost_writes:
         return None
     return Simulated(
@@ -377,7 +372,7 @@ def _released_at(volume: Obj) -> Instant | None:
 
 
 def _kept_until(volume: Obj) -> Instant:
-    since = _released_at(volume) or instant(volume["metadata"].get("creationTimestamp")) or 0
+    since = _released_at(volume) or created_at(volume) or 0
     return marked_until(volume) or since + KEPT_FOR
 
 
@@ -450,7 +445,7 @@ def _objects(scope: Scope) -> Iterator[Obj]:
 
 
 def _age(scope: Scope, obj: Obj) -> Duration:
-    return scope.now - (instant(obj["metadata"].get("deletionTimestamp")) or scope.now)
+    return scope.now - (deleted_at(obj) or scope.now)
 
 
 def _is_in_use(scope: Scope, obj: Obj) -> bool:

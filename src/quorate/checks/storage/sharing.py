@@ -12,10 +12,10 @@ from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.simulations import claim_spec
-from quorate.checks.trial import Trial, built_in_drill, consequence, trial_objects
+from quorate.checks.trial import Trial, built_in_drill, compared, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
 from quorate.drills.members import hosts_of_volume
-from quorate.drills.verdict import Outcome, verdict_texts
+from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
 from quorate.kube.names import HOSTNAME
@@ -38,7 +38,7 @@ def one_node_claims(workload: AuditedWorkload) -> dict[str, Obj]:
     if len({p["spec"].get("nodeName") for p in workload.pods if is_ready(p)}) > 1:
         return {}
     # A claim template takes the place of a volume with its name.
-    replaced = {name_of(t) for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
+    replaced = {name_of(t) for t in workload.templates}
     found = {}
     for volume in (v for v in workload.pod_spec.get("volumes") or () if v["name"] not in replaced):
         claim = workload.scope.get(CLAIMS, (volume.get("persistentVolumeClaim") or {}).get("claimName") or "")
@@ -169,17 +169,13 @@ def shared_claim(scope: Scope) -> Iterator[Finding]:
             continue
         volume, claim = next(iter(claims.items()))
         name, change = (name_of(claim), Patch.between(workload.obj, with_claim_templates(workload.obj, claims)))
-        yield Finding(
-            subject=workload.ref,
-            field=f"spec.template.spec.volumes[{volume}]",
-            message=f"its {workload.replicas} members share claim {name}, which is {access_mode(claim)}",
-            evidence=(
-                f"volume {volume} names the claim {name}; it is no claim template",
-                "nothing keeps the members on one node",
-            ),
+        yield workload.finding(
+            f"spec.template.spec.volumes[{volume}]",
+            f"its {workload.replicas} members share claim {name}, which is {access_mode(claim)}",
+            f"volume {volume} names the claim {name}; it is no claim template",
+            "nothing keeps the members on one node",
             simulation=partial(play_first_start, change),
             fix=_fix(workload, claim, change),
-            workload=workload.ref,
         )
     yield from _of_several_workloads(scope)
 
@@ -200,14 +196,12 @@ def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
             "move the files to a ReadWriteMany claim, or keep all that mount it on one node by a required pod affinity",
             risk="the strategy Recreate does not help: the old pod is gone, and the new one still waits for the volume",
         )
-        yield Finding(
-            subject=workload.ref,
-            field=f"spec.template.spec.volumes[{volume}]",
-            message=f"it shares claim {name_of(claim)}, which is {access_mode(claim)}, with {names}",
-            evidence=("nothing keeps their pods on one node",),
+        yield workload.finding(
+            f"spec.template.spec.volumes[{volume}]",
+            f"it shares claim {name_of(claim)}, which is {access_mode(claim)}, with {names}",
+            "nothing keeps their pods on one node",
             simulation=partial(_play_update, objects, shared),
             fix=fix,
-            workload=workload.ref,
         )
 
 
@@ -215,13 +209,13 @@ def _play_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Tri
     """Update the workload while the others run; then with claims that several nodes can attach."""
     objects = list({ObjectRef.of(o): o for o in (*trial.objects, *others)}.values())
     drill = built_in_drill("rolling-update")
-    before = trial.simulator.outcome(objects, trial.workload, drill)
+    before = trial.outcome(objects, drill)
     if before.verdict == "fail":
         for_many = [edit(o, {"spec": {"accessModes": ["ReadWriteMany"]}}) for o in objects if ObjectRef.of(o) in claims]
-        after = trial.simulator.outcome(apply_actions(objects, for_many), trial.workload, drill)
+        after = trial.outcome(apply_actions(objects, for_many), drill)
         if after.verdict != "fail":
             text = "an update that starts its pod on another node never ends"
-            return Simulated(text, drill.name, *verdict_texts(before, after), before.why)
+            return compared(text, before, after)
     return refuted("the new pod got the volume", drill.name)
 
 
@@ -229,7 +223,7 @@ def _fix(workload: AuditedWorkload, claim: Obj, change: Edit) -> Fix:
     """The change is shown only where no data is known. It is never written: manifests do not tell whether members run."""
     name, title = name_of(claim), "give each member a volume of its own, by volumeClaimTemplates"
     caveat = f"the members then begin with empty volumes: keep claim {name} until its data is copied"
-    if workload.obj["spec"].get("volumeClaimTemplates"):
+    if workload.templates:
         return Fix(f"use a ReadWriteMany claim for files that all share, or {title}", risk=caveat)
     has_data = workload.scope.is_live or not claim["spec"].keys().isdisjoint(
         ("volumeName", "dataSource", "dataSourceRef", "selector")
@@ -278,7 +272,7 @@ def set_as_deployment(scope: Scope) -> Iterator[Finding]:
     strangers, without their data.
     """
     for workload in scope.workloads:
-        if workload.ref.kind != "Deployment" or workload.application is None or workload.operator:
+        if workload.kind != "Deployment" or workload.application is None or workload.operator:
             continue
         yield from unread_claims(workload)
         claims = one_node_claims(workload)
@@ -336,21 +330,17 @@ def _is_group(workload: AuditedWorkload) -> bool:
 
 def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
     name, change = name_of(claim), edit(workload.obj, RECREATE)
-    return Finding(
-        subject=workload.ref,
-        field="spec.strategy",
-        message=f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
-        evidence=(
-            "the strategy RollingUpdate starts the new pod before it stops the old one",
-            f"both mount the claim {name}",
-        ),
+    return workload.finding(
+        "spec.strategy",
+        f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
+        "the strategy RollingUpdate starts the new pod before it stops the old one",
+        f"both mount the claim {name}",
         simulation=partial(_replace_pods, change),
         fix=Fix(
             "use the strategy Recreate",
             (change,),
             risk="each update is then a short outage, and a bad one lasts until it is reverted",
         ),
-        workload=workload.ref,
     )
 
 
@@ -359,21 +349,20 @@ def _needs_set(
 ) -> Finding:
     """The StatefulSet is only played: the owner has to write it, as it needs a Service, settings for each member, and the data."""
     assert workload.application is not None
-    spec = {k: workload.obj["spec"][k] for k in ("replicas", "selector", "template")}
-    meta = {"name": workload.ref.name, "namespace": workload.ref.namespace, "annotations": annotations_of(workload.obj)}
+    spec = {k: workload.spec[k] for k in ("replicas", "selector", "template")}
+    meta = {"name": workload.name, "namespace": workload.namespace, "annotations": annotations_of(workload.obj)}
     stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec}
     change = Patch.between(workload.obj, with_claim_templates(stateful_set, claims))
     title = "run it as a StatefulSet with a headless Service and volumeClaimTemplates"
     if not workload.application.can_take_over and play is _start_then_replace:
         title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
-    return Finding(
-        subject=workload.ref,
-        field="kind",
-        message=message,
-        evidence=(fact, f"its software is {workload.application.software.name}"),
+    return workload.finding(
+        "kind",
+        message,
+        fact,
+        f"its software is {workload.application.software.name}",
         simulation=partial(play, change),
         fix=Fix(title, risk=MIGRATION),
-        workload=workload.ref,
         explains=EXPLAINS,
     )
 
@@ -386,13 +375,13 @@ def _start_then_replace(change: Edit, trial: Trial) -> Simulated:
 def _replace_pods(change: Edit, trial: Trial) -> Simulated:
     fixed = replaced_objects(trial, change)
     for drill in filter(None, map(drill_named, DRILLS)):
-        before = trial.simulator.outcome(trial.objects, trial.workload, drill)
+        before = trial.outcome(trial.objects, drill)
         if not (harm := _harm(before, trial)):
             continue
-        after = trial.simulator.outcome(fixed, trial.workload, drill)
+        after = trial.outcome(fixed, drill)
         if not _harm(after, trial):
             situation = "a rolling update" if drill.name == "rolling-update" else "the deletion of one pod"
-            return Simulated(f"{situation} {harm}", drill.name, *verdict_texts(before, after), before.why, True)
+            return compared(f"{situation} {harm}", before, after, fix_helps=True)
     return refuted("new pods take the place of the old ones", DRILLS[0])
 
 

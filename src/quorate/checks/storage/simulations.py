@@ -1,7 +1,6 @@
 """Simulations with PVCs and classes. The members are reduced to what decides where they run, so that no other mistake interferes."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 
 from quorate.checks.placement.nodes import lasting_taints
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, PODS, SETS
@@ -45,7 +44,7 @@ def plain_set(workload: AuditedWorkload, source: ClaimSource, replicas: int = 1,
     return {
         "apiVersion": "apps/v1",
         "kind": "StatefulSet",
-        "metadata": {"name": workload.ref.name, "namespace": NAMESPACE},
+        "metadata": {"name": workload.name, "namespace": NAMESPACE},
         "spec": {
             "replicas": replicas,
             "selector": {"matchLabels": labels},
@@ -146,19 +145,14 @@ def bound_claim(trial: Trial, storage_class: Obj) -> tuple[World, Obj]:
 # The proof that claims get no volume: a first start with the classes of the cluster, and one with a class that serves them.
 
 
-@dataclass(frozen=True, slots=True)
-class NeverBound:
-    """A Play. `classes` are those of the cluster, `repaired` the same with one that serves the claims of the set."""
-
-    stateful_set: Obj
-    classes: tuple[Obj, ...]
-    repaired: tuple[Obj, ...]
-
-    def __call__(self, trial: Trial) -> Simulated:
-        pod = first_start(with_classes(trial.simulator.empty(1), self.classes), self.stateful_set)
-        if pod is None:
-            return refuted("a new member gets its volume", FIRST_START, "pass", "pass")
-        if first_start(with_classes(trial.simulator.empty(1), self.repaired), self.stateful_set) is not None:
-            raise RehearsalError("a new member does not start with a working class either")
-        text = "a new member gets no volume, and stays Pending"
-        return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)
+def simulate_never_bound(
+    stateful_set: Obj, classes: tuple[Obj, ...], repaired: tuple[Obj, ...], trial: Trial
+) -> Simulated:
+    """`classes` are those of the cluster, `repaired` the same with one that serves the claims of the set."""
+    pod = first_start(with_classes(trial.simulator.empty(1), classes), stateful_set)
+    if pod is None:
+        return refuted("a new member gets its volume", FIRST_START, "pass", "pass")
+    if first_start(with_classes(trial.simulator.empty(1), repaired), stateful_set) is not None:
+        raise RehearsalError("a new member does not start with a working class either")
+    text = "a new member gets no volume, and stays Pending"
+    return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)

@@ -412,6 +412,3 @@ def live_target(cluster: ClusterClient) -> FixTarget:
 
 def world_target(world: World) -> FixTarget:
     return FixTarget(partial(diagnose_world, world), ClusterWriter(WorldTransport(world)))
-
-
-__all__ = ["FixRequest", "FixTarget", "fix", "fix_each", "live_target", "world_target"]
