@@ -70,7 +70,7 @@ class BlastRadius:
 
 @dataclass(frozen=True, slots=True)
 class Hypothesis:
-    """A possible cause. `cause` is the id of its file in causes/.
+    """A possible cause. `cause` is the id of its `Cause`.
 
     caused_by  another object whose problem is the cause of this one, such as the Service that a workload calls. The diagnosis
                then looks there, and puts what it finds first

@@ -132,7 +132,7 @@ def identify(evidence: Evidence, target: Target) -> Target:
         ]
         if len(found) > 1 and found[0].kind not in WORKLOADS:
             # A claim, a Service and a budget of one name mostly concern the same workload.
-            concerned = {_workload_uids(evidence, t) for t in found}
+            concerned = {frozenset(uid_of(o) for o in resolve(evidence, t) if o["kind"] in WORKLOADS) for t in found}
             found = found[:1] if len(concerned) == 1 and concerned != {frozenset()} else found
         if len(found) == 1:
             return found[0]
@@ -146,10 +146,6 @@ def _of_custom_kind(evidence: Evidence, target: Target) -> Target:
     if found is None:
         raise TargetError(unknown_kind(target.kind))
     return replace(target, kind=found[0], custom=found[1])
-
-
-def _workload_uids(evidence: Evidence, target: Target) -> frozenset[str]:
-    return frozenset(uid_of(o) for o in resolve(evidence, target) if o["kind"] in WORKLOADS)
 
 
 def _unknown_name(evidence: Evidence, target: Target) -> TargetError:

@@ -253,6 +253,11 @@ def value_at(tree: Any, path: Iterable[str]) -> Any:
     return reduce(lambda inner, key: inner.get(key) if isinstance(inner, dict) else None, path, tree)
 
 
+def add_field(ref: ObjectRef, path: str, value: Any) -> Patch:
+    """Return the JSON patch that adds a value at a JSON pointer; at the end of a list if that ends in "/-"."""
+    return Patch(ref, [{"op": "add", "path": path, "value": value}], "json")
+
+
 def remove_field(ref: ObjectRef, path: str) -> Patch:
     """Return the JSON patch that removes the field at a JSON pointer, such as "/spec/claimRef/uid"."""
     return Patch(ref, [{"op": "remove", "path": path}], "json")

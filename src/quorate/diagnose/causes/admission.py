@@ -147,10 +147,8 @@ def pod_security_refused(case: Case) -> Hypothesis | None:
         violated = violations(case.pod_spec, str(level or "privileged"))
         if not violated or not case.missing_count or case.waits_for_earlier_pod or case.creation_failures:
             return None
-        assessment, message = (
-            Assessment().supports(0.8, f"the template has {violated[0]}", f"{case.label} spec.template"),
-            ", ".join(violated),
-        )
+        assessment = Assessment().supports(0.8, f"the template has {violated[0]}", f"{case.label} spec.template")
+        message = ", ".join(violated)
         assessment.missing("no event shows the refusal: events expire after an hour, and repeated ones are suppressed")
     if namespace is not None and level:
         assessment.supports(
@@ -398,10 +396,8 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
     )
     called = case.evidence.get("services", service[2], service[1]) if service else None
     if problem == "has no ready pod" and called is not None and case.ready_behind(called):
-        problem, summary = (
-            "refuses the connection, although its pods are ready",
-            "Let {where} forward to the port on which they listen",
-        )
+        problem = "refuses the connection, although its pods are ready"
+        summary = "Let {where} forward to the port on which they listen"
     found = [
         c
         for resource in CONFIGURATIONS

@@ -487,10 +487,8 @@ def login_refused(case: Case) -> Hypothesis | None:
         secret, key_ = broken
         sentence = f"{problem.state}: {key_} of Secret {secret} ends with a line break, which became a part of the password, and the log says: {problem.text}"
         assessment = problem.assess().supports(0.6, f"the value of {key_} ends with a line break", f"Secret/{secret}")
-        advice, objects = (
-            write_without_line_break(case, secret, key_),
-            [f"Secret/{secret}", *problem.labels, case.label],
-        )
+        advice = write_without_line_break(case, secret, key_)
+        objects = [f"Secret/{secret}", *problem.labels, case.label]
         return assessment.finding(sentence, advice, objects, title="A password ends with a line break")
     server, user = server_of(case, problem.message), problem.named("user")
     if (finding := problem.explained(server=label_of(server) if server else "")) is not None:
@@ -499,10 +497,8 @@ def login_refused(case: Case) -> Hypothesis | None:
         setting, right = slip
         text = f"{setting.where} says {user}, and the user of {label_of(server)} is {right}"
         sentence = f"{problem.state}: {label_of(server)} refuses the login: {text}"
-        assessment, advice = (
-            problem.assess().supports(0.6, text, setting.holder),
-            correct_setting(case, setting, user, right),
-        )
+        assessment = problem.assess().supports(0.6, text, setting.holder)
+        advice = correct_setting(case, setting, user, right)
         return assessment.finding(sentence, advice, [setting.holder, *problem.pods, case])
     call = called_server(case, problem.message)
     phrase = problem.phrase

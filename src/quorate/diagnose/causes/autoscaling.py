@@ -406,10 +406,8 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(
         0.75, f"it was set to {size} pods {times} times, and the autoscaler wants {wanted}", f"events on {label}", since
     )
-    owner, writers = (
-        owner_of_object(target),
-        [w.manager for w in spec_writes(target) if "replicas" in w.fields and w.subresource != "scale"],
-    )
+    owner = owner_of_object(target)
+    writers = [w.manager for w in spec_writes(target) if "replicas" in w.fields and w.subresource != "scale"]
     applied = _applied_replicas(target)
     writer = (
         owner.name
@@ -726,13 +724,10 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         label, key, value = successor
         sentence += f"; {label} runs, but has {key}={value}, which the Service does not select"
         switch = Patch(case.ref_to("Service", service), {"spec": {"selector": {key: value}}})
-        advice, objects = (
-            Fix(
-                f"If {label} has taken its place, let the Service select that. Else scale {case.label} up again",
-                (switch,),
-            ),
-            objects[::-1],
+        advice = Fix(
+            f"If {label} has taken its place, let the Service select that. Else scale {case.label} up again", (switch,)
         )
+        objects = objects[::-1]
     stopped = [e for e in case.events if _TO_ZERO.search(e.message)]
     if stopped:
         assessment.supports(0.3, stopped[-1].message, case.label, stopped[-1].last)

@@ -618,10 +618,8 @@ def _mismatch(claim: Obj, volume: Obj) -> str:
     if volume_mode(volume) != volume_mode(claim):
         return f"mode: it is a {volume_mode(volume)}, the claim wants a {volume_mode(claim)}"
     if not access_modes_match(claim, volume):
-        modes, requested_modes = (
-            "/".join(volume["spec"].get("accessModes") or ()),
-            "/".join(claim["spec"].get("accessModes") or ()),
-        )
+        modes = "/".join(volume["spec"].get("accessModes") or ())
+        requested_modes = "/".join(claim["spec"].get("accessModes") or ())
         return f"access: it allows {modes}, the claim wants {requested_modes}"
     if compare(capacity(volume), requested_storage(claim)) < 0:
         return f"size: it has {capacity(volume)}, the claim wants {requested_storage(claim)}"

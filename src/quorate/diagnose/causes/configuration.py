@@ -612,10 +612,8 @@ def file_missing(case: Case) -> Hypothesis | None:
     misplaced = misplaced_file(case, problem.first.spec, problem.spec, file) if file else None
     gets_no_token = file.startswith(TOKEN) and mount is None and case.kind in LONG_RUNNING_KINDS
     if file.startswith(TOKEN) and mount is None:
-        where, summary = (
-            "its pods get no token of their service account (automountServiceAccountToken)",
-            "Set automountServiceAccountToken to true in the pod template",
-        )
+        where = "its pods get no token of their service account (automountServiceAccountToken)"
+        summary = "Set automountServiceAccountToken to true in the pod template"
     elif mount is not None and (part := _absent_part(case, problem, *mount)):
         source = source_of(mount[1])
         assessment.supports(0.6, f"the mount at {mount[0]} has subPath {part}", f"{problem.first.label} volumeMounts")
@@ -655,15 +653,11 @@ def file_missing(case: Case) -> Hypothesis | None:
         )
         objects.append(source.replace(" ", "/"))
     elif problem.kind == "wrong-runtime":
-        where, summary = (
-            f"{image} has another version of its runtime or libraries: {problem.text}",
-            "Build the image on the runtime that the program was made for",
-        )
+        where = f"{image} has another version of its runtime or libraries: {problem.text}"
+        summary = "Build the image on the runtime that the program was made for"
     else:
-        where, summary = (
-            f"it is not in {image or 'its image'}",
-            f"Correct the path, build an image that has {file or 'the file'}, or mount it",
-        )
+        where = f"it is not in {image or 'its image'}"
+        summary = f"Correct the path, build an image that has {file or 'the file'}, or mount it"
     lacks = f"container {problem.container} lacks {file or 'a file'}: " if problem.kind != "wrong-runtime" else ""
     exact = problem.advice(summary)
     is_exact = mount is None and misplaced is None and bool(problem.phrase.advice)

@@ -1,6 +1,7 @@
 """Causes in the control plane."""
 
 import re
+from collections.abc import Sequence
 
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import APPLICATION_FAILS, CLAIM_WAITS, PROBES_FAIL, START_STALLS, cause
@@ -107,13 +108,7 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
         if unobserved is not None and unobserved < OBSERVE_LIMIT:
             return None
         weight = 0.75 if unobserved is not None and unobserved >= MINUTE else 0.6
-        assessment.supports(
-            weight,
-            f"generation {case.generation}, observed {case.observed}"
-            + (f", for {human_duration(unobserved)}" if unobserved is not None else ""),
-            f"{case.label} status.observedGeneration",
-            case.spec_changed_at,
-        )
+        _cite_generation(case, assessment, weight)
         if unobserved is None:
             assessment.missing("there are no managedFields, so the start is not known")
     elif (
@@ -147,12 +142,7 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
     else:
         assessment.missing("the Lease of kube-controller-manager was not read, so it may not run")
     other_objects = peers(case)
-    if other_objects.waiting:
-        assessment.supports(
-            0.5,
-            f"{plural(len(other_objects.waiting), 'other object')} of this kind {verb(len(other_objects.waiting), 'waits')} too: "
-            f"{', '.join(other_objects.waiting[:3])}",
-        )
+    _cite_waiting(assessment, 0.5, other_objects.waiting)
     if other_objects.processed_after and case.unobserved:
         assessment.contradicts(
             0.6,
@@ -210,13 +200,7 @@ def controller_down(case: Case) -> Hypothesis | None:
     if leader is not None and leader.is_healthy:
         return None
     if case.unobserved:
-        assessment.supports(
-            0.45 if leader is not None or case.spec_changed_at is not None else 0.6,
-            f"generation {case.generation}, observed {case.observed}"
-            + (f", for {human_duration(unobserved)}" if unobserved is not None else ""),
-            f"{case.label} status.observedGeneration",
-            case.spec_changed_at,
-        )
+        _cite_generation(case, assessment, 0.45 if leader is not None or case.spec_changed_at is not None else 0.6)
     if leader is None:
         if not case.unobserved:
             return None
@@ -236,12 +220,7 @@ def controller_down(case: Case) -> Hypothesis | None:
             leader.renewed,
         )
     other_objects = peers(case)
-    if other_objects.waiting:
-        assessment.supports(
-            0.3,
-            f"{plural(len(other_objects.waiting), 'other object')} of this kind {verb(len(other_objects.waiting), 'waits')} too: "
-            f"{', '.join(other_objects.waiting[:3])}",
-        )
+    _cite_waiting(assessment, 0.3, other_objects.waiting)
     if other_objects.processed_after:
         assessment.contradicts(
             0.7, f"{other_objects.processed_after[0]} has been processed since", "managedFields of its status"
@@ -280,6 +259,20 @@ def controller_down(case: Case) -> Hypothesis | None:
     return assessment.finding(
         sentence, advice, [case, f"Lease/{MANAGER}"], suspect=component_down(case.evidence, MANAGER)
     )
+
+
+def _cite_generation(case: Case, assessment: Assessment, weight: float) -> None:
+    """Add the evidence that its newest spec has not been observed."""
+    unobserved = unobserved_for(case)
+    lasting = f", for {human_duration(unobserved)}" if unobserved is not None else ""
+    text = f"generation {case.generation}, observed {case.observed}{lasting}"
+    assessment.supports(weight, text, f"{case.label} status.observedGeneration", case.spec_changed_at)
+
+
+def _cite_waiting(assessment: Assessment, weight: float, waiting: Sequence[str]) -> None:
+    if waiting:
+        others = f"{plural(len(waiting), 'other object')} of this kind {verb(waiting, 'waits')}"
+        assessment.supports(weight, f"{others} too: {', '.join(waiting[:3])}")
 
 
 _FULL = lazy_regex(

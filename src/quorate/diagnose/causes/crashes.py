@@ -226,11 +226,9 @@ def crash_command(case: Case) -> Hypothesis | None:
         # The runtime fails before it comes to the command.
         message = crash.exit.message if crash.exit is not None and pod.reason == "CrashLoopBackOff" else ""
         meaning = case.meaning_of(message or pod.message)
-        reason, summary, title = (
-            message or pod.message,
-            NOT_BEGUN,
-            "The container runtime of the node cannot start the container",
-        )
+        reason = message or pod.message
+        summary = NOT_BEGUN
+        title = "The container runtime of the node cannot start the container"
         if meaning is not None and meaning.is_exact:
             reason, summary, title = f"{meaning.text}: {meaning.line}", meaning.advice or summary, meaning.title(title)
     path = (program[1] or program[2]) if program and "no such file" in stated else ""
@@ -575,10 +573,8 @@ def _unserved(case: Case, message: LogMessage) -> ObjectRef | None:
     unserved = SERVICE.search(message.text)
     if unserved is None:
         return None
-    name, namespace = (
-        unserved["name"] or unserved["named"],
-        unserved["space"] or next(iter(IN_NAMESPACE.findall(message.text)), ""),
-    )
+    name = unserved["name"] or unserved["named"]
+    namespace = unserved["space"] or next(iter(IN_NAMESPACE.findall(message.text)), "")
     found = [s for s in case.evidence.list("services") if name_of(s) == name]
     service = next((s for s in found if s["metadata"].get("namespace") == namespace), None)
     if service is None and len(found) == 1 and is_from_text(found[0]):

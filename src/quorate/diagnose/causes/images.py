@@ -301,10 +301,8 @@ def registry_unreachable(case: Case) -> Hypothesis | None:
         sentence = f"{names(pull.pods)} cannot start: {name} {problem} {', '.join(nodes) or 'its node'}"
         proxy = next((m[1] for text in pull.newest_first if (m := _PROXY.search(text))), "")
         if proxy:
-            host, summary = (
-                proxy,
-                f"Correct the proxy of the container runtime on the nodes (HTTPS_PROXY), or put {name} into its NO_PROXY",
-            )
+            host = proxy
+            summary = f"Correct the proxy of the container runtime on the nodes (HTTPS_PROXY), or put {name} into its NO_PROXY"
             sentence = f"{names(pull.pods)} cannot start: the proxy {proxy}, through which images are pulled, {problem} {', '.join(nodes) or 'its node'}"
         checks = kind in ("unresolved", "unreachable")
         advice = Fix(

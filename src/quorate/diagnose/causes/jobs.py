@@ -125,10 +125,8 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     else:
         successful = instant(case.status.get("lastSuccessfulTime")) or created_at(case.obj)
         count = 0 if successful is None or not runs.interval else (case.now - successful) // runs.interval - 1
-        effect, fact = (
-            "each is replaced by the next",
-            f"no run has succeeded for {plural(count, 'interval')}, and each is replaced",
-        )
+        effect = "each is replaced by the next"
+        fact = f"no run has succeeded for {plural(count, 'interval')}, and each is replaced"
     if count < 1 or (usual is not None and age <= 2 * usual and count < MANY):
         return None
     slow: Severity = "problem" if count >= MANY or (usual is not None and age > 3 * usual) else "notice"

@@ -28,7 +28,7 @@ from quorate.kube.pod import is_finished
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, get
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on, pod_on
-from quorate.model.fix import Create, Fix, ObjectRef, Patch, patch_template, restart
+from quorate.model.fix import Create, Fix, ObjectRef, Patch, add_field, patch_template, restart
 from quorate.model.logs.lines import LogLine, lasting_lines
 from quorate.model.logs.messages import may_say
 from quorate.model.pod_state import PodState
@@ -100,16 +100,7 @@ def _advice(case: Case, blocked: Blocked) -> Fix:
     summary = "Let the policy admit this connection; it may be closed on purpose: ask its owner"
     name = name_of(policy)
     if policy["spec"].get(direction) and policy["spec"].get("podSelector"):
-        return Fix(
-            summary,
-            (
-                Patch(
-                    ObjectRef("NetworkPolicy", namespace, name),
-                    [{"op": "add", "path": f"/spec/{direction}/-", "value": rule}],
-                    "json",
-                ),
-            ),
-        )
+        return Fix(summary, (add_field(ObjectRef("NetworkPolicy", namespace, name), f"/spec/{direction}/-", rule),))
     assert own is not None
     selected = {"matchLabels": dict(_labels(own) or peer_of(case.evidence, own)["metadata"].get("labels") or {})}
     manifest = {
@@ -126,10 +117,8 @@ def _labels(workload: Obj) -> dict[str, str]:
 
 
 def _selector(case: Case, workload: Obj, namespace: str) -> Obj:
-    labels, own = (
-        dict(_labels(workload) or peer_of(case.evidence, workload)["metadata"].get("labels") or {}),
-        namespace_of(workload),
-    )
+    labels = dict(_labels(workload) or peer_of(case.evidence, workload)["metadata"].get("labels") or {})
+    own = namespace_of(workload)
     selector: Obj = {"podSelector": {"matchLabels": labels}}
     return (
         selector

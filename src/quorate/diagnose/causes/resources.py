@@ -3,7 +3,6 @@
 import re
 from dataclasses import replace
 from fractions import Fraction
-from typing import Any
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, clause, names
@@ -420,7 +419,7 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
         if re.fullmatch(r"\d{2,5}m?", limit):
             more = f"{limit.removesuffix('m')}Mi"
         # A request in the same wrong unit would leave the scheduler blind.
-        request = resources_of(_named(pod, container), "requests").get("memory")
+        request = resources_of(replace(pod, container=container).container_spec(), "requests").get("memory")
         requests = {"memory": more} if limit and request == limit else {}
         to_set = (f"memory={more}", *([f"requests.memory={more}"] if requests else []))
         advice = Fix(
@@ -431,10 +430,6 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
         )
         return assessment.finding(sentence, advice, [case, pod])
     return None
-
-
-def _named(pod: PodState, container: str) -> dict[str, Any]:
-    return replace(pod, container=container).container_spec()
 
 
 def _smallest(pod: PodState) -> tuple[str, str]:
@@ -490,10 +485,8 @@ def _finding(
         problem = f"its node {pod.node} can never give it that, so the resize is infeasible"
         remedy = f"Ask for no more than {pod.node} has, or run the pod on a larger node"
     elif reason == "Pending":
-        problem, remedy = (
-            f"its node {pod.node} has no room for it",
-            "Ask for less, or run the pod on a node with more room",
-        )
+        problem = f"its node {pod.node} has no room for it"
+        remedy = "Ask for less, or run the pod on a node with more room"
     else:
         problem, remedy = "its node fails to do it", "See what the kubelet says, and ask for what the pod had"
     if room is not None and room[1] == "cpu" and room[3]:

@@ -480,10 +480,8 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
         assessment.contradicts(0.3, f"{', '.join(hosts[1:4])} cannot be reached either")
     what = f"answers with status {status}" if status else "does not answer"
     if status == "429":
-        what, summary = (
-            "refuses further requests for a while (429)",
-            "Ask it less often, or let its owner raise the limit",
-        )
+        what = "refuses further requests for a while (429)"
+        summary = "Ask it less often, or let its owner raise the limit"
     elif status == "402":
         summary = "Look at the bill and the quota of the account there"
     elif status:

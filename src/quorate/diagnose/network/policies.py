@@ -53,7 +53,7 @@ from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, placeholder
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef, Patch, set_labels
+from quorate.model.fix import Fix, ObjectRef, add_field, set_labels
 from quorate.model.wording import verb
 from quorate.software.configuration import has_pattern
 from quorate.software.servers import entries_of
@@ -273,10 +273,8 @@ class Blocked:
             assessment.supports(0.5, f"{', '.join(unready[:3])} {verb(unready, 'is')} not ready", f"Pod/{unready[0]}")
         elif logs_were_read(evidence, workload):
             assessment.contradicts(0.6, f"the log of {name_of(workload)} does not complain about it")
-        made, since = (
-            created_at(self.policy),
-            (self.complaint.message.at if self.complaint is not None else None) or evidence.now,
-        )
+        made = created_at(self.policy)
+        since = (self.complaint.message.at if self.complaint is not None else None) or evidence.now
         if made is not None and 0 <= since - made < HOUR:
             assessment.supports(0.4, f"{policy} was made {human_duration(since - made)} before that", policy, made)
         return assessment
@@ -512,7 +510,7 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
             "Name the namespace of these pods in the same element, beside podSelector",
             (
                 get("pods", A=True, l=",".join((f"{k}={v}" for k, v in sorted(labels.items())))),
-                Patch(case.ref, [{"op": "add", "path": f"{place}/namespaceSelector", "value": value}], "json"),
+                add_field(case.ref, f"{place}/namespaceSelector", value),
             ),
         )
         return assessment.finding(sentence, advice, [case])
@@ -539,10 +537,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
         "ports": [{"protocol": "UDP", "port": DNS_PORT}, {"protocol": "TCP", "port": DNS_PORT}],
     }
     path, value = ("/spec/egress/-", rule) if case.spec.get("egress") else ("/spec/egress", [rule])
-    advice = Fix(
-        "Admit the questions to the DNS as well",
-        (Patch(case.ref, [{"op": "add", "path": path, "value": value}], "json"),),
-    )
+    advice = Fix("Admit the questions to the DNS as well", (add_field(case.ref, path, value),))
     sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
     return assessment.finding(sentence, advice, [case], title="A NetworkPolicy keeps pods from the DNS")
 
@@ -572,10 +567,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
     path, value = ("/spec/ingress/-", rule) if rules else ("/spec/ingress", [rule])
     advice = Fix(
         "Admit the namespace of the ingress controller as well. If that is on the network of its host, name the addresses of the nodes instead (ipBlock)",
-        (
-            get("pods", A=True, o="wide") | grep("ingress", "traefik", i=True),
-            Patch(case.ref, [{"op": "add", "path": path, "value": value}], "json"),
-        ),
+        (get("pods", A=True, o="wide") | grep("ingress", "traefik", i=True), add_field(case.ref, path, value)),
     )
     sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
     return assessment.finding(sentence, advice, [case], title="A NetworkPolicy keeps out the ingress controller")

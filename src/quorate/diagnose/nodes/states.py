@@ -322,14 +322,10 @@ def _differences(evidence: Evidence, node: str) -> Iterator[tuple[Duration, Dura
         evidence.objects.indexed("pods", "node", node), key=lambda p: str(p["metadata"].get("creationTimestamp"))
     )
     for pod in pods[-1:]:
-        started, bound = instant(status_of(pod).get("startTime")), _bound(pod)
+        started, bound = instant(status_of(pod).get("startTime")), transition_at(condition(pod, "PodScheduled"))
         # A kubelet that was down sees a pod late, but none sees it before it was bound.
         if started is not None and bound is not None and started < bound:
             yield started - bound, BOUND, f"Pod/{name_of(pod)} status.startTime"
-
-
-def _bound(pod: Obj) -> Instant | None:
-    return transition_at(condition(pod, "PodScheduled"))
 
 
 def _ahead(

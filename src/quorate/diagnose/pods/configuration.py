@@ -238,14 +238,12 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
         source = label_of(other[0])
         sentence += f": {source} writes Secret {other[1]}"
         assessment.supports(0.3, f"{source} writes Secret {other[1]}", f"{source} spec")
-        remedy, objects = (
-            Fix(
-                f"Name Secret {other[1]} in {where}: {name} is the name of the {other[0]['kind']}, not of what it writes",
-                (case.show("secret", other[1]),),
-                "a Secret that is made by hand would never be renewed",
-            ),
-            [*objects, source],
+        remedy = Fix(
+            f"Name Secret {other[1]} in {where}: {name} is the name of the {other[0]['kind']}, not of what it writes",
+            (case.show("secret", other[1]),),
+            "a Secret that is made by hand would never be renewed",
         )
+        objects = [*objects, source]
     return assessment.finding(sentence, remedy, objects, suspect=by or operator_down(case.evidence, case.obj))
 
 
