@@ -8,9 +8,9 @@ from quorate.drills.live_objects import to_manifests
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.clock import MINUTE
 from quorate.model.manifests import Manifest
+from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.simulator.world import create_world
-from quorate.sources.manifests.reader import in_common_namespace
 
 # Manifests of which only some name their namespace.
 

@@ -23,11 +23,10 @@ from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import name_of
 from quorate.model.manifests import Manifest, latest
 from quorate.model.operator_sets import with_equivalent_sets
-from quorate.model.references import DRIVER
+from quorate.model.references import DRIVER, in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import is_rehearsed, shared_claim
 from quorate.simulator.world import World, WorldConfig, create_world
-from quorate.sources.manifests.reader import in_common_namespace
 
 SPARE = 2
 """Nodes per zone beyond one for each member. A drill drains two, and the pods still need room."""

@@ -1,13 +1,17 @@
 """The objects that a manifest refers to by name, each with the minimal contents that the manifest needs."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import TypeVar
 
 from quorate.kube import Obj
+from quorate.kube.api_resources import by_kind
 from quorate.kube.claims import NO_PROVISIONER, is_on_nodes, storage_class_name
 from quorate.kube.objects import name_of
 from quorate.kube.pod import config_references
+from quorate.model.command import kubectl
+from quorate.model.manifests import Manifest
+from quorate.model.manifests import name_of as written_name
 from quorate.model.workload import is_rehearsed, namespace_of
 
 T = TypeVar("T")
@@ -92,3 +96,39 @@ def until_malformed(items: Iterator[T]) -> Iterator[T]:
     """Yield the items up to the first error that a field of the wrong type causes."""
     with suppress(AttributeError, KeyError, TypeError, ValueError):
         yield from items
+
+
+# Manifests of which only some name their namespace: they are meant for kubectl apply -n NAMESPACE.
+
+
+def in_common_namespace(manifests: Sequence[Manifest]) -> tuple[tuple[Manifest, ...], tuple[str, ...]]:
+    """Return the manifests, and a warning if those without a namespace were moved to that of the others.
+
+    That is so if they name only one, and an object in it refers to one without.
+    """
+    named = {m.obj["metadata"].get("namespace") for m in manifests} - {None, ""}
+    without = [m for m in manifests if _lacks_namespace(m.obj)]
+    own = [m.obj for m in manifests if m.obj["metadata"].get("namespace")]
+    missing = {_key(o) for obj in own for o, _ in until_malformed(referenced_objects(obj))} - set(map(_key, own))
+    if len(named) != 1 or named == {"default"} or missing.isdisjoint(_key(m.obj) for m in without):
+        return tuple(manifests), ()
+    (namespace,) = named
+    more = f" (and {len(without) - 1} more)" if len(without) > 1 else ""
+    warning = (
+        f"{without[0].source}: {without[0].obj['kind']} {written_name(without[0].obj)}{more} without a namespace: {namespace} is "
+        f"assumed, as with {kubectl('apply', n=str(namespace))}"
+    )
+    return tuple(_moved(m, namespace) if m in without else m for m in manifests), (warning,)
+
+
+def _key(obj: Obj) -> tuple[str, str]:
+    return obj["kind"], written_name(obj)
+
+
+def _lacks_namespace(obj: Obj) -> bool:
+    resource = by_kind(obj["apiVersion"], obj["kind"])
+    return resource is not None and resource.namespaced and not obj["metadata"].get("namespace")
+
+
+def _moved(manifest: Manifest, namespace: str) -> Manifest:
+    return Manifest(manifest.source, {**manifest.obj, "metadata": {**manifest.obj["metadata"], "namespace": namespace}})
