@@ -21,7 +21,7 @@ from quorate.checks.backups.status import (
     newest_restore_test,
 )
 from quorate.checks.check import Check
-from quorate.checks.mistakes import retain_volume
+from quorate.checks.mistakes import is_headless, retain_volume
 from quorate.checks.placement.nodes import are_apart_by_volumes
 from quorate.checks.placement.rules import member_groups
 from quorate.checks.registry import load
@@ -35,7 +35,7 @@ from quorate.kube import selectors
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import is_growing, storage_class_name
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import name_of, status_of
+from quorate.kube.objects import field_at, name_of, status_of
 from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
@@ -45,6 +45,7 @@ from quorate.model.finding import NO_FIX, Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.pod_state import Stage
+from quorate.model.wording import plural
 from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span, code
 from quorate.report.formats import Formats
 from quorate.sources.cluster.client import ClusterClient
@@ -291,7 +292,7 @@ def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     workload, evidence = diagnosed.workload, diagnosed.workload.scope.evidence
     own = {volume.name: volume for volume in own_volumes(workload)}
     if not own:
-        yield does_not_apply("it has no claims")
+        yield NO_VOLUMES
         return
     if unknown := unread(workload, PODS, CLAIMS):
         yield unknown
@@ -305,7 +306,7 @@ def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         )
         yield needs_a_person(f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", *commands)
     for pod in waiting:
-        names = {((own[n].claim or {}).get("spec") or {}).get("volumeName") for n in claim_names(pod.pod) if n in own}
+        names = {field_at(own[n].claim, "spec").get("volumeName") for n in claim_names(pod.pod) if n in own}
         found = [
             a for a in evidence.list(ATTACHMENTS) if a["spec"].get("source", {}).get("persistentVolumeName") in names
         ]
@@ -476,7 +477,7 @@ def _names_of(workload: AuditedWorkload) -> ItemEntry:
     service, name = workload.governing_service, workload.service_name
     if service is None:
         return not_done(f"there is no Service {name}" if name else f"{workload.ref.argument} has no serviceName")
-    if service["spec"].get("clusterIP") != "None":
+    if not is_headless(service):
         return not_done(f"Service {name} is not headless")
     if service not in workload.services:
         return not_done(f"Service {name} does not select the pods of {workload.ref.argument}")
@@ -565,7 +566,7 @@ def reclaim_policy(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
     volumes = member_volumes(workload)
     policies = {v.reclaim_policy for v in volumes}
     if not volumes:
-        yield does_not_apply("it has no claims")
+        yield NO_VOLUMES
     elif "" in policies:
         yield unread(workload, CLAIMS, VOLUMES) or could_not_tell("not all of its claims have a volume or a class")
     elif policies == {"Retain"}:
@@ -582,7 +583,7 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     for group in groups:
         rules = ", ".join(dict.fromkeys(rule.text for rule in group.rules))
         nodes = {node for w in group.workloads for pod in w.pods if (node := pod["spec"].get("nodeName"))}
-        now = f"; {group.text} run on {len(nodes)} node{'s' * (len(nodes) > 1)}" if nodes else ""
+        now = f"; {group.text} run on {plural(len(nodes), 'node')}" if nodes else ""
         if not rules:
             yield not_done(f"no rule keeps {group.text} apart{now}")
         elif group.is_covered_by([r for r in group.rules if r.is_required and r.key == HOSTNAME]):
@@ -705,8 +706,8 @@ class ChecklistReport:
     def title(self) -> str:
         return f"{self.checklist.name.capitalize()} checklist of {self.subject}"
 
-    def commands(self, entry: ItemEntry) -> list[str]:
-        return [str(command.for_cluster(self.kubeconfig)) for command in entry.commands]
+    def commands(self, commands: Iterable[Command]) -> list[str]:
+        return [str(command.for_cluster(self.kubeconfig)) for command in commands]
 
     def statement(self, item: ChecklistItem, entry: ItemEntry) -> str:
         """Return the entry on one line; with its state if that is not the item's."""
@@ -719,7 +720,7 @@ class ChecklistReport:
         """Yield the entries; a command that several of them have stands after the last one."""
         last = {command: entry for entry in item.entries for command in entry.commands}
         for entry in item.entries:
-            yield entry, [str(c.for_cluster(self.kubeconfig)) for c in entry.commands if last[c] is entry]
+            yield entry, self.commands(c for c in entry.commands if last[c] is entry)
 
 
 def checklist_document(report: ChecklistReport) -> Document:
@@ -747,7 +748,7 @@ def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
         "object": ref_data(entry.subject),
         "text": entry.text,
         "check": entry.check or None,
-        "commands": report.commands(entry),
+        "commands": report.commands(entry.commands),
     }
 
 

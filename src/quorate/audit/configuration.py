@@ -18,7 +18,7 @@ from quorate.kube.config import Field, Section, Texts, document, listed
 from quorate.kube.go_yaml import decode
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, by_severity, mildest
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import ObjectRef, value_at
 
 # The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it.
 
@@ -188,9 +188,7 @@ def _of_metadata(obj: Obj, field: str) -> dict[str, Any]:
     """Return the labels or annotations of an object, with those of its pod template: many charts let users set only these."""
     values: dict[str, Any] = {}
     for path in (("spec", "template", "metadata", field), ("metadata", field)):
-        found: Any = obj
-        for key in path:
-            found = found.get(key) if isinstance(found, dict) else None
+        found = value_at(obj, path)
         values |= found if isinstance(found, dict) else {}
     return values
 

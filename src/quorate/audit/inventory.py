@@ -258,7 +258,6 @@ def inventory_data(report: InventoryReport) -> dict[str, Any]:
 
 
 def _entry_data(entry: InventoryEntry) -> dict[str, Any]:
-    ref = entry.workload.ref
     lists = {
         "classes": entry.classes,
         "sizes": entry.sizes,
@@ -267,9 +266,7 @@ def _entry_data(entry: InventoryEntry) -> dict[str, Any]:
         "spread": entry.spread,
     }
     return {
-        "kind": ref.kind,
-        "namespace": ref.namespace,
-        "name": ref.name,
+        **entry.workload.ref.data,
         "software": entry.software,
         "members": entry.workload.replicas,
         "ready": entry.ready,

@@ -14,7 +14,7 @@ from quorate.checks.registry import check_named
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.checks.scope import Scope
 from quorate.kube import Obj
-from quorate.kube.objects import name_of
+from quorate.kube.objects import field_at, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, KubeconfigOptions, command, quorate
 from quorate.model.disruption import restarts_pods
@@ -410,7 +410,7 @@ def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
 
 def _sizes(spec: Obj) -> dict[str, object]:
     templates = spec.get("volumeClaimTemplates") or ()
-    return {name_of(t): ((t["spec"].get("resources") or {}).get("requests") or {}).get("storage") for t in templates}
+    return {name_of(t): field_at(t["spec"], "resources", "requests").get("storage") for t in templates}
 
 
 # An audit as a document: a row for each finding, how to fix them, what could not be told. Also the list of checks.
@@ -649,7 +649,7 @@ def _ignored(ignored: Ignored, report: Report) -> Data:
 
 
 def ref_data(ref: ObjectRef | None) -> Data | None:
-    return None if ref is None or not ref.kind else {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name}
+    return None if ref is None or not ref.kind else ref.data
 
 
 def _finding(finding: Finding, report: Report) -> Data:

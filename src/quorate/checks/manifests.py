@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
@@ -20,7 +19,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import Type, minor_version, own_minor_version, type_of
 from quorate.kube.well_formed import well_formed
 from quorate.model.finding import Finding, Observed, Severity, Simulated
-from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.fix import Fix, ObjectRef, Patch, value_at
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.retired_versions import read_as_successors, removed_in
 
@@ -110,6 +109,7 @@ def with_names(obj: Obj, path: str) -> str:
 _OF_THE_CLUSTER = lazy_regex(r"not configured (?:for|on)|not in the valid range|failed to allocate")
 _UNKNOWN_FIELD = lazy_regex(r'unknown field "([^"]*)"')
 MAX_MESSAGE = 160
+DEFINED_KIND = ("spec", "names", "kind")
 
 
 @check(
@@ -142,16 +142,10 @@ def schema(scope: Scope) -> Iterator[Finding]:
     for ref, obj in sorted(given, key=lambda document: document[0].kind != DEFINITION):
         if server.resource_of(obj) is None:
             yield from _unknown_kind(ref, obj)
-        elif (
-            refusal := _refusal(server, obj, keep=obj["kind"] == DEFINITION and _defined_kind(obj) in kinds)
-        ) is not None:
+        elif refusal := _refusal(
+            server, obj, keep=obj["kind"] == DEFINITION and str(value_at(obj, DEFINED_KIND)) in kinds
+        ):
             yield _refused(server, ref, obj, refusal, is_newer)
-
-
-def _defined_kind(definition: Obj) -> str:
-    with suppress(KeyError, TypeError):
-        return str(definition["spec"]["names"]["kind"])
-    return ""
 
 
 def _refusal(server: BareServer, obj: Obj, *, keep: bool = False) -> StatusError | None:

@@ -19,7 +19,7 @@ from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.objects import annotations_of, name_of, status_of, uid_of
+from quorate.kube.objects import annotations_of, field_at, name_of, status_of, uid_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, grace_period, is_ready
 from quorate.kube.times import duration_text, parse_duration
@@ -499,8 +499,8 @@ def _short_grace(
     change = edit_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
     caveat = f"{caveat}{restart_caveat(workload)}. The present pods still stop within the old period"
     fix = Fix(f"set terminationGracePeriodSeconds to {seconds}", (change,), risk=caveat)
-    finding = workload.finding(GRACE_FIELD, message, *evidence, fix=fix, severity=severity)
-    return replace(finding, simulation=proof) if callable(proof) else replace(finding, proof=proof)
+    finding = partial(workload.finding, GRACE_FIELD, message, *evidence, fix=fix, severity=severity)
+    return finding(simulation=proof) if callable(proof) else finding(proof=proof)
 
 
 def _declared(workload: AuditedWorkload) -> Finding | None:
@@ -520,7 +520,7 @@ def _declared(workload: AuditedWorkload) -> Finding | None:
 
 def _first_sleep(container: Obj) -> Duration:
     """Return how long the preStop hook waits before anything asks the server to stop."""
-    hook = (container.get("lifecycle") or {}).get("preStop") or {}
+    hook = field_at(container, "lifecycle", "preStop")
     if hook.get("exec"):
         found = re.match(BEGINS_WITH_SLEEP, " ".join(hook["exec"].get("command") or ()))
         hook = {"exec": {"command": [found[0]]}} if found else {}
@@ -572,7 +572,7 @@ def _killed(pod: Obj, container: str) -> str:
     """The deletionTimestamp is the end of the grace period."""
     deadline = deleted_at(pod)
     for status in status_of(pod).get("containerStatuses") or ():
-        state = (status.get("state") or {}).get("terminated") or {}
+        state = field_at(status, "state", "terminated")
         ended, at = exit_of(state), instant(state.get("finishedAt"))
         is_killed = status["name"] == container and ended is not None and ended.code == 137 and ended.reason == "Error"
         if is_killed and deadline is not None and at is not None and at >= deadline - SECOND:

@@ -12,11 +12,11 @@ from quorate.checks.trial import Trial, drill_runner, last_member
 from quorate.drills import steps
 from quorate.drills.errors import RehearsalError
 from quorate.drills.members import BAD, revision_hash, revision_of
-from quorate.kube import Obj, stateful_sets
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Duration
-from quorate.kube.objects import name_of
+from quorate.kube.objects import field_at, name_of
 from quorate.kube.pod import condition, is_ready, is_terminating
-from quorate.kube.stateful_sets import RECORD_PREFIX, ordinals
+from quorate.kube.stateful_sets import RECORD_PREFIX
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
@@ -24,7 +24,7 @@ from quorate.model.events import created_at, instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
 from quorate.model.managed_fields import last_applied, spec_writes
-from quorate.model.wording import join_words
+from quorate.model.wording import join_words, verb
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
 
 # What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.
@@ -33,16 +33,12 @@ CONFIG_MAPS = "configmaps"
 """One of them tells that a change by Quorate is under way."""
 
 
-def is_on_delete(workload: AuditedWorkload) -> bool:
-    return stateful_sets.is_on_delete(workload.obj)
-
-
 def rolling_update(spec: Obj) -> Obj:
-    return (spec.get("updateStrategy") or {}).get("rollingUpdate") or {}
+    return field_at(spec, "updateStrategy", "rollingUpdate")
 
 
 def partition_of(workload: AuditedWorkload) -> int:
-    return 0 if is_on_delete(workload) else stateful_sets.partition_of(workload.obj)
+    return 0 if workload.on_delete else workload.partition
 
 
 def status_of(workload: AuditedWorkload) -> Obj:
@@ -52,7 +48,7 @@ def status_of(workload: AuditedWorkload) -> Obj:
 def position_of(workload: AuditedWorkload, pod: Obj) -> int:
     """Return the number that a partition compares: the ordinal, counted from ordinals.start."""
     ordinal = name_of(pod).rpartition("-")[2]
-    return int(ordinal) - ordinals(workload.obj).start if ordinal.isdecimal() else -1
+    return int(ordinal) - workload.ordinals.start if ordinal.isdecimal() else -1
 
 
 def member_pods(workload: AuditedWorkload) -> list[Obj]:
@@ -97,13 +93,13 @@ def pod_names(pods: list[Obj]) -> str:
 
 def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
     newest = status_of(workload)["updateRevision"]
-    return f"the newest revision is {newest}, which {pod_names(outdated)} lack{'s' * (len(outdated) == 1)}"
+    return f"the newest revision is {newest}, which {pod_names(outdated)} {verb(outdated, 'lacks')}"
 
 
-def rollout_command(workload: AuditedWorkload, *verb: str, **options: Option) -> Command:
+def rollout_command(workload: AuditedWorkload, *words: str, **options: Option) -> Command:
     """Return `quorate rollout` for it; without a namespace if its manifest names none."""
     is_implicit = workload.ref in workload.scope.evidence.implicit
-    return quorate("rollout", *verb, workload.ref.argument, n=not is_implicit and workload.namespace, **options)
+    return quorate("rollout", *words, workload.ref.argument, n=not is_implicit and workload.namespace, **options)
 
 
 def restart_caveat(workload: AuditedWorkload) -> str:
@@ -174,9 +170,7 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
         PARTITION_FIELD,
         f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
         revision_evidence(workload, held),
-        proof=Observed(
-            f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}"
-        ),
+        proof=Observed(f"{len(held)} of {workload.replicas} members {verb(held, 'is')} behind, {since}"),
         fix=fix,
         severity="note" if age is None else "warning",
     )
@@ -235,7 +229,7 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
     does not run, and the next eviction is an update that nobody has planned.
     """
     for workload in scope.stateful_sets:
-        if not is_on_delete(workload) or not workload.replicas or workload.operator or is_being_changed(workload):
+        if not workload.on_delete or not workload.replicas or workload.operator or is_being_changed(workload):
             continue
         old = outdated_pods(workload)
         if not scope.was_read(PODS) or (old and not scope.was_read(CONFIG_MAPS)):
@@ -247,9 +241,7 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
                 "spec.updateStrategy.type",
                 f"OnDelete leaves {pod_names(old)} at an old revision",
                 revision_evidence(workload, old),
-                proof=Observed(
-                    f"{len(old)} of {workload.replicas} members {'is' if len(old) == 1 else 'are'} behind{since}"
-                ),
+                proof=Observed(f"{len(old)} of {workload.replicas} members {verb(old, 'is')} behind{since}"),
                 fix=_fix(workload, old),
             )
 
@@ -274,6 +266,7 @@ def _fix(workload: AuditedWorkload, old: list[Obj]) -> Fix:
 # revert-blocked
 
 POLICY_FIELD = "spec.podManagementPolicy"
+WAITS_FOR_ALL = "with OrderedReady the controller replaces no pod while one is not ready"
 DWELL = 5 * MINUTE
 """A pod that is unready for a shorter time may still be starting."""
 
@@ -294,8 +287,7 @@ def revert_blocked(scope: Scope) -> Iterator[Finding]:
     happened, or where a group is down meanwhile.
     """
     for workload in scope.stateful_sets:
-        is_ordered = workload.spec.get("podManagementPolicy") != "Parallel"
-        if not is_ordered or is_on_delete(workload) or is_being_changed(workload):
+        if not workload.ordered or workload.on_delete or is_being_changed(workload):
             continue
         if (pod := _blocking_pod(workload)) is not None:
             yield _blocked_now(workload, pod)
@@ -325,7 +317,7 @@ def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
         POLICY_FIELD,
         f"{name} blocks the way back from a bad update",
         f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}",
-        "with OrderedReady the controller replaces no pod while one is not ready",
+        WAITS_FOR_ALL,
         proof=Observed(
             f"it keeps a revision that was given up, and is not ready for {human_duration(_unready_for(workload, pod))}"
         ),
@@ -356,7 +348,7 @@ def _would_be_down(workload: AuditedWorkload) -> Finding:
         POLICY_FIELD,
         "a revert does not end the outage of a bad update",
         who_must_serve(workload.application),
-        "with OrderedReady the controller replaces no pod while one is not ready",
+        WAITS_FOR_ALL,
         simulation=_simulate_revert,
         fix=Fix(
             f"update with `{update}`: `{abort}` replaces a bad member",
@@ -400,31 +392,27 @@ def max_unavailable_ignored(scope: Scope) -> Iterator[Finding]:
     """The API server drops maxUnavailable of a StatefulSet without a word while its feature is off, and updates replace
     one member at a time. It is on in 1.35.0 to 1.35.3, and from 1.37.
     """
-    for workload in (w for w in scope.stateful_sets if not is_on_delete(w)):
+    for workload in (w for w in scope.stateful_sets if not w.on_delete):
         stored = rolling_update(workload.spec).get("maxUnavailable")
+        finding = partial(workload.finding, UNAVAILABLE_FIELD, fix=Fix(TITLE_OF_FIX, risk=CAVEAT))
         if scope.is_live:
             applied = rolling_update(last_applied(workload.obj)).get("maxUnavailable")
             if stored is None and _means_several(applied, workload):
-                yield workload.finding(
-                    UNAVAILABLE_FIELD,
+                yield finding(
                     f"the server has dropped maxUnavailable: {applied}",
                     f"the configuration that was applied last has maxUnavailable: {applied}",
                     proof=Observed("it was applied, and the set does not have it"),
-                    fix=Fix(TITLE_OF_FIX, risk=CAVEAT),
                 )
             elif stored is None and applied is None and workload.replicas > 1 and (manager := _applier(workload)):
-                yield workload.finding(
-                    UNAVAILABLE_FIELD,
+                yield finding(
                     "the server has dropped maxUnavailable",
                     f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",
                     proof=Observed(f"{manager} has applied it, and the set does not have it"),
-                    fix=Fix(TITLE_OF_FIX, risk=CAVEAT),
                     severity="note",
                 )
         elif _means_several(stored, workload) and (versions := _dropped_by(scope.evidence.version)):
             change = edit(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
-            yield workload.finding(
-                UNAVAILABLE_FIELD,
+            yield finding(
                 f"Kubernetes {versions} drops maxUnavailable: {stored}",
                 "the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",
                 simulation=partial(_simulate_creation, workload.ref),

@@ -8,7 +8,7 @@ from typing import Any, Literal, TypeVar, cast
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_of, labels_of, namespace_of
+from quorate.kube.objects import controller_of, field_at, labels_of, namespace_of
 from quorate.model.application import Application, applications_of
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
@@ -147,7 +147,7 @@ class Scope:
 
     def volume_of(self, claim: Obj | None) -> Obj | None:
         """Return the PersistentVolume that the claim names; None if it names none, or that was not read."""
-        return self.get(VOLUMES, ((claim or {}).get("spec") or {}).get("volumeName") or "")
+        return self.get(VOLUMES, field_at(claim, "spec").get("volumeName") or "")
 
     def was_read(self, resource: str) -> bool:
         """Whether an object that is not listed does not exist. Manifests are complete only for their namespaced objects."""

@@ -18,9 +18,9 @@ from quorate.drills.verdict import Outcome, severity, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import Instant
-from quorate.kube.objects import annotations_of, name_of
+from quorate.kube.objects import annotations_of, field_at, name_of
 from quorate.kube.patch.json_patch import apply_merge_patch
-from quorate.model.application import Application
+from quorate.model.application import Application, Member
 from quorate.model.finding import Proof, Severity, Simulated, refuted
 from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spec
 from quorate.model.wording import short_duration
@@ -293,11 +293,15 @@ class Assuming:
         return replace(proof, text=f"{proof.text} ({self.condition})") if is_said else proof
 
 
+def voters_of(application: Application) -> list[Member]:
+    return [m for i, m in enumerate(application.members) if i not in application.rules.no_vote]
+
+
 def third_voter(peers: Sequence[AuditedWorkload], application: Application) -> tuple[Edit, ...]:
     """Return a change for a set of two members that only vote and must both serve. As it is, they fail every drill,
     which hides what happens to the members with data. The check members-even reports them.
     """
-    voters = [m for i, m in enumerate(application.members) if i not in application.rules.no_vote]
+    voters = voters_of(application)
     titles = {m.workload.title for m in voters}
     if (len(voters), application.rules.votes, len(titles)) != (2, 2, 1) or not all(m.arbiter for m in voters):
         return ()
@@ -331,5 +335,5 @@ def last_member(run: DrillRunner) -> str:
 
 
 def restarts(run: DrillRunner, member: str) -> int:
-    status = (run.member_pods().get(member) or {}).get("status") or {}
+    status = field_at(run.member_pods(), member, "status")
     return max((int(c.get("restartCount") or 0) for c in status.get("containerStatuses") or ()), default=0)

@@ -6,7 +6,7 @@ from quorate.kube import Obj, quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, labels_of, name_of, uid_of
+from quorate.kube.objects import controller_of, field_at, labels_of, name_of, uid_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
@@ -57,7 +57,7 @@ class Claim:
     @property
     def size(self) -> str:
         """The capacity of its volume; before it has one, the storage that it requests."""
-        return str(((self.obj.get("status") or {}).get("capacity") or {}).get("storage") or requested_storage(self.obj))
+        return str(field_at(self.obj, "status", "capacity").get("storage") or requested_storage(self.obj))
 
     @property
     def delete_after(self) -> Instant | None:

@@ -68,22 +68,19 @@ def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
 
     With `evidence` it is the first of a chain of custom resources.
     """
-    ref, managed_fields_of = controller_of(obj), spec_writes(obj)
+    ref, writes = controller_of(obj), spec_writes(obj)
     label = f"{obj['kind']}/{name_of(obj)}"
     if ref is not None and ref.get("kind") == "Node":
         return Owner(f"the kubelet of {ref.get('name')} (a static pod)", "", f"{label} metadata.ownerReferences", False)
     if ref is not None and ref.get("kind") not in (*WORKLOADS, "CronJob"):
-        manager = next(
-            (w.manager for w in managed_fields_of if not is_person(w) and w.manager not in SYSTEM_MANAGERS), ""
-        )
+        manager = next((w.manager for w in writes if not is_person(w) and w.manager not in SYSTEM_MANAGERS), "")
         ref = _first(ref, obj, evidence)
         meta = {"name": ref.get("name"), "namespace": obj["metadata"].get("namespace")}
         source = ObjectRef.of({**ref, "metadata": meta})
         return Owner(f"{source.label} (an operator)", manager, f"{label} metadata.ownerReferences", False, source)
-    for write in managed_fields_of:
-        for manager, tool in GITOPS.items():
-            if write.manager == manager:
-                return Owner(tool, manager, f"{label} metadata.managedFields", True)
+    for write in writes:
+        if write.manager in GITOPS:
+            return Owner(GITOPS[write.manager], write.manager, f"{label} metadata.managedFields", True)
     meta = obj["metadata"]
     marks = {**(meta.get("labels") or {}), **(meta.get("annotations") or {})}
     for mark, tool in OWNER_LABELS.items():

@@ -64,6 +64,11 @@ class ObjectRef:
         group = "" if api_resources.by_resource(self.resource) else self.resource.partition(".")[2]
         return f"{self.kind.lower()}{f'.{group}' if group else ''}/{self.name}"
 
+    @property
+    def data(self) -> dict[str, str]:
+        """As JSON reports have it."""
+        return {"kind": self.kind, "namespace": self.namespace, "name": self.name}
+
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
 
@@ -344,11 +349,15 @@ def cordon(node: str, unschedulable: bool = True) -> Patch:
     return Patch(ObjectRef("Node", "", node), {"spec": {"unschedulable": unschedulable or None}})
 
 
+def new_object(api_version: str, kind: str, name: str, namespace: str | None = None, **fields: Any) -> Obj:
+    """Return the manifest of an object with these fields beside its metadata."""
+    meta = {"name": name} if namespace is None else {"name": name, "namespace": namespace}
+    return {"apiVersion": api_version, "kind": kind, "metadata": meta, **fields}
+
+
 def create_service(namespace: str, name: str, **spec: Any) -> Create:
     """Return the creation of a Service."""
-    return Create.of(
-        {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "namespace": namespace}, "spec": spec}
-    )
+    return Create.of(new_object("v1", "Service", name, namespace, spec=spec))
 
 
 def set_labels(ref: ObjectRef, labels: Mapping[str, str | None]) -> Patch:

@@ -1,6 +1,6 @@
 """Read managedFields: which client wrote which fields, and when."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import orjson
 
@@ -58,7 +58,7 @@ def spec_writes(obj: Obj) -> list[ManagedFieldsEntry]:
     for entry in managed_fields_of(obj):
         fields = tuple(f.removeprefix("spec.") for f in entry.fields if f == "spec" or f.startswith("spec."))
         if fields and entry.subresource != "status":
-            out.append(ManagedFieldsEntry(entry.manager, entry.operation, entry.at, fields, entry.subresource))
+            out.append(replace(entry, fields=fields))
     return out
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.objects import annotations_of, labels_of, owners_of, spec_of, status_of
+from quorate.kube.objects import annotations_of, controller_of, labels_of, spec_of, status_of
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
@@ -108,7 +108,7 @@ def _groups(manifests: Sequence[Manifest]) -> list[Group]:
     groups: dict[tuple[str, str, str], Group] = {}
     for manifest, pod in _pods(manifests):
         with suppress(KeyError, TypeError, AttributeError):  # not as the API server returns it
-            owner = next((r for r in owners_of(pod) if r.get("controller")), None)
+            owner = controller_of(pod)
             name, dash, ordinal = pod["metadata"]["name"].rpartition("-")
             if owner is None or by_kind(owner["apiVersion"], owner["kind"]) is not None:
                 continue

@@ -3,15 +3,13 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Literal
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.clock import Instant
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant, transition_at
 from quorate.model.redaction import redact
-
-Obj = dict[str, Any]
 
 _GOOD = lazy_regex(
     r"(Ready|Available|Healthy|Synced|Succeeded|Accepted|Programmed|ResolvedRefs|Reconciled|Released|Deployed|Established|Initialized|"

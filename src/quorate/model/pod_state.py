@@ -2,16 +2,16 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Literal
+from functools import partial
+from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import name_of, status_of
+from quorate.kube.objects import field_at, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import created_at, instant
 from quorate.model.redaction import redact
-
-Obj = dict[str, Any]
 
 Stage = Literal[
     "ready",
@@ -160,6 +160,7 @@ def state_of(
     meta, name = pod["metadata"], name_of(pod)
     created = instant(meta.get("creationTimestamp"))
     ordinal = _ordinal(name)
+    state = partial(PodState, pod, name, ordinal=ordinal)
     if is_terminating(pod):
         deadline = instant(meta.get("deletionTimestamp"))
         # deletionTimestamp is the end of the grace period, so the deletion was requested that much earlier.
@@ -168,45 +169,39 @@ def state_of(
             if deadline is not None
             else None
         )
-        return PodState(pod, name, "terminating", requested, ordinal=ordinal, restarts=_restarts(pod))
+        return state("terminating", requested, restarts=_restarts(pod))
     if is_finished(pod):
         status = pod["status"]
         if phase(pod) == "Succeeded":
-            return PodState(pod, name, "succeeded", created, ordinal=ordinal)
+            return state("succeeded", created)
         container = min(_containers(pod), key=_order_of_blame, default=None)
         exit_ = exit_of((container[0].get("state") or {}).get("terminated")) if container else None
-        return PodState(
-            pod,
-            name,
+        return state(
             "failed",
             _ended(pod, exit_) or created,
             container[0]["name"] if container else "",
             reason=status.get("reason") or (exit_.reason if exit_ else ""),
             message=redact(status.get("message") or ""),
             exit=exit_,
-            ordinal=ordinal,
             init=bool(container and container[1]),
         )
     if not phase(pod) and not status_of(pod).get("containerStatuses"):
-        return PodState(pod, name, "unseen", None, ordinal=ordinal)
+        return state("unseen", None)
     found_condition = condition(pod, "PodScheduled") or {}
     node = pod["spec"].get("nodeName") or ""
     if not node and found_condition.get("status") != "True":  # tables do not name the node
         if is_placeholder(pod):
-            return PodState(pod, name, "placeholder", created, ordinal=ordinal)
+            return state("placeholder", created)
         gated = bool(pod["spec"].get("schedulingGates")) or found_condition.get("reason") == "SchedulingGated"
-        return PodState(
-            pod,
-            name,
+        return state(
             "gated" if gated else "unscheduled",
             created,
             reason=found_condition.get("reason") or "",
             message=redact(found_condition.get("message") or ""),
-            ordinal=ordinal,
         )
     marked = node not in ready_nodes and marked_by_node_controller(pod)
     if marked or (node in unreachable_nodes and not (is_ready(pod) and _fresh(pod, now))):
-        return PodState(pod, name, "lost", _changed(pod, "Ready") or created, ordinal=ordinal, restarts=_restarts(pod))
+        return state("lost", _changed(pod, "Ready") or created, restarts=_restarts(pod))
     return _on_node(pod, name, now, created, ordinal)
 
 
@@ -256,8 +251,8 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
         since = _changed(pod, "PodScheduled") or created  # else a description or a table omits when it changed
     if blocking is not None:
         stage, status, init = blocking
-        waiting = (status.get("state") or {}).get("waiting") or {}
-        running = (status.get("state") or {}).get("running") or {}
+        waiting = field_at(status, "state", "waiting")
+        running = field_at(status, "state", "running")
         exit_ = (status.get("state") or {}).get("terminated") or (status.get("lastState") or {}).get("terminated")
         return PodState(
             pod,
@@ -283,7 +278,7 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
         return PodState(pod, name, "creating", since, reason="ContainerCreating", ordinal=ordinal)
     containers = [s for s, init in statuses if not init]
     unready = next((s for s in containers if not s.get("ready")), containers[0] if containers else statuses[0][0])
-    started = instant(((unready.get("state") or {}).get("running") or {}).get("startedAt"))
+    started = instant(field_at(unready, "state", "running").get("startedAt"))
     exit_ = exit_of((unready.get("lastState") or {}).get("terminated"))
     return PodState(
         pod,

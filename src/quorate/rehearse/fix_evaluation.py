@@ -12,12 +12,12 @@ from quorate.drills.drill_file import drill_named
 from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
 from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.kube import Obj
-from quorate.kube.objects import labels_of, spec_of
+from quorate.kube.objects import spec_of
 from quorate.kube.selectors import matches
 from quorate.model.fix import Create, Edit, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
-from quorate.model.workload import is_rehearsed, named_claims, namespace_of, title_of
+from quorate.model.workload import is_rehearsed, named_claims, namespace_of, pod_labels, title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Manifests, Proposal, can_change, combine, with_edits, with_fixes
 
@@ -60,11 +60,7 @@ def _connected(obj: Obj, stateful_sets: Sequence[Obj]) -> Iterator[frozenset[str
         # A Service has a plain mapping of labels; an empty one selects no pod.
         spec = {"selector": {"matchLabels": spec["selector"]}} if spec.get("selector") else {}
     for selector in _selectors(spec):
-        yield frozenset(own | {title_of(s) for s in stateful_sets if matches(selector, _pod_labels(s))})
-
-
-def _pod_labels(stateful_set: Obj) -> dict[str, str]:
-    return labels_of(stateful_set["spec"]["template"])
+        yield frozenset(own | {title_of(s) for s in stateful_sets if matches(selector, pod_labels(s))})
 
 
 def _selectors(value: Any) -> Iterator[Obj]:

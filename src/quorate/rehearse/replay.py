@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
+from operator import attrgetter
 from typing import Any, Literal
 
 from quorate.drills.timeline import MemberSituation, Timeline, timeline_from
@@ -50,11 +51,7 @@ def story(timeline: Timeline, alerts: Sequence[Alert] = ()) -> list[TimelineEntr
             changes = ", ".join(_changes(old.situation, new.situation))
             if changes:
                 entries.append(TimelineEntry(new.start, "member", f"{name} {changes}"))
-    return sorted(entries, key=_time)
-
-
-def _time(entry: TimelineEntry) -> Duration:
-    return entry.at
+    return sorted(entries, key=attrgetter("at"))
 
 
 def is_waiting(step: str) -> bool:
@@ -161,7 +158,7 @@ def _recorded_drill(lines: list[Obj]) -> RecordedDrill:
         timeline,
         {name: tuple(states) for name, states in pods.items()},
         tuple(own_story),
-        tuple(sorted([*own_story, *events], key=_time)),
+        tuple(sorted([*own_story, *events], key=attrgetter("at"))),
     )
 
 

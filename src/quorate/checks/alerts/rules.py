@@ -109,7 +109,7 @@ def _unknown(scope: Scope) -> str:
         return monitoring.rules_error
     if not scope.is_live:
         return "manifests do not show which alerting rules are loaded"
-    if message := next((u.message for u in evidence.unread if u.resource == RULES), ""):
+    if message := evidence.why_unread(RULES):
         return f"{RULES}: {message}"
     return "" if evidence.list(RULES) else "no PrometheusRule was found, and no Prometheus was asked for its rules"
 

@@ -9,7 +9,6 @@ from quorate.checks.backups.sources import (
     BackupSchedule,
     copies_files,
     is_sharded,
-    member_claims,
     other_tool,
     pod_annotations,
 )
@@ -28,7 +27,7 @@ from quorate.checks.backups.status import (
 from quorate.checks.check import check
 from quorate.checks.resources import CLAIMS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
-from quorate.checks.storage.claims import member_volumes
+from quorate.checks.storage.claims import member_claims, member_volumes
 from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
 from quorate.kube import Obj
@@ -39,7 +38,7 @@ from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import CLASSES, DEFAULT_CLASS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.model.command import command
 from quorate.model.finding import Finding, Observed, Simulated, Unknown, refuted, undecided
-from quorate.model.fix import Create, Fix, Manual, ObjectRef, Patch
+from quorate.model.fix import Create, Fix, Manual, ObjectRef, Patch, new_object
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.simulator.nodes.csi.driver import DRIVER
 
@@ -314,9 +313,8 @@ class SnapshotAttempt:
                 driver = DRIVER if given["driver"] == self.driver else "another.csi.example.org"
                 client.create(CLASSES, {**_class_for(driver), "metadata": meta})
             world.run_for(MINUTE)
-            client.create(
-                SNAPSHOTS, _named(f"{GROUP}/v1", KIND, name, {"source": {"persistentVolumeClaimName": "data"}})
-            )
+            spec = {"source": {"persistentVolumeClaimName": "data"}}
+            client.create(SNAPSHOTS, new_object(f"{GROUP}/v1", KIND, name, "default", spec=spec))
             world.run_for(MINUTE)
             return world.reader.get(SNAPSHOTS, "default", name) or {}
 
@@ -332,7 +330,3 @@ class SnapshotAttempt:
             str((status_of(before).get("error") or {}).get("message") or ""),
             helps,
         )
-
-
-def _named(api_version: str, kind: str, name: str, spec: Obj) -> Obj:
-    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "namespace": "default"}, "spec": spec}

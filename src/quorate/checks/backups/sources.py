@@ -7,6 +7,7 @@ from typing import Literal
 
 from quorate.checks.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS, pod_template
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import member_claims
 from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import storage_class_name
@@ -14,13 +15,13 @@ from quorate.kube.clock import Instant
 from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
-from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
 from quorate.model.command import describe, grep, kubectl
 from quorate.model.events import created_at, instant
 from quorate.model.finding import NO_FIX
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.workload import claims_of
 from quorate.software.configuration import configuration_of, image_name
 
 # The CronJobs that back up a workload, and the signs of backup tools whose results cannot be seen.
@@ -35,21 +36,6 @@ ARCHIVES = r"^(?:WAL[GE]_|PGBACKREST_|BACKUP_SCHEDULE=)\S+|^\s*archive_command\b
 MARK = lazy_regex(r"backup|snapshot-?sched|kasten\.io|k8up\.io|stash\.appscode|recurring-?job|volsync|trilio")
 """In the key of a label, an annotation or a parameter."""
 CONTROLLER = lazy_regex(r"backup|kasten|\bk10\b|k8up|\b(?:kube)?stash\b|volsync|trilio|kanister|snapscheduler")
-
-
-def member_claims(workload: AuditedWorkload) -> list[list[str]]:
-    """Return the names of the claims of each member."""
-    if workload.is_equivalent and workload.pods:
-        return [_mounted_claims(pod["spec"]) for pod in workload.pods]
-    templates = [name_of(t) for t in workload.templates]
-    if not templates:
-        return [_mounted_claims(workload.pod_spec)]
-    return [[claim_name(t, workload.name, i) for t in templates] for i in ordinals(workload.obj)]
-
-
-def _mounted_claims(pod_spec: Obj) -> list[str]:
-    sources = (volume.get("persistentVolumeClaim") for volume in pod_spec.get("volumes") or ())
-    return [source["claimName"] for source in sources if source and source.get("claimName")]
 
 
 def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
@@ -73,10 +59,10 @@ def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
 def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
     for job in scope.evidence.list(CRON_JOBS):
         template = pod_template(job)
-        meta, pod_spec = job["metadata"], spec_of(template)
+        meta = job["metadata"]
         files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
         configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)
-        text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *_mounted_claims(pod_spec)))
+        text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *claims_of(template)))
         speaks_of_backups = BACKS_UP.search(" ".join((meta["name"], *configuration.images, text)))
         if speaks_of_backups and not TIDIES_UP.search(meta["name"]):
             yield job, text

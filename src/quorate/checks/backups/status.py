@@ -119,7 +119,7 @@ def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
     for resource in (SNAPSHOTS, CRON_JOBS, BACKUPS, *refused):
         is_velero = resource in (BACKUPS, SCHEDULES)
         is_read = evidence.was_read(resource) if is_velero else scope.was_read(resource)
-        message = next((u.message for u in evidence.unread if u.resource == resource), "not read")
+        message = evidence.why_unread(resource) or "not read"
         is_undefined = resource != CRON_JOBS and evidence.list(CRDS) and not evidence.get(CRDS, "", resource)
         if is_read or is_undefined or message == "not served":
             continue

@@ -24,7 +24,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Simulation, Trial, separate_servers, third_voter
 from quorate.drills.errors import RehearsalError
 from quorate.kube.budgets import allowed_evictions
-from quorate.kube.objects import labels_of
+from quorate.kube.objects import field_at, labels_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.selectors import matches, of_labels, selector
 from quorate.model.application import Application, who_must_serve
@@ -160,11 +160,9 @@ def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
         stopping = fewest_that_stop(application) if application is not None else members
         new, title = (with_selector(budget.obj, right), f"select the pods of {workload.name}: {selector(right).text()}")
         if not 1 <= allowed_evictions(new, members) < max(2, stopping):
-            new, title = (
-                one_at_a_time(new).new,
-                f"{title}; and write maxUnavailable: 1, as {budget.limit} does not suit them",
-            )
-        terms = selector(budget.obj["spec"].get("selector")).requirements
+            new = one_at_a_time(new).new
+            title += f"; and write maxUnavailable: 1, as {budget.limit} does not suit them"
+        terms = budget.selector.requirements
         unmet = ",".join(term.text() for term in terms if not term.matches(workload.pod_labels))
         wrong = f"with {unmet} it selects no pod" if unmet else "it has no selector"
         holds_data = application is not None and application.holds_data
@@ -249,10 +247,7 @@ def _overlap(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]
     return workload.finding(
         "spec.selector",
         f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
-        *(
-            f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}"
-            for b in budgets
-        ),
+        *(f"{b.ref.name} ({b.limit}) selects {b.selector.text() or 'all pods'}" for b in budgets),
         subject=others[0].ref,
         simulation=partial(
             simulate_eviction, groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))
@@ -264,7 +259,7 @@ def _overlap(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]
 def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]:
     """The best budget was written for the application, counts all its members and no other pods, and allows few evictions."""
     selected, peers = {group.ref for group in budget.groups}, {peer.ref for peer in workload.peers}
-    terms = len(selector(budget.obj["spec"].get("selector")).requirements)
+    terms = len(budget.selector.requirements)
     return (
         not budget.is_of_operator,
         not terms,
@@ -283,7 +278,7 @@ def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
     if not shared or not rest:
         return None
     # The labels of a selector do not change with the version.
-    for key in ((kept.obj["spec"].get("selector") or {}).get("matchLabels") or {}) | dict(shared[0].labels):
+    for key in field_at(kept.obj["spec"], "selector", "matchLabels") | dict(shared[0].labels):
         budget = apply_merge_patch(wide.obj, leave_out(wide.obj, key, {group.labels.get(key, "") for group in shared}))
         if all(matches(budget["spec"]["selector"], group.labels) == (group in rest) for group in wide.groups):
             blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))

@@ -16,7 +16,7 @@ from quorate.kube.objects import name_of
 from quorate.kube.pod import is_ready
 from quorate.model.application import Application
 from quorate.model.finding import Simulated, refuted
-from quorate.model.fix import Edit, apply_actions
+from quorate.model.fix import Edit, apply_actions, new_object
 from quorate.model.wording import short_duration
 
 NAMESPACE = "default"
@@ -69,12 +69,7 @@ def _stateful_set(name: str, group: PodGroup) -> Obj:
         "selector": {"matchLabels": {_GROUP: name}},
         "template": template,
     }
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "StatefulSet",
-        "metadata": {"name": name, "namespace": NAMESPACE},
-        "spec": spec,
-    }
+    return new_object("apps/v1", "StatefulSet", name, NAMESPACE, spec=spec)
 
 
 def simulate_eviction(

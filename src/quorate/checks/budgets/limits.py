@@ -149,12 +149,8 @@ def _members(budget: Budget, workload: AuditedWorkload, application: Application
 
 
 def _are_enough_without(application: Application) -> Callable[[Sequence[str]], bool]:
-    software = application.software
-    counts_copies = (
-        not software.replication.factor_setting
-        or software.replication.needed != "one"
-        or software.replication.needed_setting
-    )
+    replication = application.software.replication
+    counts_copies = not replication.factor_setting or replication.needed != "one" or replication.needed_setting
     is_told = application.workloads[0].quorum is not None
     return application.are_enough_without if counts_copies or is_told else application.can_decide_without
 

@@ -15,7 +15,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.objects import controller_of, spec_of
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import Requirement, matches, selector
+from quorate.kube.selectors import Requirement, Selector, matches, selector
 from quorate.model.fix import Create, Edit, ObjectRef, edit
 from quorate.model.manifests import is_custom
 from quorate.model.workload import as_rehearsed, namespace_field, namespace_of, pod_labels
@@ -46,6 +46,10 @@ class Budget:
     @property
     def ref(self) -> ObjectRef:
         return ObjectRef.of(self.obj)
+
+    @property
+    def selector(self) -> Selector:
+        return selector(self.obj["spec"].get("selector"))
 
     @property
     def pods(self) -> int:
@@ -194,7 +198,7 @@ def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]
 
 def _almost_selects(budget: Budget, workload: AuditedWorkload) -> bool:
     labels = workload.pod_labels
-    wrong = [r for r in selector(budget.obj["spec"].get("selector")).requirements if not r.matches(labels)]
+    wrong = [r for r in budget.selector.requirements if not r.matches(labels)]
     return bool(wrong) and all(_is_typo(r, labels) for r in wrong)
 
 

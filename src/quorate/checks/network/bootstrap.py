@@ -57,10 +57,8 @@ def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
             continue
         name = name_of(service)
         if (together := _formed_together(workload, name)) is not None:
-            assert workload.application is not None
-            yield _deadlock(
-                workload, service, together, partial(_first_start, max(2, workload.application.needed_for_writes))
-            )
+            quorum = max(2, workload.application.needed_for_writes)
+            yield _deadlock(workload, service, together, partial(_first_start, quorum))
         elif not workload.ordered and workload.service and (use := member_name_in_use(workload, name)) is not None:
             yield _deadlock(workload, service, use, _restart_all)
 
@@ -165,7 +163,7 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
     """
     for workload in running_sets(scope):
         application = workload.application
-        if application is None or workload.replicas < 2 or workload.spec.get("podManagementPolicy") != "Parallel":
+        if application is None or workload.replicas < 2 or workload.ordered:
             continue
         software, found = application.software, application.recognised.found
         if not software.members.starts_in_order or found(software.members.starts_together_if) or found(ORDERS_ITSELF):

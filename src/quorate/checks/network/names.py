@@ -11,7 +11,7 @@ from quorate.kube.objects import labels_of, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.stateful_sets import ordinals, pod_name
-from quorate.model.finding import SEVERITIES, Finding
+from quorate.model.finding import Finding, by_severity
 from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels
 from quorate.software.configuration import SET_NAME, Text, configuration_of
@@ -123,7 +123,7 @@ def selector_for(workload: AuditedWorkload) -> dict[str, str]:
 def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
     """Yield the worst of the findings of sets that share a Service, and so the fix."""
     kept: dict[str, Finding] = {}
-    for finding in sorted(findings, key=lambda f: SEVERITIES.index(f.severity)):
+    for finding in by_severity(findings):
         kept.setdefault(finding.key if finding.fix.immutable == "spec.serviceName" else finding.fix.title, finding)
     yield from kept.values()
 

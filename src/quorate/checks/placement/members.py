@@ -19,7 +19,7 @@ from quorate.checks.placement.simulations import (
 )
 from quorate.checks.resources import NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Trial, built_in_drill, compared
+from quorate.checks.trial import Trial, built_in_drill, compared, voters_of
 from quorate.drills.drill import Step
 from quorate.drills.runner import DrillRunner
 from quorate.drills.verdict import Outcome
@@ -59,7 +59,7 @@ def members_even(scope: Scope) -> Iterator[Finding]:
     for first in scope.applications:
         application = first.application
         assert application is not None
-        voters = _voters(application)
+        voters = voters_of(application)
         count = len(voters)
         if count % 2 or not 0 < count <= MAX_VOTERS:
             continue
@@ -83,10 +83,6 @@ def members_even(scope: Scope) -> Iterator[Finding]:
         )
 
 
-def _voters(application: Application) -> list[Member]:
-    return [m for i, m in enumerate(application.members) if i not in application.rules.no_vote]
-
-
 def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
     """Whether the number of these members is chosen for their votes. A Deployment beside the sets may be a mere gateway."""
     software = application.software
@@ -102,18 +98,16 @@ def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
 
 def _needs_both_copies(application: Application) -> bool:
     """Whether two members are too few for the number of copies, of software that has this number in its manifests."""
-    software = application.software
+    replication, settings = application.software.replication, application.software.settings
     if (
-        not software.replication.factor_setting
-        or not software.settings[software.replication.factor_setting].read
-        or software.replication.needed != "majority"
+        not replication.factor_setting
+        or not settings[replication.factor_setting].read
+        or replication.needed != "majority"
     ):
         return False
     is_pair = len(application.members) == 2 and all(m.workload.kind == "StatefulSet" for m in application.members)
     return (
-        is_pair
-        and not software.replication.needed_setting
-        and not application.are_enough_without([application.members[0].name])
+        is_pair and not replication.needed_setting and not application.are_enough_without([application.members[0].name])
     )
 
 
@@ -127,12 +121,14 @@ def _odd_number_fix(workload: AuditedWorkload, application: Application, count: 
 
 def _lose_half_of_the_voters(application: Application, trial: Trial) -> Simulated:
     """Each member has its own node, and the nodes of half of the voters lose power."""
-    count = len(_voters(application))
+    count = len(voters_of(application))
     as_it_is = _outcome(trial, 0, count // 2)
     larger = _outcome(trial, 1, count // 2)
     if not is_less_harm(as_it_is, larger):
         return refuted("one more member does not help", "node-crash")
-    is_no_better = _can_shrink(trial) and not is_less_harm(_outcome(trial, -1, count // 2), as_it_is)
+    is_no_better = Workload(_own_set(trial)).replicas > 1 and not is_less_harm(
+        _outcome(trial, -1, count // 2), as_it_is
+    )
     nodes = "one node" if count == 2 else f"{count // 2} nodes"
     text = f"the loss of {nodes} {harm(as_it_is, application)}"
     text += f"{f', as with {count - 1}' if is_no_better else ''}; {count + 1} survive it"
@@ -141,10 +137,6 @@ def _lose_half_of_the_voters(application: Application, trial: Trial) -> Simulate
 
 def _own_set(trial: Trial) -> Obj:
     return next(o for o in trial.objects if o["kind"] == "StatefulSet" and title_of(o) == trial.workload)
-
-
-def _can_shrink(trial: Trial) -> bool:
-    return Workload(_own_set(trial)).replicas > 1
 
 
 def _outcome(trial: Trial, more: int, lost: int) -> Outcome:
@@ -162,7 +154,7 @@ def _outcome(trial: Trial, more: int, lost: int) -> Outcome:
 def _crash_voters(run: DrillRunner, count: int) -> None:
     """Turn off the nodes of so many voters, the leader's first. If voters only watch a primary, its node goes too."""
     application, pods, ranked = run.application.spec, run.member_pods(), run.select("all")
-    voters = {m.name for m in _voters(application)}
+    voters = {m.name for m in voters_of(application)}
     lost = [name for name in ranked if name in voters][:count]
     for name in dict.fromkeys((*lost, *(ranked[:1] if application.software.failover.watchers else ()))):
         power_off(run, pods[name]["spec"]["nodeName"])

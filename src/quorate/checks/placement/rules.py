@@ -11,7 +11,7 @@ from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube import Obj
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import labels_of, name_of
+from quorate.kube.objects import field_at, labels_of, name_of
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.fix import Edit, edit, edit_pod_spec
@@ -81,7 +81,7 @@ def elsewhere(key: str) -> str:
 
 
 def rules_of(pod_spec: Obj) -> list[SpreadRule]:
-    terms = (pod_spec.get("affinity") or {}).get("podAntiAffinity") or {}
+    terms = field_at(pod_spec, "affinity", "podAntiAffinity")
     constraints = pod_spec.get(CONSTRAINTS) or ()
     return [
         *(SpreadRule("anti-affinity", True, t) for t in terms.get(REQUIRED) or ()),
@@ -99,7 +99,7 @@ def allowed_values(pod_spec: Obj, key: str) -> set[str] | None:
     """Return the values of a node label to which nodeSelector and node affinity limit the pods; None if they do not."""
     if key in (pod_spec.get("nodeSelector") or {}):
         return {pod_spec["nodeSelector"][key]}
-    required = ((pod_spec.get("affinity") or {}).get("nodeAffinity") or {}).get(REQUIRED) or {}
+    required = field_at(pod_spec, "affinity", "nodeAffinity", REQUIRED)
     values = [
         {v for e in t.get("matchExpressions") or () if (e["key"], e["operator"]) == (key, "In") for v in e["values"]}
         for t in required.get("nodeSelectorTerms") or ()

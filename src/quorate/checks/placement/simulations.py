@@ -119,7 +119,8 @@ class DomainLoss:
         objects = apply_actions(trial.objects, self.setup)
         workloads = [o for o in objects if is_rehearsed(o)]
         too_large = _too_large(workloads)
-        smaller = _without_requests(workloads) if too_large else []
+        # Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them.
+        smaller = [edit_pod_spec(w, _containers_with(w, None)) for w in workloads] if too_large else []
         proof = again_with_others_fixed(partial(self._compare, drill), trial, apply_actions(objects, smaller))
         if not proof.is_harmless:
             return (
@@ -144,6 +145,13 @@ class DomainLoss:
         )
 
 
+def _containers_with(workload: Obj, resources: Obj | None) -> Obj:
+    """Return the merge patch of a pod's spec that gives all containers these resources; None: no such field."""
+    spec, added = workload["spec"]["template"]["spec"], {} if resources is None else {"resources": resources}
+    lists = {field: spec[field] for field in ("containers", "initContainers") if spec.get(field)}
+    return {f: [{k: v for k, v in c.items() if k != "resources"} | added for c in own] for f, own in lists.items()}
+
+
 def _too_large(workloads: list[Obj]) -> set[str]:
     """Return the resources of which the pods together ask more than a simulated node is sure to have."""
     specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
@@ -153,21 +161,6 @@ def _too_large(workloads: list[Obj]) -> set[str]:
     names = {name for _, own in amounts for name in own}
     needs = {name: sum(n * quantity.milli(own.get(name, "0")) for n, own in amounts) for name in names}
     return {name for name, need in needs.items() if need > quantity.milli(ROOM.get(name, "0"))}
-
-
-def _without_requests(workloads: list[Obj]) -> list[Edit]:
-    """Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them."""
-    specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
-    return [
-        edit_pod_spec(
-            w, {f: list(map(_without_resources, spec[f])) for f in ("containers", "initContainers") if spec.get(f)}
-        )
-        for w, spec in specs
-    ]
-
-
-def _without_resources(container: Obj) -> Obj:
-    return {k: v for k, v in container.items() if k != "resources"}
 
 
 # A drill with the members on given nodes and in given zones, in place of the worst placement that their rules allow.
@@ -193,8 +186,7 @@ def _gated(obj: Obj) -> Obj:
     """Return a StatefulSet whose pods fit on any node, and wait to be told theirs."""
     if obj["kind"] != "StatefulSet":
         return obj
-    spec = obj["spec"]["template"]["spec"]
-    containers = {f: [{**c, "resources": {}} for c in spec[f]] for f in ("containers", "initContainers") if spec.get(f)}
+    containers = _containers_with(obj, {})
     return edit_pod_spec(obj, {**dict.fromkeys(SCHEDULING), **containers, "schedulingGates": [{"name": GATE}]}).new
 
 

@@ -53,12 +53,12 @@ from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, separate_servers,
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import name_of
+from quorate.kube.objects import field_at, name_of
 from quorate.model.application import who_must_serve
 from quorate.model.command import get
 from quorate.model.finding import Finding, Severity, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions, edit_pod_spec
-from quorate.model.wording import join_words
+from quorate.model.wording import join_words, verb
 
 # spread-missing
 
@@ -129,7 +129,7 @@ def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
     spec = workload.pod_spec
     if workload.replicas < 2:
         return False
-    beside = ((spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) or ()
+    beside = field_at(spec, "affinity", "podAffinity").get(REQUIRED) or ()
     if spec.get("nodeName") or len(allowed_values(spec, HOSTNAME) or ()) == 1:
         return True
     if workload.shared_claim:
@@ -323,13 +323,9 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
         )
     else:
         by_selector = any(map(is_zone, group.first.pod_spec.get("nodeSelector") or ()))
-        field, cause = (
-            ("nodeSelector", "its nodeSelector") if by_selector else ("affinity.nodeAffinity", "node affinity")
-        )
-        field, fix = (
-            f"spec.template.spec.{field}",
-            _zone_fix(group, "allow all zones, and spread the members over them", rule),
-        )
+        field = f"spec.template.spec.{'nodeSelector' if by_selector else 'affinity.nodeAffinity'}"
+        cause = "its nodeSelector" if by_selector else "node affinity"
+        fix = _zone_fix(group, "allow all zones, and spread the members over them", rule)
     return group.first.finding(
         field,
         f"{cause} ties {group.text} to zone {zone}",
@@ -458,7 +454,7 @@ def _idle_rule(group: MemberGroup, workload: AuditedWorkload, rule: SpreadRule) 
 
 
 def _selector_text(selector: Obj | None) -> str:
-    pairs = [f"{k}={v}" for k, v in ((selector or {}).get("matchLabels") or {}).items()]
+    pairs = [f"{k}={v}" for k, v in field_at(selector, "matchLabels").items()]
     expressions = (selector or {}).get("matchExpressions") or ()
     texts = (f"{e['key']} {e['operator']} {'|'.join(e.get('values') or ())}".rstrip() for e in expressions)
     return ",".join((*pairs, *texts))
@@ -526,14 +522,10 @@ def spread_impossible(scope: Scope) -> Iterator[Finding]:
     reported: set[AuditedWorkload] = set()
     for workload in (w for w in scope.workloads if w.replicas):
         for rule in (r for r in rules_of(workload.pod_spec) if r.is_required and r.selects(workload)):
-            members = [w for w in workload.peers if any(_is_same(r, rule, w) for r in rules_of(w.pod_spec))]
+            members = [w for w in workload.peers if rule in rules_of(w.pod_spec) and rule.selects(w)]
             if workload not in reported and (finding := _without_room(workload, members, rule)) is not None:
                 reported.update(members)
                 yield finding
-
-
-def _is_same(own: SpreadRule, rule: SpreadRule, workload: AuditedWorkload) -> bool:
-    return own == rule and rule.selects(workload)
 
 
 def _without_room(workload: AuditedWorkload, members: Sequence[AuditedWorkload], rule: SpreadRule) -> Finding | None:
@@ -675,11 +667,7 @@ def _schedule_on_empty_nodes(
     if not pending:
         return refuted("the scheduler finds a node for every member")
     still = left_pending(trial.simulator, nodes, fixed_pods) if fixed_pods else None
-    who = (
-        f"{join_words(list(pending))} {'stay' if len(pending) > 1 else 'stays'}"
-        if len(pending) < 3
-        else f"{len(pending)} stay"
-    )
+    who = f"{join_words(pending) if len(pending) < 3 else len(pending)} {verb(pending, 'stays')}"
     return Simulated(
         f"{who} Pending, even on empty nodes",
         "scheduling",

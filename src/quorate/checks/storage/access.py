@@ -17,7 +17,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import kubectl
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Create, Fix, ObjectRef
+from quorate.model.fix import Create, Fix, ObjectRef, new_object
 from quorate.model.wording import join_words
 from quorate.model.workload import named_claims
 from quorate.simulator.apiserver.access.attributes import Attributes
@@ -137,7 +137,7 @@ def _claim_of(workload: AuditedWorkload) -> Claim | None:
     spec, scope = workload.spec, workload.scope
     if workload.application is not None and workload.application.is_known and not workload.application.holds_data:
         return None
-    first, templates = ordinals(workload.obj).start, spec.get("volumeClaimTemplates") or ()
+    first, templates = ordinals(workload.obj).start, workload.templates
     members = range(first, first + max(1, workload.replicas))
     names = [claim_name(name_of(t), workload.name, ordinal) for t in templates for ordinal in members]
     names = names or list(named_claims(workload.obj))
@@ -190,24 +190,19 @@ def _policy(name: str, user: User) -> Obj:
             }
         ],
     }
-    return {
-        "apiVersion": f"{ADMISSION}/v1",
-        "kind": "ValidatingAdmissionPolicy",
-        "metadata": {"name": name},
-        "spec": spec,
-    }
+    return new_object(f"{ADMISSION}/v1", "ValidatingAdmissionPolicy", name, spec=spec)
 
 
 def _binding(policy: str, claim: Claim) -> Obj:
     """If the claims have no label in common, it concerns all of the namespace."""
     resources = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": claim.workload.namespace}}}
     resources |= {"objectSelector": {"matchLabels": dict(claim.labels)}} if claim.labels else {}
-    return {
-        "apiVersion": f"{ADMISSION}/v1",
-        "kind": "ValidatingAdmissionPolicyBinding",
-        "metadata": {"name": f"{policy}.{claim.workload.name}"},
-        "spec": {"policyName": policy, "validationActions": ["Deny"], "matchResources": resources},
-    }
+    return new_object(
+        f"{ADMISSION}/v1",
+        "ValidatingAdmissionPolicyBinding",
+        f"{policy}.{claim.workload.name}",
+        spec={"policyName": policy, "validationActions": ["Deny"], "matchResources": resources},
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -221,7 +216,7 @@ class Deletion:
 
     def __call__(self, trial: Trial) -> Simulated:
         server, namespace = BareServer(), self.claim.workload.namespace
-        server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
+        server.create(new_object("v1", "Namespace", namespace))
         released = Claim(self.claim.workload, "released", {**self.claim.labels, RELEASED: "true"})
         for obj in (_manifest(self.claim), _manifest(released), self.grant.role, self.grant.binding, *self.policies):
             server.create(obj)

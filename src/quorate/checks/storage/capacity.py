@@ -47,7 +47,7 @@ from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, new_object
 from quorate.model.measurements import VolumeStats
 from quorate.model.wording import join_words, plural
 from quorate.simulator.nodes.csi.driver import DRIVER
@@ -161,7 +161,7 @@ class NodeLoss:
 
 def _csi_node(name: str, free: int) -> Obj:
     spec = {"drivers": [{"name": DRIVER, "nodeID": name, "allocatable": {"count": free}}]}
-    return {"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": name}, "spec": spec}
+    return new_object("storage.k8s.io/v1", "CSINode", name, spec=spec)
 
 
 def _create(world: World, name: str, like: Obj, volumes: int) -> None:
@@ -177,9 +177,7 @@ def _create(world: World, name: str, like: Obj, volumes: int) -> None:
     if (required := required_affinity(like)) is not None:
         spec["affinity"] = {"nodeAffinity": {REQUIRED: required}}
     world.run_for(SECOND)
-    client.create(
-        PODS, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": NAMESPACE}, "spec": spec}
-    )
+    client.create(PODS, new_object("v1", "Pod", name, NAMESPACE, spec=spec))
     world.run_for(SECOND)
 
 

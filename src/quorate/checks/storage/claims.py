@@ -5,19 +5,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from quorate.checks.backups.sources import member_claims
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
-from quorate.kube.objects import metadata_of, name_of, spec_of, status_of
+from quorate.kube.objects import field_at, metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef
-from quorate.model.workload import Workload, named_claims, title_of
+from quorate.model.workload import Workload, claims_of, named_claims, title_of
 
 # Where the volumes of a workload come from: its claim templates, the claims that it names, and their classes.
 
@@ -38,7 +37,7 @@ class ClaimSource:
 
     @property
     def name(self) -> str:
-        return str(name_of(self.obj))
+        return name_of(self.obj)
 
     @property
     def is_template(self) -> bool:
@@ -174,7 +173,16 @@ class MemberVolume:
 
 
 def _driver(volume: Obj | None) -> str:
-    return str((((volume or {}).get("spec") or {}).get("csi") or {}).get("driver") or "")
+    return str(field_at(volume, "spec", "csi").get("driver") or "")
+
+
+def member_claims(workload: AuditedWorkload) -> list[list[str]]:
+    """Return the names of the claims of each member."""
+    if workload.is_equivalent and workload.pods:
+        return list(map(claims_of, workload.pods))
+    if not workload.templates:
+        return [named_claims(workload.obj)]
+    return [[claim_name(t, workload.name, i) for t in workload.claim_templates] for i in ordinals(workload.obj)]
 
 
 def member_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
@@ -194,11 +202,8 @@ def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
             if class_name is None and request is not None and (default := default_class(scope.list(CLASSES))):
                 class_name = name_of(default)
             fitting = tuple(c for c in scope.list(snapshots.CLASSES) if volume and c.get("driver") == _driver(volume))
-            found.append(
-                MemberVolume(
-                    name, member, request, claim, volume, class_name, scope.get(CLASSES, class_name or ""), fitting
-                )
-            )
+            storage_class = scope.get(CLASSES, class_name or "")
+            found.append(MemberVolume(name, member, request, claim, volume, class_name, storage_class, fitting))
     return found
 
 

@@ -1,12 +1,13 @@
 """Checks of StorageClasses."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.mistakes import EXPANDABLE, is_made_by_hand, mark_as_default
-from quorate.checks.placement.nodes import label_of, usable_nodes
+from quorate.checks.placement.nodes import domains_of, label_of, usable_nodes
 from quorate.checks.placement.rules import REQUIRED, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
@@ -53,7 +54,7 @@ from quorate.kube.claims import (
 from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError
 from quorate.kube.names import ZONE
-from quorate.kube.objects import name_of, spec_of
+from quorate.kube.objects import field_at, name_of, spec_of
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, get
 from quorate.model.events import created_at
@@ -410,15 +411,11 @@ def _binds_early(scope: Scope, storage_class: Obj, source: ClaimSource) -> bool:
 
 def _zones(scope: Scope, storage_class: Obj) -> list[str]:
     """Return the zones among which the driver chooses; none if neither the class nor nodes tell."""
-    return sorted(zones_of_class(storage_class) or {zone for node in scope.list(NODES) if (zone := _zone_of(node))})
-
-
-def _zone_of(node: Obj) -> str:
-    return label_of(node, ZONE)
+    return sorted(zones_of_class(storage_class) or domains_of(scope.list(NODES), ZONE))
 
 
 def _is_in_one_zone(volume: Obj) -> bool:
-    terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    terms = field_at(volume["spec"], "nodeAffinity", "required").get("nodeSelectorTerms") or ()
     rules = (e for term in terms for e in term.get("matchExpressions") or () if e["key"].endswith("/zone"))
     return len({zone for e in rules for zone in e.get("values") or ()}) == 1
 
@@ -473,10 +470,10 @@ def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
 def _some_nodes(scope: Scope, pod_spec: Obj, members: int) -> Iterator[Obj]:
     """Yield of each zone as many nodes that the pods may use as there are members, and one that they may not use."""
     usable = set(map(id, usable_nodes(scope, pod_spec)))
-    taken: dict[tuple[str, bool], int] = {}
+    taken = Counter[tuple[str, bool]]()
     for node in scope.list(NODES):
-        key = _zone_of(node), id(node) in usable
-        taken[key] = taken.get(key, 0) + 1
+        key = label_of(node, ZONE), id(node) in usable
+        taken[key] += 1
         if taken[key] <= (members if key[1] else 1):
             yield node
 
@@ -492,7 +489,7 @@ class EarlyBinding:
 
     def __call__(self, trial: Trial) -> Simulated:
         members, nodes = self.stateful_set["spec"]["replicas"], self.nodes or self._assumed_nodes(trial)
-        zones = list(self.zones) or sorted(set(map(_zone_of, nodes)))
+        zones = list(self.zones) or sorted({label_of(node, ZONE) for node in nodes})
         # The zone of the first member follows from a hash of the set's name.
         for first in range(0, len(zones), members):
             chosen = (zones * 2)[first : first + min(members, len(zones))]

@@ -163,7 +163,7 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
         autoscaler = _autoscaler(workload) if "whenScaled" in rules else ""
         yield workload.finding(
             f"spec.{RETENTION}",
-            f"{' and '.join(rules)} {'is' if len(rules) == 1 else 'are'} Delete{', and an autoscaler scales it' if autoscaler else ''}",
+            f"{' and '.join(rules)} {verb(rules, 'is')} Delete{', and an autoscaler scales it' if autoscaler else ''}",
             f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
             *filter(None, [autoscaler]),
             simulation=ClaimsDeleted(
@@ -359,7 +359,7 @@ def volume_released(scope: Scope) -> Iterator[Finding]:
         return  # The namespace of a volume's claim may be gone.
     by_class: dict[str, list[Obj]] = {}
     for volume in (v for n in scope.evidence.namespaces or ("",) for v in released_volumes(scope.evidence, n)):
-        is_retained = volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain" and not is_terminating(volume)
+        is_retained = volume["spec"].get(POLICY) == "Retain" and not is_terminating(volume)
         if is_retained and _kept_until(volume) <= scope.now:
             by_class.setdefault(storage_class_name(volume), []).append(volume)
     for name, volumes in by_class.items():

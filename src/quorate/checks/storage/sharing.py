@@ -19,7 +19,7 @@ from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import annotations_of, name_of, spec_of
+from quorate.kube.objects import annotations_of, field_at, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
@@ -98,7 +98,7 @@ def other_users(workload: AuditedWorkload, claim: Obj) -> list[AuditedWorkload]:
     if not others or (has_nodes(scope) and len(usable_nodes(scope, workload.pod_spec)) < 2):
         return []
     users = (workload, *others)
-    has_affinity = any(((w.pod_spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) for w in users)
+    has_affinity = any(field_at(w.pod_spec, "affinity", "podAffinity").get(REQUIRED) for w in users)
     nodes = {p["spec"].get("nodeName") for w in users for p in w.pods if is_ready(p)}
     return [] if has_affinity or len(nodes) > 1 or all(is_pinned(w, claim) for w in users) else others
 

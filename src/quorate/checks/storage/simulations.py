@@ -15,6 +15,7 @@ from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.times import time_text
 from quorate.model.finding import Simulated, refuted
+from quorate.model.fix import new_object
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.world import World
 
@@ -41,17 +42,18 @@ def plain_set(workload: AuditedWorkload, source: ClaimSource, replicas: int = 1,
     storage_class = storage_class_name(source.obj) if has_class(source.obj) else None
     template = plain_claim("data", requested_storage(source.obj), storage_class)
     labels = workload.pod_labels or {"app": "member"}
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "StatefulSet",
-        "metadata": {"name": workload.name, "namespace": NAMESPACE},
-        "spec": {
+    return new_object(
+        "apps/v1",
+        "StatefulSet",
+        workload.name,
+        NAMESPACE,
+        spec={
             "replicas": replicas,
             "selector": {"matchLabels": labels},
             "template": {"metadata": {"labels": labels}, "spec": {"containers": CONTAINERS, **(pod_fields or {})}},
             "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": template["spec"]}],
         },
-    }
+    )
 
 
 def simulated_class(storage_class: Obj, **fields: object) -> Obj:

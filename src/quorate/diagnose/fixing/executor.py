@@ -8,7 +8,7 @@ from typing import Any, Literal, assert_never
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import metadata_of, name_of, spec_of, status_of
+from quorate.kube.objects import field_at, metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -503,8 +503,8 @@ def _step(result: StepResult) -> Data:
     out: Data = {
         "says": result.step.summary,
         "verb": verb(action),
-        "object": {"kind": action.ref.kind, "namespace": action.ref.namespace, "name": action.ref.name},
-        "uid": ((result.step.expected or {}).get("metadata") or {}).get("uid"),
+        "object": action.ref.data,
+        "uid": field_at(result.step.expected, "metadata").get("uid"),
         "state": result.state,
         "diff": result.changes,
         "why": result.message,

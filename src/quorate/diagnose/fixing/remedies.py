@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from quorate.checks.mistakes import PUBLISH
+from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLAIMS, CLASSES, VOLUMES
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.executor import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
@@ -23,16 +24,26 @@ from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import annotations_of, controller_of, metadata_of, owners_of, spec_of, status_of
+from quorate.kube.objects import (
+    annotations_of,
+    controller_of,
+    field_at,
+    metadata_of,
+    name_of,
+    owners_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.pod import claim_names, condition, is_finished, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
 from quorate.kube.selectors import selector
+from quorate.kube.stateful_sets import ordinals
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
 from quorate.model.managed_fields import managed_fields_of
 from quorate.model.pod_state import PodState
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,9 +54,9 @@ class RemedyContext:
     target: str
     parameters: dict[str, Any]
 
-    def name_of(self, kind: str, key: str) -> str:
+    def chosen(self, kind: str, key: str) -> str:
         """Return the name of the object of this kind: from --set KEY=NAME, or from the target. Raises RemedyError if neither has it."""
-        given = str(self.parameters.get(key) or "")
+        given = self.text(key)
         kind_, _, name = self.target.partition("/")
         found = given or (name if kind_ == kind else "")
         if not found:
@@ -54,13 +65,23 @@ class RemedyContext:
 
     def object(self, kind: str, resource: str, key: str, *, namespaced: bool = True) -> Obj:
         """Return the object as it was read. Raises RemedyError if it is missing."""
-        name = self.name_of(kind, key)
+        name = self.chosen(kind, key)
         namespace = self.case.namespace if namespaced else ""
         found = self.case.evidence.get(resource, namespace, name)
         if found is None:
             problem = "does not exist" if self.case.evidence.was_read(resource, namespace) else "was not read"
             raise RemedyError(f"{kind}/{name} {problem}{f' in {namespace}' if namespace else ''}")
         return found
+
+    def text(self, key: str) -> str:
+        """Return a parameter; "" if it was not given."""
+        return str(self.parameters.get(key) or "")
+
+    def node(self) -> Obj:
+        return self.object("Node", "nodes", "node", namespaced=False)
+
+    def claim(self) -> Obj:
+        return self.object("PersistentVolumeClaim", CLAIMS, "claim")
 
     def workload(self, *kinds: str) -> Obj:
         """Return the workload of the case. Raises RemedyError if it is of another kind."""
@@ -70,7 +91,7 @@ class RemedyContext:
 
     def pod(self) -> PodState:
         """Return the pod that the remedy is for. Raises RemedyError if the case has no such pod."""
-        name = self.name_of("Pod", "pod")
+        name = self.chosen("Pod", "pod")
         for pod in self.case.pods:
             if pod.name == name:
                 return pod
@@ -125,6 +146,8 @@ class RemedyKind:
 
 
 REMEDIES: dict[str, RemedyKind] = {}
+TO_REVISION = {"to": "the revision's number (kubectl rollout history) or name; default: the last healthy one"}
+ONLY_THE_TEMPLATE = "a rollback restores only the template: replicas, strategy and data stay as they are"
 
 
 def _remedy(
@@ -141,12 +164,7 @@ def _remedy(
     return register
 
 
-@_remedy(
-    "undo",
-    "Go back to an earlier revision",
-    {"to": "the revision's number (kubectl rollout history) or name; default: the last healthy one"},
-    suggest=partial(suggest_rollback, "undo"),
-)
+@_remedy("undo", "Go back to an earlier revision", TO_REVISION, suggest=partial(suggest_rollback, "undo"))
 def _plan_undo(context: RemedyContext) -> Plan:
     """Restores the template of an earlier revision, like `kubectl rollout undo`. Only the template changes."""
     case = context.case
@@ -158,7 +176,7 @@ def _plan_undo(context: RemedyContext) -> Plan:
             f"{case.label} is OrderedReady and a pod of it is not ready: a rollback alone would wait for it forever "
             "(--remedy fix-then-delete)"
         )
-    to = choose_revision(case, str(context.parameters.get("to") or ""))
+    to = choose_revision(case, context.text("to"))
     first = max((p for p in case.pods if case.hash_of(p) != to.hash), key=lambda p: p.ordinal, default=None)
     if first is not None and first.stage == "ready" and (broken := reached_too_late(case)):
         raise RemedyError(
@@ -168,17 +186,14 @@ def _plan_undo(context: RemedyContext) -> Plan:
     return Plan(
         f"go back to revision {to.number} of {case.label}",
         (revert(case, to),),
-        (
-            "a rollback restores only the template: replicas, strategy and data stay as they are",
-            "all pods of the present revision are replaced",
-        ),
+        (ONLY_THE_TEMPLATE, "all pods of the present revision are replaced"),
     )
 
 
 @_remedy(
     "fix-then-delete",
     "Go back to an earlier revision, then delete the pods that block it",
-    {"to": "the revision's number (kubectl rollout history) or name; default: the last healthy one"},
+    TO_REVISION,
     suggest=partial(suggest_rollback, "fix-then-delete"),
 )
 def _plan_fix_then_delete(context: RemedyContext) -> Plan:
@@ -189,17 +204,14 @@ def _plan_fix_then_delete(context: RemedyContext) -> Plan:
     """
     case = context.case
     context.workload("StatefulSet", "DaemonSet")
-    to = choose_revision(case, str(context.parameters.get("to") or ""))
+    to = choose_revision(case, context.text("to"))
     deletions = delete_blocking_pods(case, to.hash)
     if not deletions:
         raise RemedyError(f"no pod of {case.label} blocks a rollout: the template alone has to go back (--remedy undo)")
     return Plan(
         f"go back to revision {to.number} of {case.label}, then delete the pods that block it",
         (revert(case, to), *deletions),
-        (
-            "a rollback restores only the template: replicas, strategy and data stay as they are",
-            "data that the bad revision wrote to its volumes stays there",
-        ),
+        (ONLY_THE_TEMPLATE, "data that the bad revision wrote to its volumes stays there"),
     )
 
 
@@ -248,7 +260,7 @@ def _plan_partition(context: RemedyContext) -> Plan:
     unhealthy = [p for p in case.pods if not case.held_back(p) and case.updated(p) and not p.is_healthy]
     if to < case.partition and unhealthy:
         raise RemedyError(
-            f"{names(unhealthy)} of the newest revision {'is' if len(unhealthy) == 1 else 'are'} not ready: fix that "
+            f"{names(unhealthy)} of the newest revision {verb(unhealthy, 'is')} not ready: fix that "
             "before more pods get this revision"
         )
     body = {"spec": {"updateStrategy": {"rollingUpdate": {"partition": to}}}}
@@ -260,15 +272,10 @@ def _plan_partition(context: RemedyContext) -> Plan:
     else:
         risks = ["updated pods stay updated; once deleted, those below the partition come back on the old revision"]
     summary = f"set the partition of {case.label} from {case.partition} to {to}"
-    return Plan.of(summary, Patch(context.case.ref, body), obj, *risks)
+    return Plan.of(summary, Patch(case.ref, body), obj, *risks)
 
 
-@_remedy(
-    "scale",
-    "Change the number of replicas",
-    {"to": "how many replicas"},
-    needs=(ListRequest("horizontalpodautoscalers.autoscaling"),),
-)
+@_remedy("scale", "Change the number of replicas", {"to": "how many replicas"}, needs=(ListRequest(AUTOSCALERS),))
 def _plan_scale(context: RemedyContext) -> Plan:
     """Changes the number of replicas, unless that would lose the majority or data."""
     case = context.case
@@ -293,12 +300,10 @@ def _plan_scale(context: RemedyContext) -> Plan:
 
 def _autoscaled(case: Case) -> str | None:
     """Find an autoscaler by its object, or by its writes through the scale subresource."""
-    for scaler in case.evidence.list("horizontalpodautoscalers.autoscaling", case.namespace):
+    for scaler in case.evidence.list(AUTOSCALERS, case.namespace):
         target = scaler["spec"].get("scaleTargetRef") or {}
         if (target.get("kind"), target.get("name")) == (case.kind, case.name):
-            return (
-                f"autoscaler {scaler['metadata']['name']} sets the replicas of {case.label}: change its limits instead"
-            )
+            return f"autoscaler {name_of(scaler)} sets the replicas of {case.label}: change its limits instead"
     for write in managed_fields_of(case.obj):
         if write.subresource == "scale" and write.manager in ("kube-controller-manager", "keda", "keda-operator"):
             return f"an autoscaler sets the replicas of {case.label}: change its limits instead"
@@ -349,13 +354,13 @@ def _plan_resources(context: RemedyContext) -> Plan:
     path = f"/spec/template/spec/containers/{index}/resources"
     body = [{"op": "replace" if "resources" in container else "add", "path": path, "value": new}]
     summary = f"give container {container['name']} of {case.label} " + ", ".join(f"{k}={v}" for k, v in amounts.items())
-    step = PlanStep(summary, Patch(context.case.ref, body, "json"), obj)
+    step = PlanStep(summary, Patch(case.ref, body, "json"), obj)
     return Plan(summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one after the other",))
 
 
 def _container(context: RemedyContext) -> tuple[int, Obj]:
     containers: list[Obj] = list(spec_of(context.case.template).get("containers") or ())
-    name = str(context.parameters.get("container") or "")
+    name = context.text("container")
     for index, container in enumerate(containers):
         if container.get("name") == name or (not name and len(containers) == 1):
             return index, container
@@ -533,24 +538,12 @@ def _drift(case: Case) -> Plan:
     pods = sorted(case.outdated, key=lambda p: (p.is_healthy, -p.ordinal))
     steps: list[PlanStep] = []
     for pod in pods:
-        ref = ObjectRef.of(pod.pod)
+        ref, older = ObjectRef.of(pod.pod), f"of the older revision {case.hash_of(pod)}"
         if pod.is_healthy:
-            steps.append(
-                PlanStep(
-                    f"evict {pod.name}, of the older revision {case.hash_of(pod)}",
-                    Evict(ref),
-                    pod.pod,
-                    wait_for_budget=True,
-                )
-            )
+            steps.append(PlanStep(f"evict {pod.name}, {older}", Evict(ref), pod.pod, wait_for_budget=True))
         else:
             steps.append(
-                PlanStep(
-                    f"delete {pod.name}: it is not ready, and of the older revision {case.hash_of(pod)}",
-                    Delete(ref),
-                    pod.pod,
-                    unready=True,
-                )
+                PlanStep(f"delete {pod.name}: it is not ready, and {older}", Delete(ref), pod.pod, unready=True)
             )
         if case.kind == "StatefulSet":
             uid = str(pod.pod["metadata"].get("uid") or "")
@@ -574,8 +567,8 @@ def _plan_evict_pod(context: RemedyContext) -> Plan:
 @_remedy("cordon", "Cordon a node", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
 def _plan_cordon(context: RemedyContext) -> Plan:
     """Cordons a node: no new pods are scheduled there, and running pods stay."""
-    node = context.object("Node", "nodes", "node", namespaced=False)
-    name = node["metadata"]["name"]
+    node = context.node()
+    name = name_of(node)
     if node["spec"].get("unschedulable"):
         raise RemedyError(f"{name} is cordoned already")
     return Plan.of(f"cordon {name}", cordon(name), node, "pods whose volumes are there cannot start anywhere else")
@@ -584,8 +577,8 @@ def _plan_cordon(context: RemedyContext) -> Plan:
 @_remedy("uncordon", "Uncordon a node", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
 def _plan_uncordon(context: RemedyContext) -> Plan:
     """Uncordons a node, so that pods can be scheduled there again."""
-    node = context.object("Node", "nodes", "node", namespaced=False)
-    name = node["metadata"]["name"]
+    node = context.node()
+    name = name_of(node)
     if not node["spec"].get("unschedulable"):
         raise RemedyError(f"{name} is not cordoned")
     if (condition(node, "Ready") or {}).get("status") not in (None, "True"):
@@ -602,18 +595,14 @@ MIRROR = "kubernetes.io/config.mirror"
     "drain",
     "Drain a node",
     {"node": "its name", "emptydir": "yes: the contents of emptyDir volumes may be lost"},
-    needs=(
-        ListRequest("nodes", "cluster"),
-        ListRequest("pods", "everywhere"),
-        ListRequest("poddisruptionbudgets.policy", "everywhere"),
-    ),
+    needs=(ListRequest("nodes", "cluster"), ListRequest("pods", "everywhere"), ListRequest(BUDGETS, "everywhere")),
 )
 def _plan_drain(context: RemedyContext) -> Plan:
     """Cordons a node and evicts its pods like `kubectl drain`, but also respects the quorum of each StatefulSet."""
     case = context.case
-    node = context.object("Node", "nodes", "node", namespaced=False)
-    name = node["metadata"]["name"]
-    for resource in ("pods", "poddisruptionbudgets.policy"):
+    node = context.node()
+    name = name_of(node)
+    for resource in ("pods", BUDGETS):
         if not case.evidence.was_read(resource):
             raise RemedyError(
                 f"{resource} of all namespaces could not be read, so it is not known which pods may leave {name}"
@@ -659,12 +648,12 @@ def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
         raise RemedyError(
             f"pod {pod_name} has an emptyDir volume, whose contents would be lost: allow it with --set emptydir=yes"
         )
-    for budget in case.evidence.list("poddisruptionbudgets.policy", meta["namespace"]):
+    for budget in case.evidence.list(BUDGETS, meta["namespace"]):
         status = status_of(budget)
         expected, required = int(status.get("expectedPods") or 0), int(status.get("desiredHealthy") or 0)
         if 0 < expected <= required and selector(spec_of(budget).get("selector")).matches(meta.get("labels")):
             raise RemedyError(
-                f"budget {budget['metadata']['name']} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
+                f"budget {name_of(budget)} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
                 f"{required} of {expected} pods"
             )
 
@@ -673,7 +662,7 @@ def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
 def _plan_budget(context: RemedyContext) -> Plan:
     """Changes a disruption budget that never allows a disruption, so that it allows one."""
     case = context.case
-    name = context.name_of("PodDisruptionBudget", "budget")
+    name = context.chosen("PodDisruptionBudget", "budget")
     budget = next((b for b in case.budgets if b.name == name), None)
     if budget is None:
         raise RemedyError(f"no budget {name} selects the pods of {case.label}")
@@ -706,7 +695,7 @@ def _suggest_quota(case: Case, finding: Hypothesis) -> Remedy | None:
         hard = (quota["spec"].get("hard") or {}).get(limit)
         used = (status_of(quota).get("used") or {}).get(limit, "0")
         if hard is not None and compare(used, hard) >= 0:
-            return Remedy("quota", f"ResourceQuota/{quota['metadata']['name']}", ((limit, add(used, "1")),))
+            return Remedy("quota", f"ResourceQuota/{name_of(quota)}", ((limit, add(used, "1")),))
     return None
 
 
@@ -720,7 +709,7 @@ def _plan_quota(context: RemedyContext) -> Plan:
     """Raises a quota by what the missing pods need. The sum is computed from the evidence."""
     case = context.case
     quota = context.object("ResourceQuota", "resourcequotas", "quota")
-    name = quota["metadata"]["name"]
+    name = name_of(quota)
     hard: dict[str, str] = quota["spec"].get("hard") or {}
     amounts = {k: str(v) for k, v in context.parameters.items() if k not in KNOWN}
     if amounts:
@@ -729,7 +718,7 @@ def _plan_quota(context: RemedyContext) -> Plan:
             if limit not in hard:
                 raise RemedyError(f"quota {name} does not limit {limit} (it limits {', '.join(sorted(hard))})")
     else:
-        limits = _needed(case, quota, str(context.parameters.get("missing") or ""))
+        limits = _needed(case, quota, context.text("missing"))
     raised = {k: v for k, v in limits.items() if compare(v, hard[k]) > 0}
     if not raised:
         raise RemedyError(f"quota {name} has room for the missing pods of {case.label}: raising it would not help")
@@ -768,18 +757,18 @@ def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:
     "expand",
     "Expand a claim",
     {"claim": "its name", "size": "its new size, e.g. 20Gi"},
-    needs=(ListRequest("storageclasses.storage.k8s.io", "cluster"),),
+    needs=(ListRequest(CLASSES, "cluster"),),
 )
 def _plan_expand(context: RemedyContext) -> Plan:
     """Increases the size of a claim if its class allows it. The user has to give the size."""
     case = context.case
-    claim = context.object("PersistentVolumeClaim", "persistentvolumeclaims", "claim")
-    name, present = claim["metadata"]["name"], requested_storage(claim)
+    claim = context.claim()
+    name, present = name_of(claim), requested_storage(claim)
     if is_terminating(claim):
         raise RemedyError(f"claim {name} is being deleted")
     if status_of(claim).get("phase") != "Bound":
         raise RemedyError(f"claim {name} is not bound: only a bound claim can grow")
-    storage_class = case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(claim))
+    storage_class = case.evidence.get(CLASSES, "", storage_class_name(claim))
     if storage_class is None or not storage_class.get("allowVolumeExpansion"):
         problem = "was not found" if storage_class is None else "does not allow it (allowVolumeExpansion)"
         raise RemedyError(f"claim {name} cannot grow: its class {storage_class_name(claim) or '(none)'} {problem}")
@@ -791,7 +780,7 @@ def _plan_expand(context: RemedyContext) -> Plan:
     summary = f"expand claim {name} from {present} to {size}"
     body = {"spec": {"resources": {"requests": {"storage": size}}}}
     risks = ["a claim cannot shrink again, and a larger one costs more"]
-    templates = [str(t["metadata"]["name"]) for t in case.spec.get("volumeClaimTemplates") or ()]
+    templates = [str(name_of(t)) for t in case.spec.get("volumeClaimTemplates") or ()]
     made_from = next((t for t in templates if name.startswith(f"{t}-{case.name}-")), None)
     if made_from is not None:
         field = f"spec.volumeClaimTemplates.{made_from}.spec.resources.requests.storage"
@@ -807,7 +796,7 @@ def _plan_expand(context: RemedyContext) -> Plan:
     "Delete an unused claim",
     {"claim": "its name"},
     needs=(
-        ListRequest("persistentvolumes", "cluster"),
+        ListRequest(VOLUMES, "cluster"),
         ListRequest("volumeattachments.storage.k8s.io", "cluster"),
         ListRequest("jobs.batch"),
         ListRequest("cronjobs.batch"),
@@ -816,11 +805,11 @@ def _plan_expand(context: RemedyContext) -> Plan:
 def _plan_remove_claim(context: RemedyContext) -> Plan:
     """Deletes a claim that no workload uses. It is never suggested: the user has to name it and to give --yes."""
     case = context.case
-    claim = context.object("PersistentVolumeClaim", "persistentvolumeclaims", "claim")
-    name = claim["metadata"]["name"]
+    claim = context.claim()
+    name = name_of(claim)
     if is_terminating(claim):
         raise RemedyError(f"claim {name} is being deleted already")
-    for resource in ("pods", "persistentvolumes", *MOUNTING):
+    for resource in ("pods", VOLUMES, *MOUNTING):
         if not case.evidence.was_read(resource, case.namespace):
             raise RemedyError(f"{resource} could not be read, so claim {name} may be in use")
     owners = owners_of(claim)
@@ -831,7 +820,7 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
     user = _user(case, name)
     if user:
         raise RemedyError(f"claim {name} is in use: {user}")
-    volume = case.evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+    volume = case.evidence.get(VOLUMES, "", claim["spec"].get("volumeName") or "")
     policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
     is_deleted = policy != "Retain"
     summary = f"delete claim {name}"
@@ -863,7 +852,7 @@ def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:
             else ", ".join(k for k in spec if k in SOURCES)
         )
         out.append(
-            f"volume {volume['metadata']['name']} ({source or 'of unknown source'}), reclaim policy {spec.get('persistentVolumeReclaimPolicy')}"
+            f"volume {name_of(volume)} ({source or 'of unknown source'}), reclaim policy {spec.get('persistentVolumeReclaimPolicy')}"
         )
     else:
         out.append("its volume was not found, so its fate is not known")
@@ -897,22 +886,22 @@ def _user(case: Case, name: str) -> str | None:
     """Describe the user of a claim: a pod, a workload whose template mounts it, a replica of a StatefulSet, or a node; None if unused."""
     pods = case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{name}")
     if pods:
-        return f"pod {pods[0]['metadata']['name']} mounts it"
+        return f"pod {name_of(pods[0])} mounts it"
     for resource in MOUNTING:
         for workload in case.evidence.list(resource, case.namespace):
             spec: Obj = workload["spec"]
             spec = (spec.get("jobTemplate") or {}).get("spec") or spec
-            if name in claim_names({"spec": (spec.get("template") or {}).get("spec") or {}}):
-                return f"{workload['kind']} {workload['metadata']['name']} mounts it"
+            if name in claim_names({"spec": field_at(spec, "template", "spec")}):
+                return f"{workload['kind']} {name_of(workload)} mounts it"
     for stateful_set in case.evidence.list("statefulsets.apps", case.namespace):
-        start = int((stateful_set["spec"].get("ordinals") or {}).get("start") or 0)
+        start = ordinals(stateful_set).start
         for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
-            prefix = f"{template['metadata']['name']}-{stateful_set['metadata']['name']}-"
+            prefix = f"{name_of(template)}-{name_of(stateful_set)}-"
             ordinal = name.removeprefix(prefix)
             if ordinal != name and ordinal.isdecimal() and start <= int(ordinal) < start + desired_pods(stateful_set):
-                return f"it belongs to replica {ordinal} of StatefulSet {stateful_set['metadata']['name']}"
-    claim = case.evidence.get("persistentvolumeclaims", case.namespace, name)
-    volume = ((claim or {}).get("spec") or {}).get("volumeName")
+                return f"it belongs to replica {ordinal} of StatefulSet {name_of(stateful_set)}"
+    claim = case.evidence.get(CLAIMS, case.namespace, name)
+    volume = field_at(claim, "spec").get("volumeName")
     for attached in case.evidence.list("volumeattachments.storage.k8s.io"):
         if volume and (attached["spec"].get("source") or {}).get("persistentVolumeName") == volume:
             return f"its volume is attached to node {attached['spec'].get('nodeName')}"

@@ -357,15 +357,14 @@ def _execute(
     after = _wait_until_healthy(target, request.diagnosis_request, until, result.cause)
     if after is None:
         return replace(result, state="done", message="it could not be diagnosed again")
+    result = replace(result, state="done", after=after.verdict, headline=after.headline)
     if after.verdict == "healthy":
-        return replace(result, state="fixed", after=after.verdict, headline=after.headline)
+        return replace(result, state="fixed")
     if after.first is not None and target.writer.now < until:
         message = f"another cause is certain now ({after.first.cause}): run the command again for it"
-        return replace(result, state="done", after=after.verdict, headline=after.headline, message=message)
+        return replace(result, message=message)
     waited = "it is still under way" if after.verdict == "progressing" else "it is not healthy"
-    return replace(
-        result, state="done", after=after.verdict, headline=after.headline, message=f"{waited} within the time given"
-    )
+    return replace(result, message=f"{waited} within the time given")
 
 
 def _wait_until_healthy(

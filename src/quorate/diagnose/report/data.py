@@ -13,7 +13,7 @@ from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.shared_causes import SharedCause
 from quorate.kube.clock import Instant
 from quorate.kube.times import duration_text, time_text
-from quorate.model.fix import Fix, ObjectRef
+from quorate.model.fix import Fix
 from quorate.model.kubectl import shell_lines
 
 Data = dict[str, Any]
@@ -63,7 +63,7 @@ def diagnosis(found: Diagnosis) -> Data:
     return {
         "object": {"kind": found.kind, "namespace": found.namespace, "name": found.name},
         "verdict": found.verdict,
-        "causedBy": _subject(found.caused_by),
+        "causedBy": found.caused_by and found.caused_by.data,
         "headline": found.headline,
         "at": time_text(found.at),
         "since": _time(found.onset),
@@ -112,13 +112,9 @@ def _finding(finding: Hypothesis) -> Data:
         },
         "objects": list(finding.objects),
         "explainedBy": finding.explained_by or None,
-        "causedBy": _subject(finding.caused_by),
+        "causedBy": finding.caused_by and finding.caused_by.data,
         "remedy": _remedy(finding.advice),
     }
-
-
-def _subject(subject: ObjectRef | None) -> Data | None:
-    return None if subject is None else {"kind": subject.kind, "namespace": subject.namespace, "name": subject.name}
 
 
 def _evidence_item(item: EvidenceItem) -> Data:

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
-from quorate.kube.objects import labels_of, metadata_of, name_of
+from quorate.kube.objects import field_at, labels_of, metadata_of, name_of
 from quorate.model.fix import Edit, Fix, nested
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Proposal
@@ -126,11 +126,11 @@ def changed_fields(fix: Fix) -> dict[Field, Any]:
 
 def _fields(change: Edit) -> Iterator[tuple[Field, Any, Any]]:
     """Yield (field, old value, new value)."""
-    kind, (old, new) = change.ref.kind, ((obj or {}).get("spec") or {} for obj in (change.old, change.new))
+    kind, (old, new) = change.ref.kind, (field_at(obj, "spec") for obj in (change.old, change.new))
     if kind in WHOLE or not new:
         yield (WHOLE.get(kind, kind), ""), old, new
         return
-    old_pod, new_pod = ((spec.get("template") or {}).get("spec") or {} for spec in (old, new))
+    old_pod, new_pod = (field_at(spec, "template", "spec") for spec in (old, new))
     for before, after in zip(old_pod.get("containers") or (), new_pod.get("containers") or (), strict=True):
         yield from _differences(before, after, after["name"])
     yield from _differences(old, new, without=("template",))

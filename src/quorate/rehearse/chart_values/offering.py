@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate.drills.deploy import check_fields
 from quorate.drills.errors import RehearsalError
@@ -20,9 +20,11 @@ from quorate.rehearse.chart_values.candidates import (
     Release,
     candidates,
     changed_fields,
+    known_values_for,
     merge,
     merged,
     release_of,
+    replicating_values,
     words_of,
 )
 from quorate.rehearse.chart_values.offer import ChartValues
@@ -35,12 +37,14 @@ from quorate.sources.manifests.rendering import helm_arguments
 # Offer fixes as values of the charts that made the StatefulSets. Charts that are at hand are rendered with them, and the drills
 # are played again on what helm made of it.
 
-if TYPE_CHECKING:
-    pass
 
-Prepare = Callable[[Sequence[Manifest]], "PreparedManifests"]
-Play = Callable[["PreparedManifests"], Report]
+Prepare = Callable[[Sequence[Manifest]], PreparedManifests]
+Play = Callable[[PreparedManifests], Report]
 """Runs the drills, without a search for fixes."""
+
+
+Found = Sequence[tuple[FixId, Obj]]
+"""Values for each field of a fix, in the order in which they are merged."""
 
 
 def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare, play: Play) -> Report:
@@ -69,8 +73,6 @@ def _from_known_keys(
     fixes: Sequence[EvaluatedFix], sets: Mapping[str, Manifest], releases: Mapping[str, Release]
 ) -> dict[int, ChartValues]:
     """Return the values of well-known charts that are not at hand, by the identity of the fix."""
-    from quorate.rehearse.chart_values.candidates import known_values_for
-
     found = {
         id(f): values
         for f in fixes
@@ -114,7 +116,7 @@ class _RenderedChart:
             found = [entry for f in fixes for entry in self._effective(f, found)]
         return {id(f): self._offer(f, found) for f in fixes}
 
-    def _offer(self, fix: EvaluatedFix, found: "Found") -> ChartValues:
+    def _offer(self, fix: EvaluatedFix, found: Found) -> ChartValues:
         own = _values_for(fix, found)
         values = merged(values for _, values in own)
         release = helm_arguments(self.chart)[0]
@@ -138,7 +140,7 @@ class _RenderedChart:
 
     # -- do the values help as much as the patches?
 
-    def _is_as_good(self, found: "Found") -> bool:
+    def _is_as_good(self, found: Found) -> bool:
         """Whether no drill is worse than with all fixes as patches."""
         evaluation = self.report.fix_evaluation
         assert evaluation is not None
@@ -146,13 +148,13 @@ class _RenderedChart:
         played = self._play(found, evaluation.fixes)
         return bool(played) and all(severity(o) <= expected.get(case, 0) for case, o in played.items())
 
-    def _effective(self, fix: EvaluatedFix, found: "Found") -> "Found":
+    def _effective(self, fix: EvaluatedFix, found: Found) -> Found:
         """Return the values for this fix if they alone help as much as its patches."""
         own = _values_for(fix, found)
         helps = bool(own) and improvement(by_drill(self.report.outcomes), self._play(own, [fix])) >= fix.effect
         return own if helps else ()
 
-    def _play(self, found: "Found", fixes: Iterable[EvaluatedFix]) -> Outcomes:
+    def _play(self, found: Found, fixes: Iterable[EvaluatedFix]) -> Outcomes:
         """Run the drills on what helm makes with these values, and with patches for the fixes that have none."""
         try:
             documents = with_values(self.documents, self.chart, merged(values for _, values in found))
@@ -168,7 +170,7 @@ class _RenderedChart:
             return {}
 
 
-def _values_for(fix: EvaluatedFix, found: "Found") -> "Found":
+def _values_for(fix: EvaluatedFix, found: Found) -> Found:
     return [(key, values) for key, values in found if key[0] == fix.proposal.workload and key[1] in fix.proposal.ids]
 
 
@@ -179,8 +181,6 @@ MAX_RENDERS = 4
 Key = tuple[FixId, Field]
 Render = Callable[[Obj], Manifests | None]
 """Renders the chart with these values added; None if it refuses them."""
-Found = Sequence[tuple[FixId, Obj]]
-"""Values for each field of a fix, in the order in which they are merged."""
 
 
 @dataclass(slots=True)
@@ -264,17 +264,9 @@ def offer_replication(report: Report, documents: Sequence[Manifest], prepare: Pr
 def _with_offer(
     report: Report, application: Application, documents: Sequence[Manifest], prepare: Prepare, play: Play
 ) -> Report:
-    from quorate.rehearse.chart_values.candidates import replicating_values
-
     kind, evaluation = application.workloads[0].kind, report.fix_evaluation
-    document = next(
-        (
-            d
-            for d in documents
-            if d.obj.get("kind") == kind and title_of(d.obj) == application.title and d.chart is not None
-        ),
-        None,
-    )
+    own = (d for d in documents if d.obj.get("kind") == kind and title_of(d.obj) == application.title)
+    document = next((d for d in own if d.chart is not None), None)
     release = release_of(document.obj, document.template) if document is not None else None
     if document is None or document.chart is None or release is None or evaluation is None:
         return report

@@ -37,20 +37,10 @@ def _experiment(empty: Experiment, kind: str, spec: Obj) -> Experiment:
             return _template(empty, templates, spec.get("entry", ""), ())
     lasts = seconds(spec.get("duration"), WITHOUT_DURATION / 1_000_000)
     members = _members(spec)
-    result: tuple[tuple[Any, ...], tuple[Any, ...]] | str
-    match kind:
-        case "PodChaos":
-            result = _pod_chaos(spec, members)
-        case "NetworkChaos":
-            result = _network_chaos(spec, members)
-        case "IOChaos":
-            result = _io_chaos(spec, members)
-        case "StressChaos":
-            result = _stress_chaos(spec, members)
-        case _:
-            result = f"{kind} has no counterpart"
+    kinds = {"PodChaos": _pod_chaos, "NetworkChaos": _network_chaos, "IOChaos": _io_chaos, "StressChaos": _stress_chaos}
+    result = kinds[kind](spec, members) if kind in kinds else f"{kind} has no counterpart"
     if isinstance(result, str):
-        return Experiment(empty.name, empty.source, missing=(result,), length=lasts)
+        return replace(empty, missing=(result,), length=lasts)
     begin, end = result
     fault = Fault(begin, end, lasts if end else 0, pods=_pods(spec.get("selector") or {}))
     return Experiment(empty.name, empty.source, (fault,), length=fault.lasts)
@@ -125,7 +115,7 @@ def _schedule(empty: Experiment, spec: Obj) -> Experiment:
         first = schedule.next(EPOCH) or EPOCH
         interval = (schedule.next(first) or first) - first
     except ScheduleError:
-        return Experiment(empty.name, empty.source, missing=(f"the schedule {spec.get('schedule')!r} is not valid",))
+        return replace(empty, missing=(f"the schedule {spec.get('schedule')!r} is not valid",))
     out = once
     for number in range(1, SCHEDULED_RUNS):
         out = out.beside(once.delayed(number * interval))
@@ -136,13 +126,11 @@ def _template(empty: Experiment, templates: dict[str, Obj], name: str, above: tu
     """Return the experiment of a workflow's template with its children."""
     template = templates.get(name)
     if template is None or name in above:
-        return Experiment(
-            empty.name, empty.source, missing=(f"the template {name!r} does not exist or contains itself",)
-        )
+        return replace(empty, missing=(f"the template {name!r} does not exist or contains itself",))
     kind = str(template.get("templateType") or "")
     deadline = template.get("deadline")
     if kind == "Suspend":
-        return Experiment(empty.name, empty.source, length=seconds(deadline, 0))
+        return replace(empty, length=seconds(deadline, 0))
     if kind in ("Serial", "Parallel"):
         out = empty
         for child in template.get("children") or ():

@@ -100,16 +100,12 @@ def steps_of(faults: Iterable[Fault]) -> tuple[StepData, ...]:
     events += [(f.at + f.lasts, 0 if f.lasts else 1, i, f.end) for i, f in enumerate(faults) if f.end]
     out: list[StepData] = []
     now = 0
-    for at, _, _, steps in sorted(events, key=_when):
+    for at, _, _, steps in sorted(events, key=lambda event: event[:3]):
         if at > now:
             out.append({"sleep": duration_text(at - now)})
             now = at
         out += steps
     return (*out, {"wait-until-healthy": "15m"})
-
-
-def _when(event: tuple[Duration, int, int, Any]) -> tuple[Duration, int, int]:
-    return event[:3]
 
 
 def seconds(value: Any, default: float) -> Duration:

@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import metadata_of, spec_of
+from quorate.kube.objects import field_at, metadata_of, spec_of
 from quorate.rehearse.experiments.faults import Experiment, Fault, PodSelector, seconds
 
 GROUP = "litmuschaos.io/"
@@ -29,7 +29,7 @@ def convert(obj: Obj, source: str, definitions: Mapping[str, Obj]) -> Experiment
         return Experiment(out.name, source, missing=(f"applabel: {error}",))
     pods = PodSelector((info["appns"],) if info.get("appns") else (), labels)
     for experiment in spec.get("experiments") or ():
-        definition = ((definitions.get(experiment.get("name")) or {}).get("spec") or {}).get("definition") or {}
+        definition = field_at(definitions, experiment.get("name"), "spec", "definition")
         own = (spec_of(experiment).get("components") or {}).get("env")
         values = {e["name"]: str(e.get("value") or "") for e in (*(definition.get("env") or ()), *(own or ()))}
         out = out.then(_experiment(out, str(experiment.get("name")), values, pods))

@@ -6,6 +6,7 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.objects import name_of
 from quorate.model.fix import Edit
 from quorate.model.manifests import Manifest
+from quorate.model.workload import namespace_of
 from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.fix_evaluation import EvaluatedFix
 from quorate.rehearse.fixes import snippet
@@ -59,7 +60,7 @@ def values_files(fixes: Sequence[EvaluatedFix]) -> dict[str, str]:
 
 
 def _identity(obj: Obj) -> tuple[str, str, str]:
-    return obj["kind"], obj["metadata"].get("namespace") or "default", obj["metadata"].get("name") or ""
+    return obj["kind"], namespace_of(obj), obj["metadata"].get("name") or ""
 
 
 def _yaml(objects: Sequence[Obj]) -> str:
