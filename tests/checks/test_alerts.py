@@ -8,7 +8,7 @@ from tests.audit.backup_objects import alert, database, prometheus_rule, routes
 from tests.programs import program
 
 from quorate.audit.report import advice_text
-from quorate.checks.alerts.routing import delivery
+from quorate.checks.alerts import delivery
 from quorate.kube import Obj
 from quorate.model.measurements import Monitoring
 from quorate.monitoring.alerting import rule_groups, rules

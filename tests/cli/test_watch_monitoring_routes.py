@@ -10,7 +10,7 @@ import yaml
 from tests.e2e.prometheus import ALERTMANAGER
 from tests.programs import OURS, program
 
-from quorate.checks.alerts.routing import Delivery, delivery
+from quorate.checks.alerts import Delivery, delivery
 from quorate.cli.main import main
 from quorate.monitoring.routing import time_intervals
 

@@ -11,8 +11,7 @@ from quorate.audit.engine import WorldSimulator, ignore_progress
 from quorate.audit.inventory import budget_text
 from quorate.audit.report import ref_data
 from quorate.audit.result import AuditResult
-from quorate.checks.alerts.coverage import SITUATION, fires, firing_alerts, replay_command
-from quorate.checks.alerts.rules import covering_alerts, loaded_rules
+from quorate.checks.alerts import SITUATION, covering_alerts, fires, firing_alerts, loaded_rules, replay_command
 from quorate.checks.backups.status import (
     can_be_drilled,
     drill_command,

@@ -9,10 +9,16 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.checks.budgets.selection import new_budget, one_at_a_time
-from quorate.checks.health_checks import add_readiness_probe, probed_containers
 from quorate.checks.mistakes import NO_PARTITION, PARALLEL, PUBLISH, RECREATE
 from quorate.checks.placement.rules import allow_all_zones, constraint_patch, rules_of, with_terms
-from quorate.checks.probes import add_startup_probe, earliest_kill, first_killing_probe, period_of
+from quorate.checks.probes import (
+    add_readiness_probe,
+    add_startup_probe,
+    earliest_kill,
+    first_killing_probe,
+    period_of,
+    probed_containers,
+)
 from quorate.checks.storage.claims import RETENTION, deleting_rules
 from quorate.checks.storage.simulations import claim_spec, plain_claim
 from quorate.drills.member_sets import main_container, selector_of_members, sets_of_members

@@ -3,23 +3,21 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from quorate.checks.backups.sources import (
+from quorate.checks.backups.status import (
     SCHEDULES,
     Backup,
     BackupSchedule,
-    copies_files,
-    is_sharded,
-    other_tool,
-    pod_annotations,
-)
-from quorate.checks.backups.status import (
     BackupStatus,
     RestoreTest,
     can_be_drilled,
+    copies_files,
     drill_command,
+    is_sharded,
     list_command,
     newest_backup,
     newest_restore_test,
+    other_tool,
+    pod_annotations,
     snapshot_command,
     unknown_backup,
     unread_sources,

@@ -1,24 +1,266 @@
-"""The newest backup of a workload's data, and the newest test of a restore."""
+"""Backups and their schedules as objects show them, the newest one of a workload, and the newest test of a restore."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Literal
 
-from quorate.checks.backups.sources import SCHEDULES, Backup, BackupSchedule, backups_of, other_tool, schedules_of
-from quorate.checks.resources import CRON_JOBS, DUMP_AGAIN, NOT_IN_DUMP
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.storage.claims import member_volumes
-from quorate.kube import cron
+from quorate.checks.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS, DUMP_AGAIN, NOT_IN_DUMP, pod_template
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import member_claims, member_volumes
+from quorate.kube import Obj, cron
+from quorate.kube import volume_snapshots as snapshots
+from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import DAY, HOUR, Duration, Instant
+from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of, spec_of
+from quorate.kube.regexes import lazy_regex
+from quorate.kube.selectors import matches
 from quorate.kube.times import human_duration
-from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.backups import BACKUPS
-from quorate.model.command import Command, kubectl, quorate
-from quorate.model.events import instant
+from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
+from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
+from quorate.model.command import Command, describe, grep, kubectl, quorate
+from quorate.model.events import created_at, instant
 from quorate.model.finding import NO_FIX, Finding, undecided
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.workload import claims_of
 from quorate.monitoring.restore_drills import HISTORY, newest_results
+from quorate.software.configuration import configuration_of, image_name
+
+# Backups and their schedules as objects show them, and the signs of tools whose results cannot be seen.
+
+# The CronJobs that back up a workload, and the signs of backup tools whose results cannot be seen.
+
+TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"
+BACKS_UP = lazy_regex(rf"(?i)back-?up|dump|snapshot|\b(?:{TOOLS})|--rdb\b|\bbgsave\b")
+TIDIES_UP = lazy_regex(r"restore|clean|prune|purge|expire|verify|retention|rotate")
+"""In the name of a CronJob that handles backups without taking one."""
+SIDECAR = lazy_regex(rf"back-?up|dump|\b(?:{TOOLS})")
+ARCHIVES = r"^(?:WAL[GE]_|PGBACKREST_|BACKUP_SCHEDULE=)\S+|^\s*archive_command\b|--objstore\.config|\bs3\.client\."
+"""In the configuration of software that sends its data to an object store itself."""
+MARK = lazy_regex(r"backup|snapshot-?sched|kasten\.io|k8up\.io|stash\.appscode|recurring-?job|volsync|trilio")
+"""In the key of a label, an annotation or a parameter."""
+CONTROLLER = lazy_regex(r"backup|kasten|\bk10\b|k8up|\b(?:kube)?stash\b|volsync|trilio|kanister|snapscheduler")
+
+
+def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
+    """Yield the CronJobs that take backups and name a Service, a member or a claim of the workload's application."""
+    jobs = _backup_jobs(workload.scope)
+    names = {w.name for w in workload.peers} | {name_of(s) for w in workload.peers for s in w.services}
+    names |= {claim for w in workload.peers for claims in member_claims(w) for claim in claims}
+    name, namespace = rf"(?:{'|'.join(map(re.escape, names))})(?:-\d+)?", re.escape(workload.scope.namespace)
+    near = rf"(?:(?<![\w-])|(?<=\s-h)){name}(?![\w-])"
+    far = rf"(?<![\w-]){name}\.{namespace}(?![\w-])"
+    for job, text in jobs:
+        if re.search(near if job["metadata"]["namespace"] == workload.scope.namespace else far, text):
+            yield job
+
+
+def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
+    """Return the CronJobs of all namespaces that take backups, each with its commands, environment, scripts and claims."""
+    return scope.cached("backup jobs", lambda: list(_find_backup_jobs(scope)))
+
+
+def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
+    for job in scope.evidence.list(CRON_JOBS):
+        template = pod_template(job)
+        meta = job["metadata"]
+        files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
+        configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)
+        text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *claims_of(template)))
+        speaks_of_backups = BACKS_UP.search(" ".join((meta["name"], *configuration.images, text)))
+        if speaks_of_backups and not TIDIES_UP.search(meta["name"]):
+            yield job, text
+
+
+def other_tool(workload: AuditedWorkload) -> tuple[str, Fix] | None:
+    """Return (why a backup may exist that no object shows, the command that would tell); None if nothing suggests one."""
+    return next((sign for peer in workload.peers for sign in _signs(peer)), None)
+
+
+def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
+    scope = workload.scope
+    if workload.operator:
+        yield (
+            f"the operator of {workload.operator} may take backups",
+            Fix("", (kubectl("api-resources") | grep("backup", i=True),)),
+        )
+    for container in (*workload.pod_spec["containers"][1:], *(workload.pod_spec.get("initContainers") or ())):
+        runs_beside = container in workload.pod_spec["containers"] or container.get("restartPolicy") == "Always"
+        if runs_beside and SIDECAR.search(f"{container.get('name')} {image_name(container)}"):
+            name = container.get("name")
+            yield (
+                f"its container {name} may take backups",
+                Fix("", (kubectl("logs", workload.ref.argument, c=name, n=scope.namespace),)),
+            )
+    application = workload.application
+    if application is not None and (found := application.recognised.configuration.find(ARCHIVES, own=True)):
+        yield f"it may send its data elsewhere itself: see {found[1]}", NO_FIX
+    claims = [c for names in member_claims(workload) for name in names if (c := scope.get(CLAIMS, name)) is not None]
+    classes = [c for name in sorted(set(map(storage_class_name, claims))) if (c := scope.get(CLASSES, name))]
+    for obj in (workload.obj, workload.spec["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
+        meta = metadata_of(obj)
+        keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
+        for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
+            yield f"{key} is the mark of a backup tool whose backups are not read", NO_FIX
+    yield from scope.cached(f"backup tools of {scope.namespace}", lambda: list(_signs_beside(scope)))
+
+
+def _signs_beside(scope: Scope) -> Iterator[tuple[str, Fix]]:
+    """Yield the signs that are the same for all workloads of a namespace."""
+    assigned = {id(job) for workload in scope.workloads for job in backup_jobs_of(workload)}
+    jobs = [
+        j for j, _ in _backup_jobs(scope) if id(j) not in assigned and j["metadata"]["namespace"] == scope.namespace
+    ]
+    deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
+    tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {name_of(d)}")]
+    for ref in map(ObjectRef.of, (*jobs, *tools)):
+        yield f"{ref} may take backups, but does not say of what", Fix("", (describe(ref.argument, n=ref.namespace),))
+
+
+# Backups and their schedules as objects show them: VolumeSnapshots, Velero, CronJobs and the custom resources of operators.
+
+BackupKind = Literal["VolumeSnapshot", "Velero", "CronJob", "operator"]
+SCHEDULES = "schedules.velero.io"
+EXCLUDED, FILES_OF = "velero.io/exclude-from-backup", "backup.velero.io/backup-volumes"
+COPIED_VOLUMES = ("volumeSnapshotsCompleted", "csiVolumeSnapshotsCompleted", "backupItemOperationsCompleted")
+"""Counters in the status of Velero's Backup. Those that are 0 are left out."""
+
+
+@dataclass(frozen=True, slots=True)
+class Backup:
+    """A complete backup. `obj` is the CronJob whose last success it is, or the backup's own object.
+
+    taken   what was written later is lost
+    """
+
+    kind: BackupKind
+    obj: Obj
+    taken: Instant
+
+    @property
+    def label(self) -> str:
+        return _label(self.kind, self.obj)
+
+
+@dataclass(frozen=True, slots=True)
+class BackupSchedule:
+    """A CronJob, or a Schedule of Velero."""
+
+    kind: BackupKind
+    obj: Obj
+
+    @property
+    def label(self) -> str:
+        return _label(self.kind, self.obj)
+
+    @property
+    def cron(self) -> str:
+        return str(self.obj["spec"].get("schedule") or "")
+
+    @property
+    def time_zone(self) -> str:
+        return str(self.obj["spec"].get("timeZone") or "")
+
+    @property
+    def is_suspended(self) -> bool:
+        return bool(self.obj["spec"].get("suspend") or self.obj["spec"].get("paused"))
+
+    @property
+    def created(self) -> Instant | None:
+        return created_at(self.obj)
+
+
+def _label(kind: BackupKind, obj: Obj) -> str:
+    return f"{'Velero ' if kind == 'Velero' else ''}{obj['kind']}/{name_of(obj)}"
+
+
+def schedules_of(workload: AuditedWorkload) -> Iterator[BackupSchedule]:
+    yield from (BackupSchedule("CronJob", job) for job in backup_jobs_of(workload))
+    for schedule in workload.scope.evidence.list(SCHEDULES):
+        if any(velero_covers(spec_of(schedule).get("template") or {}, w) for w in workload.peers):
+            yield BackupSchedule("Velero", schedule)
+
+
+def backups_of(workload: AuditedWorkload, schedules: Sequence[BackupSchedule]) -> Iterator[Backup]:
+    """Yield the complete backups of the workload's application."""
+    yield from volume_snapshots_of(workload)
+    for backup in workload.scope.evidence.list(BACKUPS):
+        if status_of(backup).get("phase") == "Completed" and any(_has_data(backup, w) for w in workload.peers):
+            yield Backup("Velero", backup, started_at(backup))
+    for job in (s.obj for s in schedules if s.kind == "CronJob"):
+        if succeeded := instant(status_of(job).get("lastSuccessfulTime")):
+            yield Backup("CronJob", job, succeeded)
+    yield from _backups_of_operator(workload)
+
+
+def volume_snapshots_of(workload: AuditedWorkload) -> Iterator[Backup]:
+    """Yield the oldest VolumeSnapshot of the newest complete set: of one member, or of all if each has a part of the data."""
+    newest = {source_claim(s): s for s in sorted(filter(is_ready, workload.scope.list(SNAPSHOTS)), key=taken_at)}
+    members = [claims for peer in workload.peers for claims in member_claims(peer) if claims]
+    if is_sharded(workload):
+        members = [[claim for claims in members for claim in claims]]
+    for claims in members:
+        if all(claim in newest for claim in claims):
+            oldest = min((newest[claim] for claim in claims), key=taken_at)
+            yield Backup("VolumeSnapshot", oldest, taken_at(oldest))
+
+
+def is_sharded(workload: AuditedWorkload) -> bool:
+    """Whether no member of its application has all the data."""
+    application = workload.application
+    if application is None or application.rules.leadership != "shared":
+        return False
+    return bool(application.rules.shards) or 0 < application.rules.copies < application.replicas
+
+
+def velero_covers(spec: Obj, workload: AuditedWorkload) -> bool:
+    """Whether the spec of a Backup asks for the data of the workload. Velero adds the claims of a pod that it selects."""
+    claims = (workload.scope.get(CLAIMS, name) for names in member_claims(workload) for name in names)
+    of_claims = [labels_of(claim) for claim in claims if claim is not None]
+    if not includes_claims(spec, workload.scope.namespace):
+        return False
+    if of_claims and all(labels.get(EXCLUDED) == "true" for labels in of_claims):
+        return False
+    selectors = spec.get("orLabelSelectors") or [spec.get("labelSelector") or {}]
+    is_selected = any(matches(s, labels) for s in selectors for labels in (workload.pod_labels, *of_claims))
+    return is_selected and (spec.get("snapshotVolumes") is not False or copies_files(spec, workload))
+
+
+def copies_files(spec: Obj, workload: AuditedWorkload) -> bool:
+    """Whether Velero copies the files of the volumes one by one, in place of taking snapshots of them."""
+    by_default = spec.get("defaultVolumesToFsBackup") or spec.get("defaultVolumesToRestic")
+    return bool(by_default or FILES_OF in pod_annotations(workload))
+
+
+def pod_annotations(workload: AuditedWorkload) -> dict[str, str]:
+    """Return those of the template and of the pods."""
+    objects = (workload.spec["template"], *workload.pods)
+    return {k: v for o in objects for k, v in annotations_of(o).items()}
+
+
+def _has_data(backup: Obj, workload: AuditedWorkload) -> bool:
+    """Velero also calls a Backup complete that has saved the objects and none of the volumes."""
+    status = status_of(backup)
+    has_volumes = "progress" not in status or any(map(status.get, COPIED_VOLUMES))
+    return (has_volumes or copies_files(backup["spec"], workload)) and velero_covers(backup["spec"], workload)
+
+
+def _backups_of_operator(workload: AuditedWorkload) -> Iterator[Backup]:
+    """Yield the complete custom resources of a kind like Backup whose spec names the workload's own custom resource."""
+    owner = workload.operator.partition("/")[2]
+    resources = workload.scope.evidence.objects.resources() if owner else ()
+    for resource in (r for r in resources if r.partition(".")[0].endswith("backups") and r != BACKUPS):
+        for backup in workload.scope.list(resource):
+            names = [v.get("name") if isinstance(v, dict) else v for v in spec_of(backup).values()]
+            status = status_of(backup)
+            phase = str(status.get("phase") or status.get("state") or "").lower()
+            if owner in names and phase in ("completed", "complete", "succeeded", "ready"):
+                taken = instant(status.get("startedAt")) or created_at(backup)
+                yield Backup("operator", backup, taken or 0)
+
+
+# The newest backup of a workload's data, and the newest test of a restore.
 
 # The newest backup of a workload's data: there is one, there is none, or that is not known.
 

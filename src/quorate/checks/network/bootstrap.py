@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from functools import partial
 
 from quorate.checks.check import check
-from quorate.checks.clusters import START_TIMEOUT, NewCluster
 from quorate.checks.mistakes import PUBLISH
 from quorate.checks.network.names import (
     NameUse,
@@ -19,7 +18,7 @@ from quorate.checks.network.names import (
 )
 from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Simulation, Trial, built_in_drill, compared
+from quorate.checks.trial import START_TIMEOUT, NewCluster, Simulation, Trial, built_in_drill, compared
 from quorate.kube import Obj
 from quorate.kube.objects import name_of
 from quorate.kube.pod import condition

@@ -6,7 +6,6 @@ from difflib import SequenceMatcher
 from functools import partial
 
 from quorate.checks.check import check
-from quorate.checks.clusters import NewCluster
 from quorate.checks.mistakes import HEADLESS, headless_service, hides_members, is_headless, why_not_headless
 from quorate.checks.network.names import (
     discovery_in_use,
@@ -21,7 +20,7 @@ from quorate.checks.network.names import (
 )
 from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Trial
+from quorate.checks.trial import NewCluster, Trial
 from quorate.kube import Obj
 from quorate.kube.objects import labels_of, name_of, spec_of
 from quorate.kube.pod import is_ready

@@ -5,14 +5,13 @@ from dataclasses import replace
 from functools import partial
 
 from quorate.checks.check import check
-from quorate.checks.clusters import NewCluster
 from quorate.checks.mistakes import RECREATE
 from quorate.checks.placement.nodes import has_nodes, surges, usable_nodes
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.simulations import claim_spec
-from quorate.checks.trial import Trial, built_in_drill, compared, consequence, trial_objects
+from quorate.checks.trial import NewCluster, Trial, built_in_drill, compared, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
 from quorate.drills.members import hosts_of_volume
 from quorate.drills.verdict import Outcome

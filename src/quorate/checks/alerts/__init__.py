@@ -1,1 +1,0 @@
-"""The alerting rules that concern a workload, and whether they fire in a drill."""
