@@ -20,8 +20,6 @@ from quorate.sources.manifests.reader import evidence_of
 from quorate.system.parallel import ParallelMap
 from quorate.system.repository import folders_up_to_root
 
-# What other commands may use of `audit`: to run one, and what it reads from a cluster.
-
 __all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
 
 

@@ -49,8 +49,6 @@ from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span,
 from quorate.report.formats import Formats
 from quorate.sources.cluster.client import ClusterClient
 
-# A checklist and its items. An item is ticked by evidence: that no check has found anything is no tick.
-
 # A checklist, its items, and the entries from which the state of an item follows.
 
 ItemState = Literal["not done", "could not tell", "needs a person", "done", "does not apply"]

@@ -21,8 +21,6 @@ from quorate.model.wording import plural, some
 from quorate.report.document import Document, Gap, Paragraph, Section, Span, code, optional, table
 from quorate.report.formats import Formats
 
-# What the objects say about each stateful workload, and the other days of the plan. Nothing is simulated.
-
 # What the objects say about each stateful workload. Nothing is played.
 
 Known = tuple[str, ...] | None

@@ -44,8 +44,6 @@ from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
 from quorate.report.sarif import Result, Rule, Run
 
-# What all formats show: the result, for whom it is, who writes its objects, and the sentences about it.
-
 # Who writes an object of a cluster, and would take back a change by kubectl.
 
 
@@ -413,8 +411,6 @@ def _sizes(spec: Obj) -> dict[str, object]:
     return {name_of(t): field_at(t["spec"], "resources", "requests").get("storage") for t in templates}
 
 
-# An audit as a document: a row for each finding, how to fix them, what could not be told. Also the list of checks.
-
 # The rows of a table of findings. In a long one, warnings and notes that say the same of many objects share a row.
 
 MAX_FIXES = 12
@@ -606,8 +602,6 @@ def _gaps(report: Report, limit: int | None) -> Iterator[Block]:
     if limit is not None and len(found) > limit:
         yield Paragraph(f"and {plural(len(found) - limit, 'more reason')}: add -v", "dim")
 
-
-# An audit in all formats: as plain data (docs/audit-ci.md describes the fields), JUnit and SARIF.
 
 # The result as plain data, as `-o json` prints it. docs/audit-ci.md describes the fields.
 

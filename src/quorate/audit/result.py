@@ -10,8 +10,6 @@ from quorate.checks.registry import check_named
 from quorate.model.finding import Finding, Severity, by_severity, is_at_least
 from quorate.model.fix import ObjectRef
 
-# The result of an audit.
-
 Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
 
 

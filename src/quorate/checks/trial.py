@@ -36,8 +36,6 @@ from quorate.simulator.world import World
 if TYPE_CHECKING:
     from quorate.drills.alerts.report import Alert  # it loads all metrics, which few trials need
 
-# Playing a finding: the objects of its application, with and without its fix, in simulated clusters.
-
 
 class Simulator(Protocol):
     """Makes simulated clusters. `quorate.assemble` provides it. It deploys and plays nothing twice."""

@@ -81,8 +81,6 @@ def _changes(old: MemberSituation, new: MemberSituation) -> Iterator[str]:
         yield "ready" if new.ready else "not ready"
 
 
-# Drills that were recorded in a trace, and stepping through them by keys.
-
 # A drill that was recorded in a trace: what its members and their pods did, and what Kubernetes reported.
 
 

@@ -32,8 +32,6 @@ from quorate.sources.manifests.files import ManifestFile, ManifestFileError, rea
 from quorate.sources.manifests.reader import ManifestError, evidence_of, manifests_in
 from quorate.system.parallel import ParallelMap
 
-# Finds the fixes that can be written together. Each was simulated alone, so the edited texts are audited and drilled again.
-
 # What fixes make worse together: findings that appear, and drills that end worse.
 
 BAD_UPDATE = "bad-update"
@@ -236,8 +234,6 @@ class Combiner:
 def _described(finding: Finding) -> str:
     return f"{finding.check} in {finding.subject.argument}: {finding.message}"
 
-
-# Writes the proven fixes of an audit into the files that it has read, and says what was done.
 
 # Write the played fixes of an audit into the files that it has read.
 

@@ -14,8 +14,6 @@ from quorate.model.finding import Finding
 from quorate.model.fix import Edit, ObjectRef, merge_three
 from quorate.model.manifests import Manifest
 
-# Changes objects in the text of a file and adds new ones. The result is read again as kubectl would, and must be as intended.
-
 MOST_PASSES = 100
 DIFFERS = "after the edit kubectl would read something else than intended"
 

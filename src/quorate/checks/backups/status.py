@@ -27,8 +27,6 @@ from quorate.model.workload import claims_of
 from quorate.monitoring.restore_drills import HISTORY, newest_results
 from quorate.software.configuration import configuration_of, image_name
 
-# Backups and their schedules as objects show them, and the signs of tools whose results cannot be seen.
-
 # The CronJobs that back up a workload, and the signs of backup tools whose results cannot be seen.
 
 TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"
@@ -259,8 +257,6 @@ def _backups_of_operator(workload: AuditedWorkload) -> Iterator[Backup]:
                 taken = instant(status.get("startedAt")) or created_at(backup)
                 yield Backup("operator", backup, taken or 0)
 
-
-# The newest backup of a workload's data, and the newest test of a restore.
 
 # The newest backup of a workload's data: there is one, there is none, or that is not known.
 

@@ -19,8 +19,6 @@ from quorate.model.fix import new_object
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.world import World
 
-# Plays with claims and classes. The members are reduced to what decides where they run, so that no other mistake interferes.
-
 NAMESPACE = "default"
 FIRST_START = "first-start"
 CONTAINERS = [{"name": "member", "image": "member"}]

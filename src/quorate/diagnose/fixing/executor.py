@@ -17,11 +17,9 @@ from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, W
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
-# The plan of --fix: the actions of a fix, each with what must hold when it is sent; and what is never done.
-
-# The plan of --fix: the actions of a fix, each with what must hold when executor.py sends it.
+# The plan of --fix: the actions of a fix, each with what must hold when it is sent.
 #
-# No step deletes without a grace period, removes a finalizer, or deletes a claim unless the user asks: see forbidden.py.
+# No step deletes without a grace period, removes a finalizer, or deletes a claim unless the user asks: see `forbidden_reason`.
 
 
 class RemedyError(Exception):
@@ -106,8 +104,6 @@ def _touches_finalizers(op: dict[str, Any]) -> bool:
     path = str(op.get("path") or "")
     return path.startswith("/metadata/finalizers") or path in ("", "/metadata")
 
-
-# Preview and execute a plan. Each step first checks that its object has not changed, and that it passes the gate.
 
 # Show changes as a unified diff of YAML, without the fields that the API server manages.
 

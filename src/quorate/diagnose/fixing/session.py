@@ -40,8 +40,6 @@ from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.sources.simulated import WorldTransport
 
-# Plan the fix of a diagnosis: which workload, which remedy, and what must be read for it.
-
 # Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names.
 
 Values = dict[str, str]

@@ -34,10 +34,6 @@ from quorate.rehearse.fixes import REPLICATE, Manifests, Proposal, combine, with
 from quorate.sources.manifests.reader import ManifestError, with_values
 from quorate.sources.manifests.rendering import helm_arguments
 
-# Offer fixes as values of the charts that made the StatefulSets. Charts that are at hand are rendered with them, and the drills
-# are played again on what helm made of it.
-
-
 Prepare = Callable[[Sequence[Manifest]], PreparedManifests]
 Play = Callable[[PreparedManifests], Report]
 """Runs the drills, without a search for fixes."""

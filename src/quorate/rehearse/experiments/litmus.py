@@ -29,7 +29,7 @@ def convert(obj: Obj, source: str, definitions: Mapping[str, Obj]) -> Experiment
         return Experiment(out.name, source, missing=(f"applabel: {error}",))
     pods = PodSelector((info["appns"],) if info.get("appns") else (), labels)
     for experiment in spec.get("experiments") or ():
-        definition = field_at(definitions, experiment.get("name"), "spec", "definition")
+        definition = field_at(definitions.get(experiment.get("name")), "spec", "definition")
         own = (spec_of(experiment).get("components") or {}).get("env")
         values = {e["name"]: str(e.get("value") or "") for e in (*(definition.get("env") or ()), *(own or ()))}
         out = out.then(_experiment(out, str(experiment.get("name")), values, pods))

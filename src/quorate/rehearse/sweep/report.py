@@ -159,8 +159,6 @@ def _errors(combination: Combination, found: Sequence[tuple[int, CaseResult]]) -
         yield CaseErrors(combination, message, tuple(failed))
 
 
-# The summary of a sweep as plain data, as rows for CSV, as a document and as a plot. docs/sweep.md describes it.
-
 # The summary of a sweep as plain data, as rows for CSV and as a document. docs/sweep.md describes it.
 
 FIGURES = ("Pass", "Degraded", "Fail", "Median", "95%", "Worst", "Lost writes")

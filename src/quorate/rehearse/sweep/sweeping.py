@@ -26,8 +26,6 @@ from quorate.rehearse.engine import Report, rehearse_prepared
 from quorate.system.files import try_lock
 from quorate.system.parallel import WorkerError, for_worker
 
-# Which rehearsals a sweep runs, seeds x combinations of parameters, and the command that repeats one.
-
 # Which rehearsals a sweep plays: seeds x combinations of parameters.
 
 SETTING = "--set"
@@ -124,8 +122,6 @@ class ReplayCommand:
         """What has to be done before the command works; "" if nothing."""
         return f"{STDIN_FILE} stands for the standard input of this sweep: save it there." if self.reads_stdin else ""
 
-
-# Runs the rehearsals of a sweep, on all cores or elsewhere, and has their results, also as lines of JSON.
 
 # The result of each rehearsal of a sweep, also as a line of JSON for its journal.
 
