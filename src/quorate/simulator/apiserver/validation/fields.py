@@ -275,7 +275,10 @@ class Rules(NamedTuple):
     served_as: Mapping[str, Callable[[Fields, Obj | None], None]] = MappingProxyType({})
 
     def validate(self, obj: Obj) -> list[FieldError]:
-        return [] if self.create is None else errors_of(self.create, obj)
+        fields = Fields(obj)
+        if self.create is not None:
+            self.create(fields)
+        return fields.errors
 
     def validate_update(self, new: Obj, old: Obj, subresource: str = "") -> list[FieldError]:
         rule = self.status if subresource == "status" else self.subresources.get(subresource, self.update)

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, label_value_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.apiserver.validation.fields import OWN, Fields, TextRule, errors_of
+from quorate.simulator.apiserver.validation.fields import OWN, Fields, TextRule
 from quorate.simulator.apiserver.validation.formats import (
     Errors,
     at_most,
@@ -103,11 +103,12 @@ def validate_update(resource: str, new: Obj, old: Obj, status: bool = False) -> 
     """
     if new is old:
         return []
-    changes = errors_of(_changes, new, "metadata", old)
-    if not changes and new.get("finalizers") == old.get("finalizers"):
+    meta = Fields(new, "metadata")
+    _changes(meta, old)
+    if not meta.errors and new.get("finalizers") == old.get("finalizers"):
         return []
     # Kubernetes checks these fields for all kinds first, then again in the rules of most.
-    meta = Fields(new, "metadata")
+    changes, meta.errors = meta.errors, []
     _shared_fields(meta)
     meta.errors += changes
     if resource not in GENERIC_METADATA:
