@@ -63,3 +63,9 @@ def test_the_readme_names_every_how_to_page() -> None:
 def test_decisions_are_numbered_without_gaps() -> None:
     numbers = sorted(int(p.name[:3]) for p in (ROOT / "docs" / "decisions").glob("*.md"))
     assert numbers == list(range(1, len(numbers) + 1))
+
+
+@pytest.mark.parametrize("page", PAGES, ids=[str(p.relative_to(ROOT)) for p in PAGES])
+def test_the_modules_that_a_page_names_exist(page: Path) -> None:
+    for path in re.findall(r"`(\w+/[\w/]+\.py)`", page.read_text()):
+        assert any((ROOT / base / path).exists() for base in (".", "src/quorate", "src/quorate/simulator")), path

@@ -294,7 +294,7 @@ def _caller(case: Case, host: str) -> ObjectRef | None:
     return ObjectRef.of(caller)
 
 
-def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
+def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:  # noqa: C901 (a list of tries, in order)
     evidence, place = case.evidence, service_named(case.evidence, host, case.namespace) if host else None
     fault = fault_of_settings(evidence, problem.first.spec, case.label)
     if fault is None and place is not None and evidence.get("services", *place) is not None:

@@ -127,9 +127,9 @@ def _callers(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
     """Return who calls a Service by its configuration or, if nobody does, by its log: the address may be in the image."""
     if configured := callers_of(evidence, service):
         return configured
-    logged: dict[str, list[tuple[Obj, Call]]] | None = evidence.cache.get("logged callers")
+    logged: dict[str, list[tuple[Obj, Call]]] | None = evidence.cache.get("logged calls with ports")
     if logged is None:
-        logged = evidence.cache["logged callers"] = {}
+        logged = evidence.cache["logged calls with ports"] = {}
         for workload in workloads(evidence):
             for call in calls_of(evidence, workload):
                 if call.service is not None and call.port is not None and call.address.setting.logged:
