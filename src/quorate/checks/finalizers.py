@@ -1,14 +1,14 @@
 """Finalizers: which controller has to remove one, and whether it runs."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.model.command import get, logs
 from quorate.model.components import Component, find_component, words_of
 from quorate.model.evidence import Evidence
-from quorate.model.fix import ObjectRef, Step, scale
+from quorate.model.fix import Fix, ObjectRef, scale
 
 BUILT_IN = {
     "kubernetes.io/pvc-protection": "Kubernetes removes it when no pod uses the claim any more",
@@ -19,6 +19,7 @@ BUILT_IN = {
     "batch.kubernetes.io/job-tracking": "the Job controller removes it",
 }
 """Finalizers that Kubernetes removes itself, and when."""
+RISK = "do not remove the finalizer by hand: that skips the clean-up, and leaves behind what it guards, such as a disk"
 ALIASES = {
     "cattle": ("rancher",),
     "fluxcd": ("kustomize-controller", "helm-controller", "source-controller"),
@@ -34,8 +35,24 @@ ALIASES = {
 class Keeper:
     """Who has to remove a finalizer. `controller` is its workload if one was read."""
 
+    finalizer: str
     text: str
-    controller: Component | None = None
+    controller: Component | None = field(default=None, compare=False)
+
+    @property
+    def fix(self) -> Fix:
+        """What lets the deletion end. It never removes the finalizer."""
+        if self.finalizer in BUILT_IN:
+            return Fix(self.text, risk=RISK)
+        if self.controller is None:
+            title = f"find the controller behind {self.finalizer}, and bring it back: it cleans up, and then lets the deletion end"
+            return Fix(title, (get("deployments,statefulsets", A=True),), RISK)
+        at = self.controller.subject
+        if self.controller.desired == 0:
+            return Fix(f"start {at.label} again: it cleans up, and removes the finalizer", (scale(at, 1),), RISK)
+        do = "Get it to run" if self.down else "See in its log why it does not: its clean-up may fail"
+        title = f"{at.label[0].lower()}{at.label[1:]} has to remove {self.finalizer}. {do}"
+        return Fix(title, (logs(at.argument, at.namespace, tail=100),), RISK)
 
     @property
     def down(self) -> ObjectRef | None:
@@ -46,33 +63,16 @@ class Keeper:
 def keeper_of(evidence: Evidence, finalizer: str) -> Keeper:
     """Return who has to remove the finalizer. Its controller is found by the words of the finalizer."""
     if finalizer in BUILT_IN:
-        return Keeper(BUILT_IN[finalizer])
+        return Keeper(finalizer, BUILT_IN[finalizer])
     aliases = {a for key, names in ALIASES.items() if key in finalizer for a in names}
     found = find_component(evidence, aliases or words_of(finalizer))
     if found is not None:
         state = "does not run" if found.is_down else f"runs ({found.ready} of {found.desired} ready)"
         at = f"{found.subject.label} in {found.subject.namespace}"
-        return Keeper(f"{at}, which seems to be its controller, {state}", found)
+        return Keeper(finalizer, f"{at}, which seems to be its controller, {state}", found)
     if evidence.was_read("deployments.apps"):
-        return Keeper("no workload in the cluster seems to be its controller: it may have been removed")
-    return Keeper("its controller is not among what was read")
-
-
-def advice_for(finalizer: str, keeper: Keeper) -> tuple[str, tuple[Step, ...]]:
-    """Return what to do, and the commands that show the controller."""
-    if finalizer in BUILT_IN:
-        return keeper.text, ()
-    if keeper.controller is None:
-        return (
-            f"Find the controller behind {finalizer}, and bring it back: it cleans up, and then removes the finalizer. Only if it is gone for "
-            "good, whoever knows what the finalizer guards may clean that up by hand and take it out",
-            (get("deployments,statefulsets", A=True),),
-        )
-    at = keeper.controller.subject
-    if keeper.controller.desired == 0:
-        return f"Start {at.label} again: it cleans up, and removes the finalizer", (scale(at, 1),)
-    do = "Get it to run" if keeper.down else "See in its log why it does not: its clean-up may fail"
-    return f"{at.label} has to remove {finalizer}. {do}", (logs(at.argument, at.namespace, tail=100),)
+        return Keeper(finalizer, "no workload in the cluster seems to be its controller: it may have been removed")
+    return Keeper(finalizer, "its controller is not among what was read")
 
 
 def remaining_resources(namespace: Obj) -> list[str]:

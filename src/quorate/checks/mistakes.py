@@ -1,53 +1,195 @@
-"""The mistakes that more than one command knows: whether an object has one, and what ends it.
+"""The mistakes that are both a check of the audit and a cause of the diagnosis.
 
-A check of the audit, a cause of the diagnosis and a fix of a rehearsal differ in their proof: a simulation, a symptom, a drill.
-What they have in common is here. It works on single objects, also on the incomplete ones of pasted text, and loads no simulator.
+The function with the name of an id decides whether the objects have the mistake, and builds its fix; None if they have not.
+The check calls it for every stateful workload and simulates the harm. The cause calls it where a symptom leads, and weighs that.
+All of it works on single objects, also on the incomplete ones of pasted text, and loads no simulator.
 The constants are JSON merge patches.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
 
+from quorate.checks.budgets.selection import Budget, counted, one_at_a_time
+from quorate.checks.finalizers import BUILT_IN, Keeper, keeper_of
+from quorate.checks.network.names import selector_for, set_immutable
+from quorate.checks.resources import CLASSES, SERVICES, SETS, VOLUMES
+from quorate.checks.scope import Scope
 from quorate.kube import Obj
-from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, annotation
-from quorate.kube.objects import spec_of
+from quorate.kube.budgets import allowed_evictions
+from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, annotation, default_class, has_class, storage_class_name
+from quorate.kube.objects import field_at, finalizers_of, hash_label, is_terminating, labels_of, name_of, spec_of
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
-from quorate.model.fix import Create, ObjectRef, Patch, create_service, set_annotations
+from quorate.kube.regexes import lazy_regex
+from quorate.kube.selectors import matches, selector
+from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
+from quorate.kube.suggestions import nearest
+from quorate.model.application import Application
+from quorate.model.command import get
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Create, Delete, Edit, Fix, ObjectRef, Patch, Wait, create_service, edit, set_annotations
 from quorate.model.leaders import has_leading_label
+from quorate.model.wording import join_words
+from quorate.model.workload import pod_labels
 
-# -- PodDisruptionBudgets: budget-blocks, budget-keeps-broken-pods, budgets-overlap
+# -- PodDisruptionBudgets
 
-ONE_UNAVAILABLE = {"spec": {"minAvailable": None, "maxUnavailable": 1}}
 ALWAYS_ALLOW = {"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}
 
 
-def leave_out(budget: Obj, key: str, values: Iterable[str]) -> Obj:
-    """Return the patch with which a budget no longer selects the pods that have one of these values of a label."""
-    present = (budget["spec"].get("selector") or {}).get("matchExpressions") or ()
-    expressions = [*present, {"key": key, "operator": "NotIn", "values": sorted(values)}]
-    return {"spec": {"selector": {"matchExpressions": expressions}}}
+def budget_blocks(budget: Obj, pods: int) -> Fix | None:
+    """A budget allows no eviction of so many pods, even while all are ready."""
+    if not pods or allowed_evictions(budget, pods):
+        return None
+    return Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget),))
 
 
-# -- Services: bootstrap-deadlock, headless-service-missing, service-not-headless
+@dataclass(frozen=True, slots=True)
+class Overlap:
+    """Budgets that select the same pods. These stay with `kept`; `subject` is the first that has to let them go."""
+
+    budgets: Sequence[Budget]
+    kept: Budget
+    subject: ObjectRef
+    narrowed: Sequence[Edit]
+    fix: Fix
+
+
+def budgets_overlap(scope: Scope, labels: Mapping[str, str], peers: set[ObjectRef]) -> Overlap | None:
+    """Several budgets select the pods with these labels. `peers` are the workloads of their application."""
+    selecting = set(map(id, scope.model.budget_index.matching(labels)))
+    budgets = [budget for budget in counted(scope) if id(budget.obj) in selecting] if len(selecting) > 1 else []
+    if len(budgets) < 2:
+        return None
+    kept, *others = sorted(budgets, key=lambda budget: _unsuitability(budget, peers))
+    changes = [_narrowed(other, kept) for other in others]
+    narrowed = [change for change in changes if change is not None]
+    deleted = [other.ref for other, change in zip(others, changes, strict=True) if change is None]
+    steps = [f"let budget {c.ref.name} leave out these pods" for c in narrowed]
+    steps += [f"delete budget {ref.name}" for ref in deleted]
+    is_written = not deleted and not any(other.is_of_operator for other in others)
+    fix = Fix(
+        f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
+        tuple(narrowed) if is_written else tuple(Delete(ref) for ref in deleted if scope.is_live),
+        risk="" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
+    )
+    return Overlap(budgets, kept, others[0].ref, narrowed, fix)
+
+
+def _unsuitability(budget: Budget, peers: set[ObjectRef]) -> tuple[int, ...]:
+    """The best budget was written for the application, counts all its members and no other pods, and allows few evictions."""
+    selected = {group.ref for group in budget.groups}
+    terms = len(selector(budget.obj["spec"].get("selector")).requirements)
+    fit = len(peers - selected), len(selected - peers)
+    return not budget.is_of_operator, not terms, *fit, not budget.allowed, budget.allowed, -terms
+
+
+def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
+    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
+    shared = [group for group in wide.groups if group in kept.groups]
+    rest = [group for group in wide.groups if group not in kept.groups]
+    if not shared or not rest:
+        return None
+    # The labels of a selector do not change with the version.
+    for key in ((kept.obj["spec"].get("selector") or {}).get("matchLabels") or {}) | dict(shared[0].labels):
+        term = {"key": key, "operator": "NotIn", "values": sorted({group.labels.get(key, "") for group in shared})}
+        terms = [*(field_at(wide.obj, "spec", "selector").get("matchExpressions") or ()), term]
+        budget = apply_merge_patch(wide.obj, {"spec": {"selector": {"matchExpressions": terms}}})
+        if all(matches(budget["spec"]["selector"], group.labels) == (group in rest) for group in wide.groups):
+            blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
+            return Patch.between(wide.obj, one_at_a_time(budget).new if blocks else budget)
+    return None
+
+
+# -- Services
 
 PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
 PARALLEL = {"spec": {"podManagementPolicy": "Parallel"}}
-HEADLESS = {"spec": {"clusterIP": "None", "clusterIPs": None}}
+ROLE_KEY = lazy_regex(r"(?i)(?:role|active|leader|primary|master|state|status|ready|serving)$")
+ROLES = frozenset({"master", "primary", "leader", "active", "replica", "slave", "secondary", "standby", "follower"})
 
 
 def is_headless(service: Obj) -> bool:
     return spec_of(service).get("clusterIP") == "None"
 
 
-def hides_members(service: Obj) -> bool:
-    """Whether a governing Service leads to one virtual address. Without a selector, something else writes its endpoints."""
-    return (
-        not is_headless(service)
-        and bool(service["spec"].get("selector"))
-        and service["spec"].get("type") != "ExternalName"
+def _governing(scope: Scope, workload: Obj) -> tuple[str, Obj | None]:
+    """Return the serviceName of a StatefulSet and that Service; "" and None for other objects."""
+    name = (workload["kind"] == "StatefulSet" and workload["spec"].get("serviceName")) or ""
+    return name, scope.get(SERVICES, name) if name else None
+
+
+def bootstrap_deadlock(scope: Scope, stateful_set: Obj) -> Fix | None:
+    """Members that need each other to become ready are created, or get their names, only when one is ready."""
+    (name, service), changes, risk = _governing(scope, stateful_set), {}, ""
+    if name and not (service and service["spec"].get("publishNotReadyAddresses")):
+        change = edit(service, PUBLISH) if service else Patch(ObjectRef("Service", scope.namespace, name), PUBLISH)
+        changes[f"publishNotReadyAddresses: true on Service {name}"] = change
+        risk = f"clients of Service {name} then reach unready members, too: give them a Service of their own"
+    if is_ordered := stateful_set["spec"].get("podManagementPolicy") != "Parallel":
+        changes["podManagementPolicy: Parallel"] = set_immutable(scope, stateful_set, "podManagementPolicy", "Parallel")
+    immutable = "spec.podManagementPolicy" if is_ordered else ""
+    return Fix(f"set {', and '.join(changes)}", (*changes.values(),), risk, immutable=immutable) if changes else None
+
+
+def headless_service_missing(scope: Scope, workload: Obj) -> Fix | None:
+    """The Service that spec.serviceName names does not exist. The new one selects all sets that name it."""
+    name, service = _governing(scope, workload)
+    if not name or service is not None or not scope.was_read(SERVICES):
+        return None
+    sharing = [pod_labels(s) for s in scope.list(SETS) if spec_of(s).get("serviceName") == name and ordinals(s)]
+    shared = {k: v for k, v in pod_labels(workload).items() if all(labels.get(k) == v for labels in sharing)}
+    labels = shared if len(sharing) > 1 else selector_for(scope, workload)
+    new = headless_service(scope.namespace, name, labels, field_at(workload, "spec", "template", "spec"))
+    return Fix(f"create the headless Service {name}", (new,) if labels else ())
+
+
+def service_not_headless(scope: Scope, workload: Obj) -> Fix | None:
+    """The governing Service leads to one virtual address. Without a selector, something else writes its endpoints.
+
+    The fix keeps the names: members that come back under other ones would be strangers to their group.
+    """
+    name, service = _governing(scope, workload)
+    spec = spec_of(service or {})
+    if service is None or is_headless(service) or not spec.get("selector") or spec.get("type") == "ExternalName":
+        return None
+    if obstacle := _why_not_headless(service, field_at(workload, "spec", "template", "spec")):
+        return Fix(
+            f"move its clients to a second Service, then create {name} again with clusterIP: None", risk=obstacle
+        )
+    return Fix(
+        f"make Service {name} headless",
+        (replace(edit(service, {"spec": {"clusterIP": "None", "clusterIPs": None}}), recreate="cascade"),),
+        risk="the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
+        "directly",
+        immutable="spec.clusterIP",
     )
 
 
-def why_not_headless(service: Obj, pod_spec: Obj) -> str:
+def service_selector_mismatch(scope: Scope, service: Obj, workload: Obj, ignored: Collection[str] = ()) -> Fix | None:
+    """A Service that is meant for a workload, or a pod, does not select its pods. The keys in `ignored` stay as they are."""
+    given = spec_of(service).get("selector") or {}
+    labels = labels_of(workload) if workload["kind"] == "Pod" else pod_labels(workload)
+    wrong = {key: value for key, value in given.items() if key not in ignored and labels.get(key) != value}
+    if not labels or not wrong or any(_is_role(key, value, key not in labels) for key, value in wrong.items()):
+        return None
+    right = selector_for(scope, workload) | {key: value for key, value in given.items() if key in ignored}
+    change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": right}})
+    return Fix(f"let it select {labels_text(right)}", (change,))
+
+
+def _is_role(key: str, value: str, is_new: bool) -> bool:
+    """Whether it is a label that the software, or a sidecar, gives to some pods at run time."""
+    is_role = value in ROLES
+    return (is_new and is_role) or bool(ROLE_KEY.search(key) and (is_new or is_role or value in ("true", "false")))
+
+
+def labels_text(labels: Mapping[str, str]) -> str:
+    return ",".join(f"{key}={value}" for key, value in labels.items())
+
+
+def _why_not_headless(service: Obj, pod_spec: Obj) -> str:
     """Return why a Service for these pods must not be created again without its address; "" if it may."""
     if (kind := service["spec"].get("type") or "ClusterIP") != "ClusterIP":
         return f"a Service of type {kind} cannot be headless"
@@ -70,10 +212,64 @@ def _ports(pod_spec: Obj) -> list[Obj]:
     return [p for c in pod_spec.get("containers") or () for p in c.get("ports") or () if "containerPort" in p]
 
 
-# -- updates: on-delete-drift, partition-forgotten, set-as-deployment
+# -- updates
 
 NO_PARTITION = {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}
 RECREATE = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
+
+
+def position_of(stateful_set: Obj, pod: Obj) -> int:
+    """Return the number that a partition compares: the ordinal, counted from ordinals.start."""
+    ordinal = name_of(pod).rpartition("-")[2]
+    return int(ordinal) - ordinals(stateful_set).start if ordinal.isdecimal() else -1
+
+
+def member_pods(workload: Obj, pods: Iterable[Obj]) -> list[Obj]:
+    """Return the pods that the workload wants and that are not being deleted, the lowest ordinal first."""
+    staying = [pod for pod in pods if not is_terminating(pod)]
+    if workload["kind"] != "StatefulSet":
+        return staying
+    position = partial(position_of, workload)
+    return sorted((pod for pod in staying if 0 <= position(pod) < len(ordinals(workload))), key=position)
+
+
+def outdated_pods(workload: Obj, pods: Iterable[Obj], newest: str) -> list[Obj]:
+    """Return the members without the revision `newest`. status.currentRevision cannot tell: it stays behind under OnDelete."""
+    label = hash_label(workload["kind"])
+    return [p for p in member_pods(workload, pods) if newest and labels_of(p).get(label, "") not in ("", newest)]
+
+
+def pod_names(pods: Iterable[Obj]) -> str:
+    return join_words(map(name_of, pods))
+
+
+def partition_forgotten(stateful_set: Obj, pods: Iterable[Obj], newest: str) -> tuple[list[Obj], Fix] | None:
+    """A partition keeps pods from the revision with the hash `newest`. Return them, too."""
+    partition = 0 if is_on_delete(stateful_set) else partition_of(stateful_set)
+    if not (held := [p for p in outdated_pods(stateful_set, pods, newest) if position_of(stateful_set, p) < partition]):
+        return None
+    ref = ObjectRef.of(stateful_set)
+    return held, Fix(
+        "finish the update if the new revision is good, else put the old template back first",
+        (Patch(ref, NO_PARTITION), Wait(ref, "rolled-out")),
+        f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too",
+    )
+
+
+def on_delete_drift(
+    workload: Obj, pods: Iterable[Obj], newest: str, application: Application | None
+) -> tuple[list[Obj], Fix] | None:
+    """OnDelete leaves pods without the revision with the hash `newest`. Return them, too.
+
+    The fix names one pod only: a list of deletions would go on after a bad member when it is pasted.
+    """
+    if not is_on_delete(workload) or not (old := outdated_pods(workload, pods, newest)):
+        return None
+    risk = "a deletion ignores budgets: see first that the others are in sync"
+    if application is not None and application.restart_needs_a_person:
+        risk += f"; after each restart, {application.manual_step('restart')}"
+    title = "delete the old pods one by one, each when all are ready again, the leader last"
+    return old, Fix(title, (Delete(ObjectRef.of(next_to_replace(old))),), risk)
 
 
 def next_to_replace(outdated: Sequence[Obj]) -> Obj:
@@ -81,7 +277,7 @@ def next_to_replace(outdated: Sequence[Obj]) -> Obj:
     return min(reversed(outdated), key=lambda pod: (is_ready(pod), has_leading_label(pod)))
 
 
-# -- storage: class-cannot-grow, reclaim-deletes, storage-class-missing, storage-class-unset, volume-full
+# -- storage
 
 EXPANDABLE = {"allowVolumeExpansion": True}
 
@@ -91,8 +287,57 @@ def is_made_by_hand(volume: Obj) -> bool:
     return not annotation(volume, PROVISIONED_BY)
 
 
-def mark_as_default(storage_class: str) -> Patch:
-    return set_annotations(ObjectRef("StorageClass", "", storage_class), {DEFAULT_CLASS: "true"})
+def storage_class_missing(scope: Scope, claim: Obj, siblings: Iterable[Obj]) -> tuple[str, Fix] | None:
+    """A PVC or a template names a class that is not among the objects. Return the one that may be meant, too, or "".
+
+    No other class is meant if one of the `siblings`, the PVCs of the template, has its volume.
+    """
+    name = storage_class_name(claim)
+    if not name or scope.get(CLASSES, name) is not None:
+        return None
+    for volume in (v for v in scope.list(VOLUMES) if storage_class_name(v) == name):
+        # A PVC of another class would not get the data of a volume that is reserved for this one.
+        ref = field_at(volume, "spec", "claimRef")
+        is_reserved = (ref.get("namespace"), ref.get("name")) == (scope.namespace, name_of(claim))
+        if is_reserved or (not ref and is_made_by_hand(volume)):
+            return None
+    is_in_use = any(c["spec"].get("volumeName") for c in siblings)
+    meant = "" if is_in_use else "".join(nearest(name, [*map(name_of, scope.list(CLASSES))], 1))
+    risk = "the class of a claim and of a claim template is immutable; a claim that was never bound holds no data"
+    return meant, Fix(f"create the class {name}, or name {meant or 'one that exists'}", risk=risk)
+
+
+def storage_class_unset(scope: Scope, claim: Obj, siblings: Iterable[Obj]) -> Fix | None:
+    """A PVC or a template names no class, and none is the default. Only the class of its `siblings`, or the only one, is marked."""
+    if has_class(claim) or claim["spec"].get("volumeName") or default_class(scope.list(CLASSES)) is not None:
+        return None
+    known = set(map(name_of, scope.list(CLASSES)))
+    used = known.intersection(map(storage_class_name, siblings)) or known
+    marks = [set_annotations(ObjectRef("StorageClass", "", name), {DEFAULT_CLASS: "true"}) for name in used]
+    has_none = not known and scope.was_read(CLASSES)
+    return Fix(
+        "install a CSI driver, and create a default class for it"
+        if has_none
+        else "mark a class as the default, or name one",
+        (marks[0] if len(marks) == 1 else get("storageclass"),),
+        risk="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
+    )
+
+
+MORE_ATTACHMENTS = Fix(
+    "add a node where its volumes are, or use types of nodes that attach more volumes",
+    (get("csinodes", o="custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count"),),
+)
+
+
+def attach_limits(scope: Scope) -> dict[tuple[str, str], int]:
+    """Return how many volumes can be attached, by (node, driver)."""
+    return {
+        (name_of(node), driver["name"]): int(count)
+        for node in scope.list("csinodes.storage.k8s.io")
+        for driver in spec_of(node).get("drivers") or ()
+        if (count := field_at(driver, "allocatable").get("count")) is not None
+    }
 
 
 def expand(claim: Obj, size: str) -> Patch:
@@ -101,3 +346,13 @@ def expand(claim: Obj, size: str) -> Patch:
 
 def retain_volume(volume: Obj) -> Patch:
     return Patch(ObjectRef.of(volume), {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic")
+
+
+# -- deletions
+
+
+def finalizer_stuck(evidence: Evidence, obj: Obj) -> Keeper | None:
+    """A finalizer keeps an object that is being deleted. Return who has to remove it; those of Kubernetes wait for the others."""
+    finalizers = finalizers_of(obj) if is_terminating(obj) else []
+    first = min(finalizers, key=lambda f: (f in BUILT_IN, f in BUILT_IN and "pvc-protection" not in f), default="")
+    return keeper_of(evidence, first) if first else None

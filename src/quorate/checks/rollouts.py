@@ -2,10 +2,12 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.check import check
-from quorate.checks.mistakes import NO_PARTITION, next_to_replace
+from quorate.checks.mistakes import NO_PARTITION, member_pods, next_to_replace, outdated_pods, pod_names, position_of
 from quorate.checks.resources import PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.trial import Trial, drill_runner, last_member
@@ -15,16 +17,16 @@ from quorate.drills.members import BAD, revision_hash, revision_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.objects import field_at, name_of
-from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.pod import condition, is_ready
 from quorate.kube.stateful_sets import RECORD_PREFIX
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
 from quorate.model.events import created_at, instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
+from quorate.model.fix import Delete, Fix, ObjectRef, edit
 from quorate.model.managed_fields import last_applied, spec_writes
-from quorate.model.wording import join_words, verb
+from quorate.model.wording import verb
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
 
 # What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.
@@ -45,26 +47,12 @@ def status_of(workload: AuditedWorkload) -> Obj:
     return workload.obj.get("status") or {}
 
 
-def position_of(workload: AuditedWorkload, pod: Obj) -> int:
-    """Return the number that a partition compares: the ordinal, counted from ordinals.start."""
-    ordinal = name_of(pod).rpartition("-")[2]
-    return int(ordinal) - workload.ordinals.start if ordinal.isdecimal() else -1
-
-
-def member_pods(workload: AuditedWorkload) -> list[Obj]:
-    """Return the pods that the set wants and that are not being deleted, the lowest ordinal first."""
-    pods = (p for p in workload.pods if 0 <= position_of(workload, p) < workload.replicas and not is_terminating(p))
-    return sorted(pods, key=lambda p: position_of(workload, p))
-
-
-def outdated_pods(workload: AuditedWorkload) -> list[Obj]:
-    """Return the members without the newest revision. status.currentRevision cannot tell: it stays behind under OnDelete."""
-    newest = status_of(workload).get("updateRevision")
-    return [p for p in member_pods(workload) if newest and revision_hash(p) not in ("", newest)]
+def _newest(workload: AuditedWorkload) -> str:
+    return str(status_of(workload).get("updateRevision") or "")
 
 
 def are_all_ready(workload: AuditedWorkload) -> bool:
-    return sum(map(is_ready, member_pods(workload))) == workload.replicas
+    return sum(map(is_ready, member_pods(workload.obj, workload.pods))) == workload.replicas
 
 
 def least_age(workload: AuditedWorkload) -> Duration | None:
@@ -85,10 +73,6 @@ def least_age(workload: AuditedWorkload) -> Duration | None:
 def is_being_changed(workload: AuditedWorkload) -> bool:
     """Whether `quorate rollout` or `quorate resize` has begun and not ended."""
     return workload.scope.get(CONFIG_MAPS, RECORD_PREFIX + workload.name) is not None
-
-
-def pod_names(pods: list[Obj]) -> str:
-    return join_words(name_of(p) for p in pods)
 
 
 def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
@@ -142,8 +126,8 @@ def partition_forgotten(scope: Scope) -> Iterator[Finding]:
             yield scope.unread(unread[0])
         elif scope.is_live and _is_young(workload, age):
             continue
-        elif held := [p for p in outdated_pods(workload) if position_of(workload, p) < partition_of(workload)]:
-            yield _holds_back(workload, held, age)
+        elif found := mistakes.partition_forgotten(workload.obj, workload.pods, _newest(workload)):
+            yield _holds_back(workload, *found, age)
         else:
             yield _will_hold_back(workload)
 
@@ -153,14 +137,10 @@ def _is_young(workload: AuditedWorkload, age: Duration | None) -> bool:
     return (workload.scope.now - created if age is None else age) < CANARY
 
 
-def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None) -> Finding:
+def _holds_back(workload: AuditedWorkload, held: list[Obj], fix: Fix, age: Duration | None) -> Finding:
     since = "since when is not known" if age is None else f"for {human_duration(age)} or more"
     if are_all_ready(workload):
-        fix = Fix(
-            "finish the update if the new revision is good, else put the old template back first",
-            (Patch(workload.ref, NO_PARTITION), Wait(workload.ref, "rolled-out")),
-            risk=f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too. {_next_time(workload)}",
-        )
+        fix = replace(fix, risk=f"{fix.risk}. {_next_time(workload)}")
     else:
         fix = Fix(
             "leave the partition until all members are ready: it may keep the others from a bad revision",
@@ -231,36 +211,26 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
     for workload in scope.stateful_sets:
         if not workload.on_delete or not workload.replicas or workload.operator or is_being_changed(workload):
             continue
-        old = outdated_pods(workload)
-        if not scope.was_read(PODS) or (old and not scope.was_read(CONFIG_MAPS)):
+        found = mistakes.on_delete_drift(workload.obj, workload.pods, _newest(workload), workload.application)
+        if not scope.was_read(PODS) or (found and not scope.was_read(CONFIG_MAPS)):
             yield scope.unread(CONFIG_MAPS if scope.was_read(PODS) else PODS)
-        elif old:
-            age = least_age(workload)
+        elif found:
+            (old, fix), age = found, least_age(workload)
             since = "" if age is None else f", for {human_duration(age)} or more"
             yield workload.finding(
                 "spec.updateStrategy.type",
                 f"OnDelete leaves {pod_names(old)} at an old revision",
                 revision_evidence(workload, old),
                 proof=Observed(f"{len(old)} of {workload.replicas} members {verb(old, 'is')} behind{since}"),
-                fix=_fix(workload, old),
+                fix=_when_others_are_ready(workload, next_to_replace(old), fix),
             )
 
 
-def _fix(workload: AuditedWorkload, old: list[Obj]) -> Fix:
-    """Name one pod only: a list of deletions would go on after a bad member when it is pasted."""
-    application = workload.application
-    pod = next_to_replace(old)
-    others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer) if p is not pod)
+def _when_others_are_ready(workload: AuditedWorkload, pod: Obj, fix: Fix) -> Fix:
+    others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer.obj, peer.pods) if p is not pod)
     if others_ready < sum(peer.replicas for peer in workload.peers) - 1:
         return Fix("delete no pod until the other members are ready", (diagnose_command(workload.ref),))
-    cautions = ["a deletion ignores budgets: see first that the others are in sync"]
-    if application is not None and application.restart_needs_a_person:
-        cautions.append(f"after each restart, {application.manual_step('restart')}")
-    return Fix(
-        "delete the old pods one by one, each when all are ready again, the leader last",
-        (Delete(ObjectRef.of(pod)),),
-        risk=f"{'; '.join(cautions)}. `{rollout_command(workload, f='FILE')}` does that for later updates",
-    )
+    return replace(fix, risk=f"{fix.risk}. `{rollout_command(workload, f='FILE')}` does that for later updates")
 
 
 # revert-blocked
@@ -300,7 +270,8 @@ def revert_blocked(scope: Scope) -> Iterator[Finding]:
 def _blocking_pod(workload: AuditedWorkload) -> Obj | None:
     """Return the lowest pod that stays unready at a revision that was given up. One at the current revision has other troubles."""
     current, partition = status_of(workload).get("currentRevision"), partition_of(workload)
-    pods = (p for p in outdated_pods(workload) if revision_hash(p) != current and position_of(workload, p) >= partition)
+    old = outdated_pods(workload.obj, workload.pods, _newest(workload))
+    pods = (p for p in old if revision_hash(p) != current and position_of(workload.obj, p) >= partition)
     return next((p for p in pods if not is_ready(p) and _unready_for(workload, p) >= DWELL), None)
 
 

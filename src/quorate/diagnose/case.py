@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Literal
 
+from quorate.checks.scope import Scope
 from quorate.diagnose.logs.messages import Meaning, meaning_of
 from quorate.diagnose.network.calls import Call, callers_of, calls_of, ready_behind, servers_of, service_of_host
 from quorate.diagnose.network.settings import Setting, settings_of
@@ -710,6 +711,11 @@ class Case(DiagnosedObject):
             return []
         found = budgets_selecting(self.evidence.list(BUDGETS, self.namespace), self.pod_labels)
         return [Budget(obj, self.desired, self.ready) for obj in found]
+
+    @cached_property
+    def scope(self) -> Scope:
+        """Its namespace, as the checks see it."""
+        return Scope(self.evidence, self.namespace)
 
     @cached_property
     def application(self) -> Application | None:

@@ -4,33 +4,32 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.budgets.evictions import Drains, HealthyPods, fewest_that_stop, simulate_eviction
 from quorate.checks.budgets.selection import (
-    Budget,
+    WITH_TEMPLATES,
     PodGroup,
-    budgets_of,
     is_covered,
     misdirected_budgets,
     new_budget,
     one_at_a_time,
-    selector_of,
     with_selector,
 )
 from quorate.checks.check import check
-from quorate.checks.mistakes import leave_out
 from quorate.checks.placement.rules import rules_of
 from quorate.checks.resources import BUDGETS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Simulation, Trial, separate_servers, third_voter
 from quorate.drills.errors import RehearsalError
+from quorate.drills.member_sets import selector_of_members
+from quorate.kube import Obj
 from quorate.kube.budgets import allowed_evictions
-from quorate.kube.objects import field_at, labels_of
-from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.kube.objects import labels_of
 from quorate.kube.selectors import matches, of_labels, selector
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Delete, Edit, Fix, ObjectRef, Patch
-from quorate.model.wording import join_words
+from quorate.model.fix import Edit, Fix, ObjectRef, Patch
+from quorate.model.workload import as_rehearsed
 
 # budget-missing
 
@@ -217,30 +216,18 @@ def budgets_overlap(scope: Scope) -> Iterator[Finding]:
     """Two PodDisruptionBudgets select the same pod. The API server then refuses each eviction of it with an error,
     whatever the budgets allow.
     """
-    valid, reported = {id(b.obj): b for b in budgets_of(scope)}, set()
-    for workload in scope.workloads if len(valid) > 1 else ():
-        for labels in (workload.pod_labels, *(labels_of(pod) for pod in workload.pods)):
-            budgets = [valid[id(b)] for b in scope.model.budget_index.matching(labels) if id(b) in valid]
-            names = tuple(b.ref.name for b in budgets)
-            if workload.replicas and len(budgets) > 1 and names not in reported:
+    reported = set()
+    for workload in (w for w in scope.workloads if w.replicas and len(scope.list(BUDGETS)) > 1):
+        for labels in (workload.pod_labels, *map(labels_of, workload.pods)):
+            overlap = mistakes.budgets_overlap(scope, labels, {peer.ref for peer in workload.peers})
+            if overlap is not None and (names := tuple(b.ref.name for b in overlap.budgets)) not in reported:
                 reported.add(names)
-                yield _overlap(workload, PodGroup(workload.ref, labels, workload.replicas), budgets)
+                yield _overlap(workload, PodGroup(workload.ref, labels, workload.replicas), overlap)
                 break
 
 
-def _overlap(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]) -> Finding:
-    kept, *others = sorted(budgets, key=lambda budget: _unsuitability(budget, workload))
-    changes = [_narrowed(other, kept) for other in others]
-    narrowed = [change for change in changes if change is not None]
-    deleted = [other.ref for other, change in zip(others, changes, strict=True) if change is None]
-    steps = [f"let budget {ObjectRef.of(c.new).name} leave out these pods" for c in narrowed]
-    steps += [f"delete budget {ref.name}" for ref in deleted]
-    is_written = not deleted and not any(other.is_of_operator for other in others)
-    fix = Fix(
-        f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
-        tuple(narrowed) if is_written else tuple(Delete(ref) for ref in deleted if workload.scope.is_live),
-        risk="" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
-    )
+def _overlap(workload: AuditedWorkload, own: PodGroup, overlap: mistakes.Overlap) -> Finding:
+    budgets, kept = overlap.budgets, overlap.kept
     groups = (own, *(group for group in kept.groups if group.ref != own.ref))
     # A budget that blocks is another mistake.
     remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
@@ -248,39 +235,26 @@ def _overlap(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]
         "spec.selector",
         f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
         *(f"{b.ref.name} ({b.limit}) selects {b.selector.text() or 'all pods'}" for b in budgets),
-        subject=others[0].ref,
+        subject=overlap.subject,
         simulation=partial(
-            simulate_eviction, groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))
+            simulate_eviction, groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in overlap.narrowed))
         ),
-        fix=fix,
+        fix=overlap.fix,
     )
 
 
-def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]:
-    """The best budget was written for the application, counts all its members and no other pods, and allows few evictions."""
-    selected, peers = {group.ref for group in budget.groups}, {peer.ref for peer in workload.peers}
-    terms = len(budget.selector.requirements)
-    return (
-        not budget.is_of_operator,
-        not terms,
-        len(peers - selected),
-        len(selected - peers),
-        not budget.allowed,
-        budget.allowed,
-        -terms,
-    )
-
-
-def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
-    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
-    shared = [group for group in wide.groups if group in kept.groups]
-    rest = [group for group in wide.groups if group not in kept.groups]
-    if not shared or not rest:
-        return None
-    # The labels of a selector do not change with the version.
-    for key in field_at(kept.obj["spec"], "selector", "matchLabels") | dict(shared[0].labels):
-        budget = apply_merge_patch(wide.obj, leave_out(wide.obj, key, {group.labels.get(key, "") for group in shared}))
-        if all(matches(budget["spec"]["selector"], group.labels) == (group in rest) for group in wide.groups):
-            blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
-            return Patch.between(wide.obj, one_at_a_time(budget).new if blocks else budget)
-    return None
+def selector_of(workload: AuditedWorkload, *, alone: bool = False) -> Obj:
+    """Return a selector of the members that share a quorum with the workload's; of its own if `alone`, or if labels allow none."""
+    own: Obj = workload.spec["selector"]
+    if workload.application is None:
+        return own
+    peers = [workload] if alone else [p for p in workload.peers if p.kind == workload.kind]
+    members = {id(peer.obj) for peer in peers}
+    others = (o for resource in WITH_TEMPLATES for o in workload.scope.list(resource) if id(o) not in members)
+    # As ReplicaSets the others have their labels, but are no members. Those of Deployments have the same labels again.
+    objects = [
+        *(as_rehearsed(peer.obj) for peer in peers),
+        *({**o, "kind": "ReplicaSet"} for o in others if o["kind"] != "ReplicaSet"),
+    ]
+    common = selector_of_members(objects, workload.application, workload.obj)
+    return common or (own if alone else selector_of(workload, alone=True))

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.budgets.evictions import Drains, drill_with, simulate_eviction
 from quorate.checks.budgets.selection import Budget, budgets_of, one_at_a_time
 from quorate.checks.check import check
@@ -50,9 +51,9 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
     """
     for budget in budgets_of(scope, at_minimum=True):
         workloads = budget.workloads(scope)
-        if not workloads or budget.allowed or budget.is_of_operator:
+        fix = mistakes.budget_blocks(budget.obj, budget.pods)
+        if not workloads or fix is None or budget.is_of_operator:
             continue
-        change = one_at_a_time(budget.obj)
         groups = tuple(group for group in budget.groups if group.replicas)
         pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
         when = " at the autoscaler's minimum" if any(group.autoscaler for group in groups) else ""
@@ -61,8 +62,8 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
             f"{budget.limit} allows no eviction of {pods}{when}",
             *_evidence(budget),
             subject=budget.ref,
-            simulation=partial(simulate_eviction, groups, (budget.obj,), (change.new,)),
-            fix=Fix("allow one eviction at a time: maxUnavailable: 1", (change,), risk=_cost(budget, workloads[0])),
+            simulation=partial(simulate_eviction, groups, (budget.obj,), (fix.edits[0].new,)),
+            fix=replace(fix, risk=_cost(budget, workloads[0])),
         )
 
 

@@ -7,10 +7,8 @@ from dataclasses import dataclass
 from difflib import ndiff
 from itertools import chain
 
-from quorate.checks.mistakes import ONE_UNAVAILABLE
 from quorate.checks.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.drills.member_sets import selector_of_members
 from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.objects import controller_of, spec_of
@@ -18,7 +16,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Requirement, Selector, matches, selector
 from quorate.model.fix import Create, Edit, ObjectRef, edit
 from quorate.model.manifests import is_custom
-from quorate.model.workload import as_rehearsed, namespace_field, namespace_of, pod_labels
+from quorate.model.workload import namespace_field, namespace_of, pod_labels
 
 # What the checks of PodDisruptionBudgets share: which pods a budget counts, and how many evictions it allows.
 
@@ -82,8 +80,11 @@ class Budget:
 
 def budgets_of(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
     """Return the valid budgets. `at_minimum`: with as few pods as autoscalers may leave."""
-    if not scope.workloads or not scope.list(BUDGETS):
-        return []
+    return counted(scope, at_minimum=at_minimum) if scope.workloads and scope.list(BUDGETS) else []
+
+
+def counted(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
+    """Like `budgets_of`, also in a namespace without stateful workloads."""
     selected: dict[int, list[PodGroup]] = {}
     for group in _pod_groups(scope, at_minimum):
         for budget in scope.model.budget_index.matching(group.labels):
@@ -129,7 +130,7 @@ def new_budget(workload: Obj, name: str, selector: Obj, existing: Iterable[Obj])
 
 
 def one_at_a_time(budget: Obj) -> Edit:
-    return edit(budget, ONE_UNAVAILABLE)
+    return edit(budget, {"spec": {"minAvailable": None, "maxUnavailable": 1}})
 
 
 def is_covered(workload: AuditedWorkload) -> bool:
@@ -218,23 +219,6 @@ def _is_misspelt(written: str, right: str) -> bool:
         return False
     wrong = sum(not line.startswith(" ") for line in ndiff(written, right))
     return wrong <= MAX_WRONG_LETTERS and min(len(written), len(right)) > wrong + 1
-
-
-def selector_of(workload: AuditedWorkload, *, alone: bool = False) -> Obj:
-    """Return a selector of the members that share a quorum with the workload's; of its own if `alone`, or if labels allow none."""
-    own: Obj = workload.spec["selector"]
-    if workload.application is None:
-        return own
-    peers = [workload] if alone else [p for p in workload.peers if p.kind == workload.kind]
-    members = {id(peer.obj) for peer in peers}
-    others = (o for resource in WITH_TEMPLATES for o in workload.scope.list(resource) if id(o) not in members)
-    # As ReplicaSets the others have their labels, but are no members. Those of Deployments have the same labels again.
-    objects = [
-        *(as_rehearsed(peer.obj) for peer in peers),
-        *({**o, "kind": "ReplicaSet"} for o in others if o["kind"] != "ReplicaSet"),
-    ]
-    common = selector_of_members(objects, workload.application, workload.obj)
-    return common or (own if alone else selector_of(workload, alone=True))
 
 
 def with_selector(budget: Obj, new: Obj) -> Obj:

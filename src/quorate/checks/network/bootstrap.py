@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.check import check
-from quorate.checks.mistakes import PUBLISH
 from quorate.checks.network.names import (
     NameUse,
     discovery_in_use,
@@ -14,7 +14,6 @@ from quorate.checks.network.names import (
     member_name_in_use,
     own_texts,
     running_sets,
-    set_immutable,
 )
 from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -24,7 +23,7 @@ from quorate.kube.objects import name_of
 from quorate.kube.pod import condition
 from quorate.kube.times import parse_time
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Fix, edit
+from quorate.model.fix import Fix
 from quorate.model.wording import short_duration
 
 # bootstrap-deadlock
@@ -51,15 +50,15 @@ def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
         service = workload.governing_service
         if workload.application is None or not workload.needs_peers or workload.replicas < 2 or service is None:
             continue
-        is_published = bool(service["spec"].get("publishNotReadyAddresses"))
-        if not any(s is service for s in workload.services) or (is_published and not workload.ordered):
+        fix = mistakes.bootstrap_deadlock(scope, workload.obj)
+        if fix is None or not any(s is service for s in workload.services):
             continue
         name = name_of(service)
         if (together := _formed_together(workload, name)) is not None:
             quorum = max(2, workload.application.needed_for_writes)
-            yield _deadlock(workload, service, together, partial(_first_start, quorum))
+            yield _deadlock(workload, service, fix, together, partial(_first_start, quorum))
         elif not workload.ordered and workload.service and (use := member_name_in_use(workload, name)) is not None:
-            yield _deadlock(workload, service, use, _restart_all)
+            yield _deadlock(workload, service, fix, use, _restart_all)
 
 
 def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
@@ -78,36 +77,22 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     return next((NameUse(f"{second}.{service}", t.where) for t in own_texts(workload) if listed.search(t.text)), None)
 
 
-def _deadlock(workload: AuditedWorkload, service: Obj, use: NameUse, play: Simulation) -> Finding:
+def _deadlock(workload: AuditedWorkload, service: Obj, fix: Fix, use: NameUse, play: Simulation) -> Finding:
     assert workload.application is not None
     name, is_ordered = name_of(service), workload.ordered
     evidence = [
         f"its readiness probe passes only when this member of {workload.application.software.name} has peers",
         use.evidence,
     ]
-    steps, changes = [], []
     if not service["spec"].get("publishNotReadyAddresses"):
         evidence.append(f"Service {name} lacks publishNotReadyAddresses")
-        steps.append(f"publishNotReadyAddresses: true on Service {name}")
-        changes.append(edit(service, PUBLISH))
-    caveat = (
-        f"clients of Service {name} then reach unready members, too: give them a Service of their own" if steps else ""
-    )
     message = f"members need each other to become ready, but Service {name} names only ready ones"
     if is_ordered:
         message = f"{member(workload)} needs its peers to become ready, but OrderedReady creates them only then"
         evidence.append("podManagementPolicy is OrderedReady")
-        steps.append("podManagementPolicy: Parallel")
-        changes.append(set_immutable(workload, "podManagementPolicy", "Parallel"))
-    is_running = is_running_well(workload)
+    is_running = is_running_well(workload.obj)
     if is_running:
         evidence.append("it runs now, but may not come back after all members were down")
-    fix = Fix(
-        f"set {', and '.join(steps)}",
-        tuple(changes),
-        risk=caveat,
-        immutable="spec.podManagementPolicy" if is_ordered else "",
-    )
     return workload.finding(
         "spec.podManagementPolicy" if is_ordered else "spec.serviceName",
         message,

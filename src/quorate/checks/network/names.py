@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.kube import Obj
 from quorate.kube.names import strings_in
-from quorate.kube.objects import labels_of, name_of, status_of
+from quorate.kube.objects import field_at, labels_of, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.stateful_sets import ordinals, pod_name
@@ -113,11 +114,12 @@ def pod_labels_in(scope: Scope) -> Iterator[tuple[ObjectRef, dict[str, str]]]:
     yield from ((ObjectRef.of(p), labels_of(p)) for p in scope.list("pods"))
 
 
-def selector_for(workload: AuditedWorkload) -> dict[str, str]:
+def selector_for(scope: Scope, workload: Obj) -> dict[str, str]:
     """Return the labels by which a Service selects its pods: those of its own selector, unless other workloads have them."""
-    labels = workload.spec["selector"].get("matchLabels") or workload.pod_labels
-    others = (own for ref, own in pod_labels_in(workload.scope) if ref.kind != "Pod" and ref != workload.ref)
-    return dict(workload.pod_labels if any(map(of_labels(labels).matches, others)) else labels)
+    own = labels_of(workload) if workload["kind"] == "Pod" else pod_labels(workload)
+    labels = field_at(workload, "spec", "selector", "matchLabels") or own
+    others = (found for ref, found in pod_labels_in(scope) if ref.kind != "Pod" and ref != ObjectRef.of(workload))
+    return dict(own if any(map(of_labels(labels).matches, others)) else labels)
 
 
 def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
@@ -128,11 +130,11 @@ def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
     yield from kept.values()
 
 
-def is_running_well(workload: AuditedWorkload) -> bool:
-    return bool(status_of(workload.obj).get("readyReplicas", 0) >= workload.replicas)
+def is_running_well(stateful_set: Obj) -> bool:
+    return bool(status_of(stateful_set).get("readyReplicas", 0) >= len(ordinals(stateful_set)))
 
 
-def set_immutable(workload: AuditedWorkload, field: str, value: str) -> Patch:
+def set_immutable(scope: Scope, stateful_set: Obj, field: str, value: str) -> Patch:
     """Return the edit of an immutable field. quorate resize makes it only while all members are ready."""
-    change = edit(workload.obj, {"spec": {field: value}})
-    return replace(change, recreate="orphan") if workload.scope.is_live and not is_running_well(workload) else change
+    change = edit(stateful_set, {"spec": {field: value}})
+    return replace(change, recreate="orphan") if scope.is_live and not is_running_well(stateful_set) else change

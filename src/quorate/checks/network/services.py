@@ -5,8 +5,9 @@ from dataclasses import replace
 from difflib import SequenceMatcher
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.check import check
-from quorate.checks.mistakes import HEADLESS, headless_service, hides_members, is_headless, why_not_headless
+from quorate.checks.mistakes import headless_service, is_headless, labels_text
 from quorate.checks.network.names import (
     discovery_in_use,
     knows_members_by_name,
@@ -24,10 +25,9 @@ from quorate.checks.trial import NewCluster, Trial
 from quorate.kube import Obj
 from quorate.kube.objects import labels_of, name_of, spec_of
 from quorate.kube.pod import is_ready
-from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.finding import Finding, Severity, Simulated, refuted
-from quorate.model.fix import Fix, ObjectRef, Patch, edit
+from quorate.model.fix import Fix, ObjectRef
 
 # headless-service-missing
 
@@ -54,17 +54,12 @@ def headless_service_missing(scope: Scope) -> Iterator[Finding]:
 
 
 def _missing(workload: AuditedWorkload) -> Finding | None:
-    name = workload.service_name
-    if not name:
+    if (fix := mistakes.headless_service_missing(workload.scope, workload.obj)) is None:
         return None
+    name = workload.service_name
     use = member_name_in_use(workload, name) or discovery_in_use(workload, name)
     if use is None and workload.replicas < 2:
         return None
-    sharing = [w for w in running_sets(workload.scope) if w.service_name == name]
-    shared = {k: v for k, v in workload.pod_labels.items() if all(w.pod_labels.get(k) == v for w in sharing)}
-    selector = shared if len(sharing) > 1 else selector_for(workload)
-    service = headless_service(workload.namespace, name, selector, workload.pod_spec)
-    fix = Fix(f"create the headless Service {name}", (service,) if selector else ())
     absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
     finding = workload.finding(
         "spec.serviceName",
@@ -92,7 +87,7 @@ def _misnamed(workload: AuditedWorkload) -> Finding | None:
         if (use := member_name_in_use(workload, name)) is not None:
             fix = Fix(
                 f"set serviceName to {name}",
-                (set_immutable(workload, "serviceName", name),),
+                (set_immutable(workload.scope, workload.obj, "serviceName", name),),
                 risk="a running member gets its name when it restarts",
                 immutable="spec.serviceName",
             )
@@ -145,13 +140,14 @@ def service_not_headless(scope: Scope) -> Iterator[Finding]:
 def _findings(scope: Scope) -> Iterator[Finding]:
     for workload in running_sets(scope):
         service = workload.governing_service
-        if service is None or not hides_members(service) or not any(s is service for s in workload.services):
+        fix = mistakes.service_not_headless(scope, workload.obj)
+        if service is None or fix is None or not any(s is service for s in workload.services):
             continue  # service-selector-mismatch speaks of a Service that selects other pods
-        if finding := _not_headless(workload, service):
+        if finding := _not_headless(workload, service, fix):
             yield finding
 
 
-def _not_headless(workload: AuditedWorkload, service: Obj) -> Finding | None:
+def _not_headless(workload: AuditedWorkload, service: Obj, fix: Fix) -> Finding | None:
     name = name_of(service)
     discovery = discovery_in_use(workload, name)
     use = discovery or member_name_in_use(workload, name)
@@ -161,7 +157,7 @@ def _not_headless(workload: AuditedWorkload, service: Obj) -> Finding | None:
     # Members that are all ready in a cluster probably have a DNS that answers their names.
     works = bool(workload.pods) and all(map(is_ready, workload.pods))
     severity: Severity = "error" if discovery or (use and not works) else "warning" if use or by_name else "note"
-    fix, headless = (_made_headless(workload, service), name) if use or by_name else _another_service(workload)
+    fix, headless = (fix, name) if use or by_name else _another_service(workload)
     used = "its software knows members by name" if by_name else "no pod template or ConfigMap uses the name of a member"
     evidence = (
         f"Service {name} lacks clusterIP: None",
@@ -183,23 +179,6 @@ def _has_distinct_members(workload: AuditedWorkload) -> bool:
     return application.holds_data and not application.software.members.any_name
 
 
-def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
-    """Keep the names: members that come back under other ones would be strangers to their group."""
-    name = name_of(service)
-    if obstacle := why_not_headless(service, workload.pod_spec):
-        return Fix(
-            f"move its clients to a second Service, then create {name} again with clusterIP: None", risk=obstacle
-        )
-    change = replace(edit(service, HEADLESS), recreate="cascade")
-    return Fix(
-        f"make Service {name} headless",
-        (change,),
-        risk="the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
-        "directly",
-        immutable="spec.clusterIP",
-    )
-
-
 def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
     """Return (the fix that leaves the Service to its clients, the name of the headless one)."""
     name = next((name_of(s) for s in workload.services if is_headless(s)), "")
@@ -209,10 +188,12 @@ def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
         name = next((n for n in names if workload.scope.get(SERVICES, n) is None), "")
         if not name:
             return Fix("name a new headless Service in serviceName", immutable="spec.serviceName"), ""
-        added.append(headless_service(workload.namespace, name, selector_for(workload), workload.pod_spec))
+        added.append(
+            headless_service(workload.namespace, name, selector_for(workload.scope, workload.obj), workload.pod_spec)
+        )
     return Fix(
         f"{'add' if added else 'use'} the headless Service {name}, and name it in serviceName",
-        (*added, set_immutable(workload, "serviceName", name)),
+        (*added, set_immutable(workload.scope, workload.obj, "serviceName", name)),
         risk="a running member gets its new name when it restarts",
         immutable="spec.serviceName",
     ), name
@@ -236,8 +217,6 @@ def _resolve_members(service: str, headless: str, member_name: str, trial: Trial
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 SET_BY_CONTROLLERS = frozenset({POD_NAME, POD_INDEX, "controller-revision-hash", "pod-template-hash"})
-ROLE_KEY = lazy_regex(r"(?i)(?:role|active|leader|primary|master|state|status|ready|serving)$")
-ROLES = frozenset({"master", "primary", "leader", "active", "replica", "slave", "secondary", "standby", "follower"})
 SUFFIXES = ("", "-headless", "-hl", "-svc", "-service", "-client")
 """What the name of a workload's Service commonly adds to its own."""
 MISSPELT = 0.85
@@ -268,28 +247,20 @@ def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
             continue
         governed = [w for w in workloads if w.service_name == name]
         meant = governed or ([] if id(service) in selecting else [w for w in workloads if _is_for(service, wanted, w)])
-        missed = [w for w in meant if _differences(wanted, w) and not _selects_role(wanted, w)]
-        if not missed or (not governed and len(meant) > 1):
+        found = ((w, mistakes.service_selector_mismatch(scope, service, w.obj, SET_BY_CONTROLLERS)) for w in meant)
+        missed, fix = next(((w, fix) for w, fix in found if fix is not None), (None, None))
+        if missed is None or fix is None or (not governed and len(meant) > 1):
             continue
         selector = of_labels(wanted)
-        if any(selector.matches(labels_of(p)) for p in missed[0].pods):
+        if any(selector.matches(labels_of(p)) for p in missed.pods):
             continue
         other = next((ref for ref, labels in pod_labels_in(scope) if selector.matches(labels)), None)
-        if other is None or (governed and member_name_in_use(missed[0], name) is not None):
-            yield _mismatch(missed[0], service, wanted, other, is_shared=len(meant) > 1)
+        if other is None or (governed and member_name_in_use(missed, name) is not None):
+            yield _mismatch(missed, service, wanted, fix, other, is_shared=len(meant) > 1)
 
 
 def _differences(wanted: Mapping[str, str], workload: AuditedWorkload) -> list[str]:
     return [key for key, value in wanted.items() if workload.pod_labels.get(key) != value]
-
-
-def _selects_role(wanted: Mapping[str, str], workload: AuditedWorkload) -> bool:
-    """Whether it asks for a label that the software, or a sidecar, gives to some pods at run time."""
-    for key in _differences(wanted, workload):
-        is_new, is_role = key not in workload.pod_labels, wanted[key] in ROLES
-        if (is_new and is_role) or (ROLE_KEY.search(key) and (is_new or is_role or wanted[key] in ("true", "false"))):
-            return True
-    return False
 
 
 def _is_for(service: Obj, wanted: Mapping[str, str], workload: AuditedWorkload) -> bool:
@@ -318,16 +289,21 @@ def _is_misspelt(one: str, other: str) -> bool:
 
 
 def _mismatch(
-    workload: AuditedWorkload, service: Obj, wanted: Mapping[str, str], other: ObjectRef | None, is_shared: bool
+    workload: AuditedWorkload,
+    service: Obj,
+    wanted: Mapping[str, str],
+    fix: Fix,
+    other: ObjectRef | None,
+    is_shared: bool,
 ) -> Finding:
     ref, key = ObjectRef.of(service), _differences(wanted, workload)[0]
     has = f"{key}={workload.pod_labels[key]}" if key in workload.pod_labels else "no such label"
-    evidence = [f"it selects {_text(service['spec']['selector'])}", f"the pods have {_text(workload.pod_labels)}"]
+    evidence = [
+        f"it selects {labels_text(service['spec']['selector'])}",
+        f"the pods have {labels_text(workload.pod_labels)}",
+    ]
     if workload.service_name == ref.name:
         evidence.append(f"it governs {workload.ref.argument}, so {member(workload)}.{ref.name} does not resolve")
-    selector = selector_for(workload) | {k: v for k, v in service["spec"]["selector"].items() if k not in wanted}
-    change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": selector}})
-    fix = Fix(f"let it select {_text(selector)}", (change,))
     if other is not None or is_shared:
         fix = Fix(
             f"let it select labels that the pods of {workload.ref.argument} have, too",
@@ -341,10 +317,6 @@ def _mismatch(
         simulation=partial(_count_endpoints, ref.name),
         fix=fix,
     )
-
-
-def _text(labels: Mapping[str, str]) -> str:
-    return ",".join(f"{key}={value}" for key, value in labels.items())
 
 
 def _count_endpoints(name: str, trial: Trial) -> Simulated:

@@ -3,12 +3,12 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from math import ceil
 
 from quorate.checks.check import check
-from quorate.checks.mistakes import expand
+from quorate.checks.mistakes import MORE_ATTACHMENTS, attach_limits, expand
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, DUMP_STATS, NODES, NOT_IN_DUMP, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -64,12 +64,7 @@ class Attachments:
 
     def __init__(self, scope: Scope) -> None:
         self.scope = scope
-        self.limits = {
-            (name_of(n), d["name"]): int(count)
-            for n in scope.list(CSI_NODES)
-            for d in spec_of(n).get("drivers") or ()
-            if (count := (d.get("allocatable") or {}).get("count")) is not None
-        }
+        self.limits = attach_limits(scope)
         self._limited = {driver for _, driver in self.limits}
         # The status of a node also has the volumes of namespaces that were not read.
         attached = {
@@ -211,11 +206,7 @@ def volume_limit(scope: Scope) -> Iterator[Finding]:
                 f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
                 f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
                 simulation=loss,
-                fix=Fix(
-                    "add a node where its volumes are, or use types of nodes that attach more volumes",
-                    (get("csinodes", o="custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count"),),
-                    risk="a cluster autoscaler may add one, but only after the loss",
-                ),
+                fix=replace(MORE_ATTACHMENTS, risk="a cluster autoscaler may add one, but only after the loss"),
             )
 
 

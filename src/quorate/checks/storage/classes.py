@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.check import check
-from quorate.checks.mistakes import EXPANDABLE, is_made_by_hand, mark_as_default
+from quorate.checks.mistakes import EXPANDABLE, is_made_by_hand
 from quorate.checks.placement.nodes import domains_of, label_of, usable_nodes
 from quorate.checks.placement.rules import REQUIRED, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
@@ -55,7 +56,6 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError
 from quorate.kube.names import ZONE
 from quorate.kube.objects import field_at, name_of, spec_of
-from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, get
 from quorate.model.events import created_at
 from quorate.model.finding import Finding, Observed, Simulated, refuted
@@ -90,7 +90,8 @@ def storage_class_missing(scope: Scope) -> Iterator[Finding]:
 
 def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
     scope, name = workload.scope, storage_class_name(source.obj)
-    if not name or class_of(scope, source.obj) is not None or (source.is_bound and not source.is_template):
+    found = mistakes.storage_class_missing(scope, source.obj, source.claims)
+    if found is None or (source.is_bound and not source.is_template):
         return None
     is_bound_by_hand = any(
         c["spec"].get("volumeName") and not annotation(c, STORAGE_PROVISIONER) for c in source.claims
@@ -99,21 +100,16 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
         is_bound_by_hand = any(storage_class_name(v) == name and is_made_by_hand(v) for v in scope.list(VOLUMES))
     if is_bound_by_hand:
         return None
-    known = names_in(scope.list(CLASSES))
-    meant = [] if any(c["spec"].get("volumeName") for c in source.claims) else nearest(name, known, 1)
+    known, (meant, fix) = names_in(scope.list(CLASSES)), found
     classes = tuple(map(simulated_class, scope.list(CLASSES)))
     return workload.finding(
         source.field("storageClassName"),
-        f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
+        f"storage class {name} does not exist{f' (is {meant} meant?)' if meant else ''}",
         f"the cluster has {join_words(known) or 'no storage class'}",
         _state(source),
         subject=ObjectRef.of(source.holder),
         simulation=partial(simulate_never_bound, plain_set(workload, source), classes, (*classes, new_class(name))),
-        fix=Fix(
-            f"create the class {name}, or name {meant[0] if meant else 'one that exists'}",
-            _commands(workload, source),
-            risk="the class of a claim and of a claim template is immutable; a claim that was never bound holds no data",
-        ),
+        fix=replace(fix, steps=_commands(workload, source)),
         severity="warning" if source.is_bound else "error",
     )
 
@@ -193,7 +189,10 @@ def storage_class_unset(scope: Scope) -> Iterator[Finding]:
     unset = [(w, s) for w in scope.workloads if (s := next(filter(_is_unset, claim_sources(w)), None)) is not None]
     default = default_class(scope.list(CLASSES))
     if default is None:
-        yield from (_no_default(w, s) for w, s in unset if not _has_volumes_made_by_hand(scope, s))
+        for workload, source in unset:
+            fix = mistakes.storage_class_unset(scope, source.obj, source.claims)
+            if fix is not None and not _has_volumes_made_by_hand(scope, source):
+                yield _no_default(workload, source, fix)
     elif unset and len(scope.list(CLASSES)) > 1:
         others = [c for c in scope.list(CLASSES) if is_default(c) and c is not default]
         sources = [(title, s) for title, s in audited_sources(scope) if _is_unset(s)] or [
@@ -211,11 +210,9 @@ def _has_volumes_made_by_hand(scope: Scope, source: ClaimSource) -> bool:
     return any(c["spec"].get("volumeName") and not storage_class_name(c) for c in source.claims) or any(is_free)
 
 
-def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
+def _no_default(workload: AuditedWorkload, source: ClaimSource, fix: Fix) -> Finding:
     classes = tuple(map(simulated_class, workload.scope.list(CLASSES)))
     known = names_in(classes)
-    used = [name for c in source.claims if (name := storage_class_name(c)) in known] or known
-    mark = (mark_as_default(used[0]),) if len(set(used)) == 1 else ()
     return workload.finding(
         source.field("storageClassName"),
         "it names no storage class, and the cluster has no default",
@@ -225,13 +222,7 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
         simulation=partial(
             simulate_never_bound, plain_set(workload, source), classes, (new_class("default", as_default=True),)
         ),
-        fix=Fix(
-            "mark a class as the default, or name one"
-            if known
-            else "install a CSI driver, and create a default class for it",
-            mark or (get("storageclass"),),
-            risk="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
-        ),
+        fix=fix,
         severity="warning" if source.is_bound else "error",
     )
 

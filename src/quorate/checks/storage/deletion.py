@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
+from quorate.checks import mistakes
 from quorate.checks.backups.status import newest_backup
 from quorate.checks.check import check
-from quorate.checks.finalizers import BUILT_IN, advice_for, keeper_of
+from quorate.checks.finalizers import BUILT_IN, Keeper
 from quorate.checks.mistakes import retain_volume
 from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -28,7 +29,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import CLAIM_PROTECTION, NO_PROVISIONER, capacity, storage_class_name
 from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
-from quorate.kube.objects import finalizers_of, name_of, spec_of, status_of
+from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
@@ -402,7 +403,6 @@ def _history(scope: Scope, volume: Obj) -> str:
 # finalizer-stuck
 
 STUCK_FOR = HOUR
-RISK = "do not remove the finalizer by hand: that skips the clean-up, and leaves behind what it guards, such as a disk"
 
 
 @check(
@@ -421,16 +421,14 @@ def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
     """A deletion waits for a finalizer that its controller does not remove. A member whose pod or claim is kept so is
     not replaced.
     """
-    by_finalizer: dict[str, list[Obj]] = {}
-    for obj in _objects(scope):
-        if _age(scope, obj) >= STUCK_FOR and not _is_in_use(scope, obj):
-            # The others of Kubernetes wait for dependents, or for another finalizer.
-            finalizers = finalizers_of(obj)
-            own = [f for f in finalizers if f not in BUILT_IN] or [f for f in finalizers if f == CLAIM_PROTECTION]
-            if own:
-                by_finalizer.setdefault(own[0], []).append(obj)
-    for finalizer, objects in by_finalizer.items():
-        yield _stuck(scope, finalizer, sorted(objects, key=lambda o: -_age(scope, o)))
+    kept: dict[Keeper, list[Obj]] = {}
+    for obj in (o for o in _objects(scope) if _age(scope, o) >= STUCK_FOR and not _is_in_use(scope, o)):
+        keeper = mistakes.finalizer_stuck(scope.evidence, obj)
+        # The others of Kubernetes wait for dependents, or for another finalizer.
+        if keeper is not None and (keeper.finalizer not in BUILT_IN or keeper.finalizer == CLAIM_PROTECTION):
+            kept.setdefault(keeper, []).append(obj)
+    for keeper, objects in kept.items():
+        yield _stuck(scope, keeper, sorted(objects, key=lambda o: -_age(scope, o)))
 
 
 def _objects(scope: Scope) -> Iterator[Obj]:
@@ -455,18 +453,11 @@ def _is_in_use(scope: Scope, obj: Obj) -> bool:
     return bool(obj["kind"] == "PersistentVolume" and status_of(obj).get("phase") == "Bound")
 
 
-def _stuck(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:
-    refs, keeper = [ObjectRef.of(o) for o in objects], keeper_of(scope.evidence, finalizer)
-    state, title, commands = keeper.text, *advice_for(finalizer, keeper)
-    if finalizer in BUILT_IN:
-        state, title = (
-            "no pod uses the claim",
-            "see whether kube-controller-manager works: it has to remove this finalizer",
-        )
-    elif keeper.controller is None:
-        title = (
-            f"find the controller behind {finalizer}, and bring it back: it cleans up, and then lets the deletion end"
-        )
+def _stuck(scope: Scope, keeper: Keeper, objects: list[Obj]) -> Finding:
+    refs, finalizer, state, fix = [ObjectRef.of(o) for o in objects], keeper.finalizer, keeper.text, keeper.fix
+    if finalizer == CLAIM_PROTECTION:
+        state = "no pod uses the claim"
+        fix = replace(fix, title="see whether kube-controller-manager works: it has to remove this finalizer")
     more = f", and that of {len(refs) - 1} more" if len(refs) > 1 else ""
     return Finding(
         subject=refs[0],
@@ -474,5 +465,5 @@ def _stuck(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:
         message=f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
         evidence=(f"being deleted: {join_words(ref.argument for ref in refs)}",),
         proof=Observed(state),
-        fix=Fix(title[0].lower() + title[1:], commands, risk=RISK),
+        fix=fix,
     )

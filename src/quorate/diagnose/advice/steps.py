@@ -2,6 +2,8 @@
 
 import re
 from collections.abc import Iterable
+from dataclasses import replace
+from typing import Any
 
 from quorate.checks.mistakes import EXPANDABLE, expand
 from quorate.diagnose.case import Case
@@ -10,6 +12,7 @@ from quorate.kube.claims import requested_storage
 from quorate.model.command import VALUE, Command, get, kubectl, placeholder, with_brackets
 from quorate.model.fix import (
     Create,
+    Fix,
     Manual,
     ObjectRef,
     Patch,
@@ -27,6 +30,12 @@ def corrects_template(case: Case, step: Step) -> bool:
     """Whether a step changes the pod template of the diagnosed workload, and does more than restart it."""
     is_own = isinstance(step, Patch | Manual) and step.ref == case.ref
     return is_own and changes_template(step) and not is_restart(step)
+
+
+def as_advice(fix: Fix, *shown: Command, also: str = "", **fields: Any) -> Fix:
+    """Return the fix of a check as a sentence that goes on with `also`, with further commands and other fields."""
+    title = f"{fix.title[0].upper()}{fix.title[1:]}{also}"
+    return replace(replace(fix, title=title, steps=(*fix.steps, *shown)), **fields)
 
 
 def is_complete(step: Step) -> bool:

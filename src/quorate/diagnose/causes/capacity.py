@@ -3,6 +3,8 @@
 import re
 from dataclasses import dataclass
 
+from quorate.checks.mistakes import MORE_ATTACHMENTS, attach_limits
+from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NO_ROOM, ROLLOUT_STALLS, SCHEDULING, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
@@ -499,22 +501,13 @@ def volume_limit(case: Case) -> Hypothesis | None:
     if blocked_pods is None:
         return None
     assessment = blocked_pods.assess(case)
-    for node in case.evidence.list("csinodes.storage.k8s.io"):
-        for driver in node["spec"].get("drivers") or ():
-            count = (driver.get("allocatable") or {}).get("count")
-            if count is not None:
-                assessment.supports(
-                    0.3,
-                    f"{driver['name']} attaches at most {plural(count, 'volume')} to {name_of(node)}",
-                    f"CSINode/{name_of(node)} spec.drivers",
-                )
-                break
-        if len(assessment.supporting) > 2:
-            break
+    for (node, driver), count in [*attach_limits(case.scope).items()][:2]:
+        assessment.supports(
+            0.3, f"{driver} attaches at most {plural(count, 'volume')} to {node}", f"CSINode/{node} spec.drivers"
+        )
     sentence = blocked_pods.because("the nodes have as many volumes as they can attach")
-    advice = Fix(
-        "Add nodes, or use node types that attach more volumes; only attached volumes count, not unused claims",
-        (get("volumeattachments"), get("csinodes", o="yaml")),
+    advice = as_advice(
+        MORE_ATTACHMENTS, get("volumeattachments"), also="; only attached volumes count, not unused claims"
     )
     return assessment.finding(sentence, advice)
 

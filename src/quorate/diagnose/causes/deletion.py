@@ -3,10 +3,12 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
-from quorate.checks.finalizers import BUILT_IN, Keeper, advice_for, keeper_of, remaining_resources
-from quorate.checks.mistakes import ALWAYS_ALLOW, ONE_UNAVAILABLE, leave_out
+from quorate.checks import mistakes
+from quorate.checks.budgets.selection import one_at_a_time
+from quorate.checks.finalizers import BUILT_IN, RISK, Keeper, keeper_of, remaining_resources
+from quorate.checks.mistakes import ALWAYS_ALLOW
+from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
@@ -42,8 +44,8 @@ def budget_blocks(case: Case) -> Hypothesis | None:
         [p for p in case.pods if p.stage != "terminating" and _is_drained(case, p.node)] if case.budgets else []
     )
     for budget in case.budgets:
-        none_allowed = budget.allowed == 0
-        if not budget.never_allows and not (none_allowed and blocked_pods and case.unhealthy_pods):
+        none_allowed, fix = budget.allowed == 0, mistakes.budget_blocks(budget.obj, budget.pods)
+        if fix is None and not (none_allowed and blocked_pods and case.unhealthy_pods):
             continue
         assessment = Assessment()
         severity: Severity = "problem"
@@ -84,7 +86,7 @@ def budget_blocks(case: Case) -> Hypothesis | None:
             if blocked_pods
             else ": a drain of any of its nodes will hang"
         )
-        advice = _advice(case, budget)
+        advice = _advice(case, budget, fix)
         policy = budget.obj["spec"].get("unhealthyPodEvictionPolicy")
         # A member of a StatefulSet may count for its group though it is not ready.
         is_idle = case.kind == "Deployment" and blocked_pods and not any(p.is_healthy for p in blocked_pods)
@@ -131,7 +133,7 @@ def _of_eviction(case: Case) -> Hypothesis | None:
         if unready
         else f", though all {len(others)} pods are ready: a drain of any of their nodes waits for ever"
     )
-    change = Patch(case.ref_to("PodDisruptionBudget", name_of(budget)), ONE_UNAVAILABLE)
+    change = one_at_a_time(budget)
     advice = Fix(
         f"Get {names(unready)} ready first: the budget then allows the eviction, and the drain goes on"
         if unready
@@ -180,8 +182,8 @@ def _let_unready_go(case: Case, budget: Budget) -> Fix:
     )
 
 
-def _advice(case: Case, budget: Budget) -> Fix:
-    if not budget.never_allows:
+def _advice(case: Case, budget: Budget, fix: Fix | None) -> Fix:
+    if fix is None:
         unhealthy = names(case.unhealthy_pods)
         if not case.ready and case.kind == "Deployment":
             return _let_unready_go(case, budget)
@@ -190,15 +192,13 @@ def _advice(case: Case, budget: Budget) -> Fix:
             (case.show("pods"),),
             "a weaker budget would let the drain take another member down while one is missing",
         )
-    return Fix(
-        "Run one more replica, or let the budget allow one unavailable pod"
+    cost = "the other has no majority" if case.needed == case.desired else "there is less room for another failure"
+    risk = (
+        f"while one pod is down for maintenance, {cost}"
         if case.desired > 1
-        else "A single replica cannot be drained without an interruption: allow that (maxUnavailable: 1), or run more replicas",
-        (Patch(case.ref_to("PodDisruptionBudget", budget.name), ONE_UNAVAILABLE),),
-        "while one pod is down for maintenance, "
-        + ("the other has no majority" if case.needed == case.desired else "there is less room for another failure"),
-        (Remedy("budget", budget.label),),
+        else "a single replica cannot be drained without an interruption"
     )
+    return as_advice(fix, also=". Or run one more replica", risk=risk, remedies=(Remedy("budget", budget.label),))
 
 
 @cause(
@@ -207,7 +207,7 @@ def _advice(case: Case, budget: Budget) -> Fix:
 def budgets_overlap(case: Case) -> Hypothesis | None:
     """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
     overlapping = case.budgets
-    if len(overlapping) < 2 or case.kind == "PersistentVolumeClaim":
+    if not overlapping or (overlap := mistakes.budgets_overlap(case.scope, case.pod_labels, {case.ref})) is None:
         return None
     budget_names = " and ".join(b.name for b in overlapping[:3])
     assessment = Assessment().supports(
@@ -216,34 +216,11 @@ def budgets_overlap(case: Case) -> Hypothesis | None:
     sentence = (
         f"budgets {budget_names} both select the pods of {case.label}: evictions (and so drains) fail with an error"
     )
-    advice = _narrowing(case, overlapping) or _decision(case, overlapping)
+    # It deletes no budget, and leaves the pods only to one that protects them and lets them go.
+    kept = next(b for b in overlapping if b.obj is overlap.kept.obj)
+    is_safe = overlap.fix.edits and kept.required and not kept.never_allows
+    advice = as_advice(overlap.fix) if is_safe else _decision(case, overlapping)
     return assessment.finding(sentence, advice, overlapping)
-
-
-def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Fix | None:
-    """Take the pods out of a budget for many workloads, if they have one of their own that protects them."""
-    wide, own = sorted(overlapping[:2], key=lambda b: len(_selector(b).get("matchLabels") or {}))
-    labels, common = _selector(own).get("matchLabels") or {}, _selector(wide).get("matchLabels") or {}
-    further = {k: v for k, v in labels.items() if k not in common}
-    # With several further labels, or expressions, pods that have only some of them would be left without any budget.
-    if (
-        len(overlapping) > 2
-        or len(further) != 1
-        or _selector(own).get("matchExpressions")
-        or own.never_allows
-        or not own.required
-    ):
-        return None
-    ((key, value),) = further.items()
-    return Fix(
-        f"Let {wide.name} leave out the pods with {key}={value}: {own.name} goes on protecting them",
-        (Patch(case.ref_to("PodDisruptionBudget", wide.name), leave_out(wide.obj, key, [value])),),
-        f"{wide.name} then counts fewer pods: see that its minAvailable, if it has one, can still be met",
-    )
-
-
-def _selector(budget: Budget) -> dict[str, Any]:
-    return budget.obj["spec"].get("selector") or {}
 
 
 def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
@@ -254,9 +231,6 @@ def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
         (case.show("pdb", *(b.name for b in overlapping), o="yaml"),),
         "a pod without any budget may be evicted together with its peers",
     )
-
-
-RISK = "removing it by hand skips the clean-up: what the finalizer guards (an external volume, a registration) is left behind"
 
 
 @cause(
@@ -278,7 +252,8 @@ def _pods(case: Case) -> Hypothesis | None:
         return None
     pod = pods[0]
     finalizers = pod.pod["metadata"]["finalizers"]
-    keeper = keeper_of(case.evidence, finalizers[0])
+    keeper = mistakes.finalizer_stuck(case.evidence, pod.pod)
+    assert keeper is not None
     age = case.lasting(pod.since)
     assessment = Assessment().supports(
         0.85,
@@ -293,22 +268,20 @@ def _pods(case: Case) -> Hypothesis | None:
     waits = f"; {case.label} creates no new {pod.name} meanwhile" if case.kind == "StatefulSet" else ""
     sentence = f"{clause(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
     show = case.show("pod", pod.name, o="jsonpath={.metadata.finalizers}")
-    return _found(assessment, sentence, [p.label for p in pods], finalizers[0], keeper, show)
+    return _found(assessment, sentence, [p.label for p in pods], keeper, show)
 
 
 def _object(case: Case) -> Hypothesis | None:
     """Find an object without pods, such as a custom resource or a volume, whose deletion waits."""
     meta, since = case.obj["metadata"], deleted_at(case.obj)
-    finalizers = [str(f) for f in meta.get("finalizers") or ()]
-    if since is None or not finalizers or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
+    finalizers, keeper = meta.get("finalizers") or (), mistakes.finalizer_stuck(case.evidence, case.obj)
+    if since is None or keeper is None or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
         return None
-    own = [f for f in finalizers if f not in BUILT_IN]
     # Who pastes it has waited.
     is_new = case.now - since < MINUTE
-    if (is_new and not is_from_text(case.obj)) or (not own and case.pods):
+    if (is_new and not is_from_text(case.obj)) or (keeper.finalizer in BUILT_IN and case.pods):
         return None  # Its pods are still ending.
-    finalizer, age = (own or finalizers)[0], "a while" if is_new else case.age(since)
-    keeper = keeper_of(case.evidence, finalizer)
+    age = "a while" if is_new else case.age(since)
     assessment = Assessment().supports(
         0.9,
         f"it was deleted {age} ago, and has the finalizer(s) {', '.join(finalizers)}",
@@ -317,13 +290,13 @@ def _object(case: Case) -> Hypothesis | None:
     )
     for event in [e for e in case.events_of(case.obj) if e.warning][-1:]:
         assessment.cites_event(0.4, event, case)
-    sentence = f"{case.label} was deleted {age} ago and is kept by {finalizer}; {keeper.text}"
+    sentence = f"{case.label} was deleted {age} ago and is kept by {keeper.finalizer}; {keeper.text}"
     if case.kind == "CustomResourceDefinition":
-        return _kind_of_object(case, assessment, sentence, finalizer)
-    return _found(assessment, sentence, [case.label], finalizer, keeper, case.show_yaml())
+        return _kind_of_object(case, assessment, sentence)
+    return _found(assessment, sentence, [case.label], keeper, case.show_yaml())
 
 
-def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer: str) -> Hypothesis | None:
+def _kind_of_object(case: Case, assessment: Assessment, sentence: str) -> Hypothesis | None:
     """Say what keeps a kind of object: mostly one that waits for the operator, which was removed first."""
     summary = (
         "List the objects of this kind that are left, with their finalizers. Start their operator again: it cleans up and lets them go, and "
@@ -335,10 +308,15 @@ def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer
 
 
 def _found(
-    assessment: Assessment, sentence: str, objects: list[str], finalizer: str, keeper: Keeper, show: Command
+    assessment: Assessment, sentence: str, objects: list[str], keeper: Keeper, show: Command
 ) -> Hypothesis | None:
-    summary, commands = advice_for(finalizer, keeper)
-    return assessment.finding(sentence, Fix(summary, (show, *commands), RISK), objects, suspect=keeper.down)
+    advice = replace(keeper.fix, title=_summary(keeper), steps=(show, *keeper.fix.steps))
+    return assessment.finding(sentence, advice, objects, suspect=keeper.down)
+
+
+def _summary(keeper: Keeper) -> str:
+    last_resort = ". Only if it is gone for good, whoever knows what the finalizer guards may clean that up by hand and take it out"
+    return as_advice(keeper.fix, also="" if keeper.controller or keeper.finalizer in BUILT_IN else last_resort).title
 
 
 def _ended(pod: dict[str, object]) -> bool:
@@ -493,7 +471,7 @@ def _content(case: Case) -> Hypothesis | None:
             f"{label} has the finalizer(s) {', '.join(obj['metadata']['finalizers'])}",
             f"{label} metadata.finalizers",
         )
-    summary, commands = advice_for(finalizer, keeper)
+    summary, commands = _summary(keeper), keeper.fix.steps
     state = keeper.text
     if keeper.down is None and (failed := _failed_clean_up(case, held)) is not None:
         assessment.supports(0.5, failed.message, "event", failed.last)
@@ -558,8 +536,7 @@ def _own(case: Case, since: int) -> Hypothesis | None:
     if _removed(case):
         assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
     assessment.supports(0.1, keeper.text)
-    summary, commands = advice_for(own[0], keeper)
-    advice = Fix(summary, (get("namespace", case.name, o="yaml"), *commands), EMPTYING_RISK)
+    advice = Fix(_summary(keeper), (get("namespace", case.name, o="yaml"), *keeper.fix.steps), EMPTYING_RISK)
     sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
     by = keeper.down
     return assessment.finding(sentence, advice, suspect=by)

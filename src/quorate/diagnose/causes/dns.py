@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass, field, replace
 from itertools import chain
 
-from quorate.checks.mistakes import HEADLESS, headless_service, hides_members, why_not_headless
+from quorate.checks import mistakes
 from quorate.diagnose.advice.settings import correct_setting
-from quorate.diagnose.advice.steps import expose
+from quorate.diagnose.advice.steps import as_advice, expose
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, START_FAILS, cause
 from quorate.diagnose.cluster.admission import full_count
@@ -526,10 +526,8 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
 
     The API server does not check it (kubernetes/kubernetes#69608): only the peers notice.
     """
-    name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
-    if not name or not case.was_read("services"):
-        return None
-    if case.service_named(name) is not None:
+    name, fix = case.spec.get("serviceName"), mistakes.headless_service_missing(case.scope, case.obj)
+    if fix is None:
         return None
     if case.pods and all(is_placeholder(p.pod) for p in case.pods):
         return None  # Nobody calls them.
@@ -550,18 +548,11 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
         f"{case.label} names the Service {name}, which does not exist: "
         f"{case.name}-0.{name}.{case.namespace}.svc cannot be resolved"
     )
-    labels = dict(sorted(((case.spec.get("selector") or {}).get("matchLabels") or case.pod_labels).items()))
-    selector = ",".join(f"{k}={v}" for k, v in labels.items())
-    advice = Fix(
-        f"Create the headless Service {name} with the selector {selector}"
-        + (
-            f". If {suggestions[0]} was meant: serviceName is immutable, so re-create the StatefulSet without deleting its pods"
-            if suggestions
-            else ""
-        ),
-        (headless_service(case.namespace, str(name), labels, case.pod_spec),),
-        "none for running pods",
-    )
+    meant = [
+        f". If {n} was meant: serviceName is immutable, so re-create the StatefulSet without deleting its pods"
+        for n in suggestions
+    ]
+    advice = as_advice(fix, also="".join(meant[:1]), risk="none for running pods")
     objects = [case.label, f"Service/{name}"]
     if (full := full_count(case.evidence, case.namespace, "services")) is not None:
         sentence += f", and {full.text}"
@@ -588,9 +579,8 @@ def _needs_no_names(case: Case) -> bool:
 @cause("The governing Service is not headless", needs=("services",), explains=("dns-not-ready",))
 def service_not_headless(case: Case) -> Hypothesis | None:
     """The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
-    name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
-    service = case.service_named(str(name)) if name else None
-    if service is None or not service["spec"].get("clusterIP") or not hides_members(service):
+    name, fix = case.spec.get("serviceName"), mistakes.service_not_headless(case.scope, case.obj)
+    if fix is None or (service := case.service_named(str(name))) is None or not service["spec"].get("clusterIP"):
         return None
     if case.desired == 1 and logged(case, "unresolved") is None:
         return None  # A single member has no peers, and clients call the Service.
@@ -603,21 +593,14 @@ def service_not_headless(case: Case) -> Hypothesis | None:
         "address of its own"
     )
 
-    obstacle = why_not_headless(service, case.pod_spec)
-    if obstacle or case.callers_of(service):
-        reason = f"A{obstacle[1:]}, and clients use it" if obstacle else "Clients use it"
+    advice = as_advice(fix)
+    if not fix.actions or case.callers_of(service):
+        reason = "Clients use it" if fix.actions else f"A{fix.risk[1:]}, and clients use it"
         advice = Fix(
             f"{reason}: create another Service with clusterIP: None, and "
             f"create {case.label} again with its name as serviceName, without deleting the pods",
             (case.show("service", str(name), o="yaml"),),
             f"do not delete Service {name}: its address may not come back",
-        )
-    else:
-        advice = Fix(
-            f"Make it headless: clusterIP is immutable, so Service {name} is deleted and created again with clusterIP: None; "
-            "clients that load-balance need a second Service",
-            (Patch(ObjectRef.of(service), HEADLESS, recreate="cascade"),),
-            "the Service is gone for a moment: clients of its address lose their connection",
         )
     # Charts do so on purpose for members without data, such as proxies and caches, which nobody calls by name. Members that
     # are all ready and miss no name do without.

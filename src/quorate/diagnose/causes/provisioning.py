@@ -3,7 +3,9 @@
 import re
 from collections import Counter
 
-from quorate.checks.mistakes import is_made_by_hand, mark_as_default
+from quorate.checks import mistakes
+from quorate.checks.mistakes import is_made_by_hand
+from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
 from quorate.diagnose.hypothesis import Hypothesis
@@ -30,7 +32,6 @@ from quorate.kube.objects import annotations_of, name_of, resources_of, status_o
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration
 from quorate.model.command import get, grep, logs
 from quorate.model.components import find_component, words_of
@@ -304,17 +305,12 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     for claim in pending_claims(case):
         event = claim.newest_event("ProvisioningFailed")
         is_reported = event is not None and "storageclass" in event.message and "not found" in event.message
-        if (
-            has_class_name(claim.obj)
-            and not claim.volume_name
-            and claim.storage_class is None
-            and (is_reported or classes_read)
-            and not _has_volume(case, claim)
-        ):
-            found.append((claim, event if is_reported else None))
+        missing = mistakes.storage_class_missing(case.scope, claim.obj, ())
+        if missing is not None and not claim.volume_name and (is_reported or classes_read):
+            found.append((claim, event if is_reported else None, missing))
     if not found:
         return None
-    claim, event = found[0]
+    claim, event, (meant, fix) = found[0]
     assessment = claim.assess(0.3, f"claim {claim.name} is Pending")
     if classes_read:
         assessment.supports(
@@ -325,13 +321,11 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     if event is not None:
         assessment.cites_event(0.8, event, claim)
     classes = [name_of(c) for c in case.evidence.list(CLASSES)]
-    suggestions = nearest(claim.class_name, classes, 1)
     alternatives = f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else ""
-    waiting = [f for f, _ in found]
+    waiting = [f for f, *_ in found]
     default = default_class(case.evidence.list(CLASSES))
-    other = suggestions[0] if suggestions else name_of(default) if default is not None else ""
-    create = f"Create the class {claim.class_name}{f' (or was {suggestions[0]} meant?)' if suggestions else ''}"
-    by_hand = _made_by_hand(case, classes) if classes_read and not suggestions else None
+    other, create = meant or (name_of(default) if default is not None else ""), as_advice(fix).title
+    by_hand = _made_by_hand(case, classes) if classes_read and not meant else None
     if by_hand is not None:
         name, other_class = name_of(by_hand), storage_class_name(by_hand)
         create = (
@@ -343,18 +337,6 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
         f"claim {list_names(waiting)} cannot be bound: storage class {claim.class_name} does not exist{alternatives}"
     )
     return assessment.finding(sentence, advice, concerned_objects(case, waiting))
-
-
-def _has_volume(case: Case, claim: PendingClaim) -> bool:
-    """Whether a volume with this class is reserved for it, whose data a claim with another class would not get, or is free.
-
-    Such a class needs no object: its name only pairs claims with volumes that people create.
-    """
-    wanted = case.namespace, claim.name
-    volumes = [v for v in case.all_volumes if storage_class_name(v) == claim.class_name]
-    refs = [v["spec"].get("claimRef") or {} for v in volumes]
-    is_free = any(not ref and is_made_by_hand(v) for v, ref in zip(volumes, refs, strict=True))
-    return is_free or any((ref.get("namespace"), ref.get("name")) == wanted for ref in refs)
 
 
 def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
@@ -379,7 +361,8 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
     claims = [p for p in pending_claims(case) if not (has_class_name(p.obj) or p.volume_name or p.delayed)]
     classes_read = case.evidence.was_read(CLASSES)
     default = default_class(case.evidence.list(CLASSES))
-    if not claims or (default is not None and any(not has_class(p.obj) for p in claims)):
+    fixes = [mistakes.storage_class_unset(case.scope, p.obj, case.claims) for p in claims if not has_class(p.obj)]
+    if not claims or None in fixes:
         return None
     volumes = [v for v in case.all_volumes if not v["spec"].get("storageClassName")]
     if volumes and has_class(claims[0].obj):
@@ -403,7 +386,6 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
     classes = [name_of(c) for c in case.evidence.list(CLASSES)]
     used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
     likely = max(classes, key=lambda name: used[name], default="")
-    mark = mark_as_default(likely)
     existing = {str(v["spec"]["storageClassName"]) for v in case.all_volumes if _is_free(v)}
     hint = f". The volumes that are free are of class {', '.join(sorted(existing))}" if existing else ""
     if has_class(claim.obj):
@@ -418,11 +400,7 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
             risk = "the volumes were not read: one of them may have its data, and with a class it gets an empty one"
             advice = Fix(by_hand, (LIST_CLASSES, get("pv")), risk)
     else:
-        advice = Fix(
-            "Mark a class as the default: claims without a class then get it (Kubernetes 1.28 and later). Or name a class in the claim template"
-            + hint,
-            (LIST_CLASSES, *([mark] if likely else [])),
-        )
+        advice = as_advice(next(filter(None, fixes)), also=hint)
     return assessment.finding(sentence, advice, concerned_objects(case, claims))
 
 

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterator
 
-from quorate.checks.mistakes import PARALLEL, PUBLISH
+from quorate.checks import mistakes
 from quorate.diagnose.advice.settings import correct_setting
+from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, START_FAILS, cause
 from quorate.diagnose.cluster.controllers import (
@@ -70,7 +71,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         # After a stop of the whole group the first member knows the others from its data.
         or (m.kind == "no-leader" and not m.phrase.routine and runs_one_of(first.container_spec(), m.phrase.servers))
     ]
-    if not peers and not log_lines:
+    if not (peers or log_lines) or (fix := mistakes.bootstrap_deadlock(case.scope, case.obj)) is None:
         return None
     assessment = Assessment()
     assessment.supports(
@@ -96,15 +97,11 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once "
         f"{first.name} is ready"
     )
-    advice = Fix(
-        "Start the pods together, and let them find each other before they are ready: set podManagementPolicy: Parallel "
-        "(re-create the StatefulSet without deleting its pods) and publishNotReadyAddresses: true on the Service. "
-        "Or configure the first pod so that it becomes ready alone",
-        (
-            Patch(case.ref_to("Service", str(case.spec.get("serviceName"))), PUBLISH, "strategic"),
-            Patch(case.ref, PARALLEL, recreate="orphan"),
-        ),
-        "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay",
+    risk = "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay"
+    advice = as_advice(
+        fix,
+        also=". Or configure the first pod so that it becomes ready alone",
+        risk="; ".join(filter(None, (risk, fix.risk))),
     )
     return assessment.finding(sentence, advice, [first, case])
 

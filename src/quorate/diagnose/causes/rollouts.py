@@ -1,7 +1,9 @@
 """Causes for which a rollout does not finish."""
 
-from quorate.checks.mistakes import NO_PARTITION, next_to_replace
+from quorate.checks import mistakes
+from quorate.checks.mistakes import next_to_replace
 from quorate.diagnose.advice.source import change_above, field_above
+from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, NO_ROOM, PROBES_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
@@ -9,15 +11,15 @@ from quorate.diagnose.pods.crashes import find_churn
 from quorate.diagnose.rollouts import advice_with_rollback, last_healthy
 from quorate.diagnose.timeline import last_progress, time_per_pod
 from quorate.diagnose.unfinished_change import unfinished_change
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.kube.objects import containers_in, name_of
+from quorate.kube.objects import containers_in, label_of, name_of
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.command import kubectl
-from quorate.model.disruption import gate
 from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy
+from quorate.model.fix import Fix, Patch, Remedy
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
@@ -239,13 +241,14 @@ def _unmade(case: Case) -> bool:
 @cause("OnDelete: pods are updated only when they are deleted", needs=("pods", "controllerrevisions"))
 def on_delete_drift(case: Case) -> Hypothesis | None:
     """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
-    if case.kind not in ("StatefulSet", "DaemonSet") or case.strategy != "OnDelete" or not case.outdated:
+    if case.strategy != "OnDelete" or unfinished_change(case) is not None:  # A rollout chooses the pods itself.
         return None
-    if unfinished_change(case) is not None:  # Its rollout chooses the pods, and sets the strategy back.
+    if (found := mistakes.on_delete_drift(case.obj, _living(case), case.update_hash, case.application)) is None:
         return None
+    outdated = [p for p in case.pods if p.pod in found[0]]
     assessment = Assessment().supports(
         0.8,
-        f"updateStrategy is OnDelete, and {clause(case.outdated, 'is')} not of the newest revision",
+        f"updateStrategy is OnDelete, and {clause(outdated, 'is')} not of the newest revision",
         f"{case.label} spec.updateStrategy.type",
     )
     since = case.spec_changed_at
@@ -262,22 +265,13 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
             0.1, f"the template changed {human_duration(age)} ago: the pods may be deleted soon", at=since
         )
     sentence = (
-        f"{names(case.outdated)} {'runs' if len(case.outdated) == 1 else 'run'} an older revision: with "
+        f"{names(outdated)} {'runs' if len(outdated) == 1 else 'run'} an older revision: with "
         "OnDelete a pod is updated only when it is deleted"
     )
-    chosen = next_to_replace([p.pod for p in case.outdated])
-    first = next(p for p in case.outdated if p.pod is chosen)
-    decision = gate(case.evidence, [Delete(ObjectRef.of(first.pod))])
-    blocker = None if decision else decision.reason
-    watch = case.show("pods")
-    advice = Fix(
-        "Delete the pods one at a time, and wait each time until the new pod is ready. Or set the strategy to RollingUpdate"
-        + (f". Not now: {blocker}" if blocker else ""),
-        (watch,) if blocker else (case.delete_pod(first.name), watch),
-        "a deletion ignores disruption budgets: check first that the other pods are ready and in sync",
-        () if blocker else (Remedy("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),)),),
-    )
-    objects = [case.label, *(p.label for p in case.outdated)]
+    first, watch = next_to_replace(found[0]), case.show("pods")
+    remedy = Remedy("delete-pod", label_of(first), (("uid", first["metadata"].get("uid")),))
+    advice = as_advice(found[1], watch, also=". Or set the strategy to RollingUpdate", remedies=(remedy,))
+    objects = [case.label, *(p.label for p in outdated)]
     owner = owner_of_object(case.obj, case.evidence)
     field = field_above(case.evidence, case.obj, "on-delete-drift") if owner is not None else ""
     if owner is not None and field:
@@ -304,11 +298,10 @@ CANARY = 30 * MINUTE
 @cause("A partition holds the update back", needs=("pods", "controllerrevisions", "configmaps"))
 def partition_forgotten(case: Case) -> Hypothesis | None:
     """A partition has kept the lower ordinals on an older revision for some time."""
-    if case.kind != "StatefulSet" or case.strategy != "RollingUpdate" or not case.partition:
+    found = mistakes.partition_forgotten(case.obj, _living(case), case.update_hash) if case.partition else None
+    if found is None or unfinished_change(case) is not None:
         return None
-    held_back = [p for p in case.outdated if case.held_back(p)]
-    if not held_back or unfinished_change(case) is not None:
-        return None
+    held_back = [p for p in case.pods if p.pod in found[0]]
     assessment = Assessment()
     assessment.supports(
         0.8,
@@ -347,13 +340,12 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
             (case.describe("pod", broken[0].name),),
         )
     else:
-        advice = Fix(
-            f"Lower the partition to 0 to finish the rollout, step by step if you like{back}",
-            (Patch(case.ref, NO_PARTITION),),
-            "lowering it updates the remaining pods, highest ordinal first; budgets do not slow a rollout down",
-            (Remedy("partition", case.label, (("to", 0),)),),
-        )
+        advice = as_advice(found[1], also=back, remedies=(Remedy("partition", case.label, (("to", 0),)),))
     return assessment.finding(sentence, advice, [case, *held_back], since=since)
+
+
+def _living(case: Case) -> list[Obj]:
+    return [p.pod for p in case.pods if p.stage != "failed"]
 
 
 def _since(case: Case) -> Instant | None:

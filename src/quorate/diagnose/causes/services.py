@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping
 
+from quorate.checks import mistakes
+from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
@@ -30,7 +32,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template, replace_field
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
 from quorate.model.unseen import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
@@ -114,13 +116,10 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
     if case.kind == "Service" and not case.spec.get("selector") and (found := _without_selector(case)) is not None:
         return found
     service, workload, governing = _pair(case)
-    if service is None or workload is None:
+    fix = service and workload and mistakes.service_selector_mismatch(case.scope, service, workload)
+    if not (service and workload and fix):
         return _nothing_behind(case) if case.kind == "Service" else None
-    selected, labels = dict(service["spec"].get("selector") or {}), labels_of_pods(workload)
-    if not selected or not labels or of_labels(selected).matches(labels):
-        return None
-    if not governing and workload["kind"] == "StatefulSet" and _without_role(case.other(service)) is not None:
-        return _nothing_behind(case) if case.kind == "Service" else None
+    selected, labels = service["spec"]["selector"], labels_of_pods(workload)
     name, label = name_of(service), label_of(workload)
     assessment = Assessment().supports(
         0.85 if governing else 0.6,
@@ -146,12 +145,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
         f"Service {name} {selects} {label}: it requires {key}={selected[key]}, they "
         f"have {key}={labels.get(key, '(nothing)')}"
     )
-    right = dict(sorted(((workload["spec"].get("selector") or {}).get("matchLabels") or labels).items()))
-    advice = Fix(
-        "Set the selector of the Service to the labels of the pods",
-        (replace_field(case.ref_to("Service", name), "/spec/selector", right),),
-        "clients of the Service then reach these pods",
-    )
+    advice = as_advice(fix, risk="clients of the Service then reach these pods")
     subject = None if case.kind == "Service" else ObjectRef("Service", case.namespace, name)
     return assessment.finding(sentence, advice, [f"Service/{name}", label], caused_by=subject)
 
