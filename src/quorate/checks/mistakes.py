@@ -56,14 +56,19 @@ class Overlap:
     fix: Fix
 
 
-def budgets_overlap(scope: Scope, labels: Mapping[str, str], peers: set[ObjectRef]) -> Overlap | None:
-    """Several budgets select the pods with these labels. `peers` are the workloads of their application."""
+def budgets_overlap(
+    scope: Scope, labels: Mapping[str, str], peers: set[ObjectRef], is_partial: bool = False
+) -> Overlap | None:
+    """Several budgets select the pods with these labels. `peers` are the workloads of their application.
+
+    `is_partial`: the budgets may count pods whose workloads were not read.
+    """
     selecting = set(map(id, scope.model.budget_index.matching(labels)))
     budgets = [budget for budget in counted(scope) if id(budget.obj) in selecting] if len(selecting) > 1 else []
     if len(budgets) < 2:
         return None
     kept, *others = sorted(budgets, key=lambda budget: _unsuitability(budget, peers))
-    changes = [_narrowed(other, kept) for other in others]
+    changes = [_narrowed(other, kept, is_partial) for other in others]
     narrowed = [change for change in changes if change is not None]
     deleted = [other.ref for other, change in zip(others, changes, strict=True) if change is None]
     steps = [f"let budget {c.ref.name} leave out these pods" for c in narrowed]
@@ -85,21 +90,29 @@ def _unsuitability(budget: Budget, peers: set[ObjectRef]) -> tuple[int, ...]:
     return not budget.is_of_operator, not terms, *fit, not budget.allowed, budget.allowed, -terms
 
 
-def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
+def _narrowed(wide: Budget, kept: Budget, is_partial: bool) -> Edit | None:
     """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
+    own, common = (field_at(budget.obj, "spec", "selector", "matchLabels") for budget in (kept, wide))
+    if is_partial:
+        # With several further labels, or expressions, pods that have only some of them would be left without any budget.
+        further = [(key, [value]) for key, value in own.items() if key not in common]
+        is_exact = len(further) == 1 and not field_at(kept.obj, "spec", "selector").get("matchExpressions")
+        return Patch.between(wide.obj, _leaving_out(wide.obj, *further[0])) if is_exact else None
     shared = [group for group in wide.groups if group in kept.groups]
     rest = [group for group in wide.groups if group not in kept.groups]
-    if not shared or not rest:
-        return None
     # The labels of a selector do not change with the version.
-    for key in ((kept.obj["spec"].get("selector") or {}).get("matchLabels") or {}) | dict(shared[0].labels):
-        term = {"key": key, "operator": "NotIn", "values": sorted({group.labels.get(key, "") for group in shared})}
-        terms = [*(field_at(wide.obj, "spec", "selector").get("matchExpressions") or ()), term]
-        budget = apply_merge_patch(wide.obj, {"spec": {"selector": {"matchExpressions": terms}}})
+    for key in own | dict(shared[0].labels) if shared and rest else ():
+        budget = _leaving_out(wide.obj, key, {group.labels.get(key, "") for group in shared})
         if all(matches(budget["spec"]["selector"], group.labels) == (group in rest) for group in wide.groups):
             blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
             return Patch.between(wide.obj, one_at_a_time(budget).new if blocks else budget)
     return None
+
+
+def _leaving_out(budget: Obj, key: str, values: Iterable[str]) -> Obj:
+    present = field_at(budget, "spec", "selector").get("matchExpressions") or ()
+    terms = [*present, {"key": key, "operator": "NotIn", "values": sorted(values)}]
+    return apply_merge_patch(budget, {"spec": {"selector": {"matchExpressions": terms}}})
 
 
 # -- Services
@@ -158,9 +171,12 @@ def service_not_headless(scope: Scope, workload: Obj) -> Fix | None:
         return Fix(
             f"move its clients to a second Service, then create {name} again with clusterIP: None", risk=obstacle
         )
+    patch = {"spec": {"clusterIP": "None", "clusterIPs": None}}
+    change = replace(edit(service, patch), recreate="cascade")
+    # A dump may lack clusterIPs. With them the new Service would be refused, after the old one is gone.
     return Fix(
         f"make Service {name} headless",
-        (replace(edit(service, {"spec": {"clusterIP": "None", "clusterIPs": None}}), recreate="cascade"),),
+        (replace(change, body=patch) if scope.is_live else change,),
         risk="the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
         "directly",
         immutable="spec.clusterIP",
@@ -307,19 +323,23 @@ def storage_class_missing(scope: Scope, claim: Obj, siblings: Iterable[Obj]) -> 
     return meant, Fix(f"create the class {name}, or name {meant or 'one that exists'}", risk=risk)
 
 
-def storage_class_unset(scope: Scope, claim: Obj, siblings: Iterable[Obj]) -> Fix | None:
-    """A PVC or a template names no class, and none is the default. Only the class of its `siblings`, or the only one, is marked."""
+def storage_class_unset(scope: Scope, claim: Obj, siblings: Iterable[Obj], in_doubt: str = "") -> Fix | None:
+    """A PVC or a template names no class, and none is the default.
+
+    The fix marks the class of its `siblings`, or the only one; of several the one named `in_doubt`, if any.
+    """
     if has_class(claim) or claim["spec"].get("volumeName") or default_class(scope.list(CLASSES)) is not None:
         return None
     known = set(map(name_of, scope.list(CLASSES)))
     used = known.intersection(map(storage_class_name, siblings)) or known
-    marks = [set_annotations(ObjectRef("StorageClass", "", name), {DEFAULT_CLASS: "true"}) for name in used]
+    name = used.pop() if len(used) == 1 else in_doubt
+    mark = set_annotations(ObjectRef("StorageClass", "", name), {DEFAULT_CLASS: "true"})
     has_none = not known and scope.was_read(CLASSES)
     return Fix(
         "install a CSI driver, and create a default class for it"
         if has_none
         else "mark a class as the default, or name one",
-        (marks[0] if len(marks) == 1 else get("storageclass"),),
+        (mark if name else get("storageclass"),),
         risk="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
     )
 

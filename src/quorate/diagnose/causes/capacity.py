@@ -501,7 +501,7 @@ def volume_limit(case: Case) -> Hypothesis | None:
     if blocked_pods is None:
         return None
     assessment = blocked_pods.assess(case)
-    for (node, driver), count in [*attach_limits(case.scope).items()][:2]:
+    for (node, driver), count in [*attach_limits(case.scope).items()][: max(1, 3 - len(assessment.supporting))]:
         assessment.supports(
             0.3, f"{driver} attaches at most {plural(count, 'volume')} to {node}", f"CSINode/{node} spec.drivers"
         )

@@ -19,7 +19,7 @@ from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import field_at, label_of, name_of, status_of
+from quorate.kube.objects import field_at, finalizers_of, label_of, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
@@ -207,7 +207,10 @@ def _advice(case: Case, budget: Budget, fix: Fix | None) -> Fix:
 def budgets_overlap(case: Case) -> Hypothesis | None:
     """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
     overlapping = case.budgets
-    if not overlapping or (overlap := mistakes.budgets_overlap(case.scope, case.pod_labels, {case.ref})) is None:
+    overlap = (
+        mistakes.budgets_overlap(case.scope, case.pod_labels, {case.ref}, is_partial=True) if overlapping else None
+    )
+    if overlap is None:
         return None
     budget_names = " and ".join(b.name for b in overlapping[:3])
     assessment = Assessment().supports(
@@ -219,7 +222,8 @@ def budgets_overlap(case: Case) -> Hypothesis | None:
     # It deletes no budget, and leaves the pods only to one that protects them and lets them go.
     kept = next(b for b in overlapping if b.obj is overlap.kept.obj)
     is_safe = overlap.fix.edits and kept.required and not kept.never_allows
-    advice = as_advice(overlap.fix) if is_safe else _decision(case, overlapping)
+    risk = f"{overlap.subject.name} then counts fewer pods: see that its minAvailable, if it has one, can still be met"
+    advice = as_advice(overlap.fix, risk=risk) if is_safe else _decision(case, overlapping)
     return assessment.finding(sentence, advice, overlapping)
 
 
@@ -248,12 +252,9 @@ def _pods(case: Case) -> Hypothesis | None:
         for p in case.in_stage("terminating")
         if p.pod["metadata"].get("finalizers") and (overdue(case, p) or _ended(p.pod))
     ]
-    if not pods:
+    if not pods or (keeper := mistakes.finalizer_stuck(case.evidence, pods[0].pod)) is None:
         return None
-    pod = pods[0]
-    finalizers = pod.pod["metadata"]["finalizers"]
-    keeper = mistakes.finalizer_stuck(case.evidence, pod.pod)
-    assert keeper is not None
+    pod, finalizers = pods[0], finalizers_of(pods[0].pod)
     age = case.lasting(pod.since)
     assessment = Assessment().supports(
         0.85,

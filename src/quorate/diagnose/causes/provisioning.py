@@ -359,10 +359,16 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
 def storage_class_unset(case: Case) -> Hypothesis | None:
     """The claim has no storage class, so no provisioner creates a volume for it, and no existing volume fits it."""
     claims = [p for p in pending_claims(case) if not (has_class_name(p.obj) or p.volume_name or p.delayed)]
+    if not claims:
+        return None
     classes_read = case.evidence.was_read(CLASSES)
     default = default_class(case.evidence.list(CLASSES))
-    fixes = [mistakes.storage_class_unset(case.scope, p.obj, case.claims) for p in claims if not has_class(p.obj)]
-    if not claims or None in fixes:
+    used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
+    likely = max(map(name_of, case.evidence.list(CLASSES)), key=lambda name: used[name], default="")
+    fixes = [
+        mistakes.storage_class_unset(case.scope, p.obj, case.claims, likely) for p in claims if not has_class(p.obj)
+    ]
+    if None in fixes:
         return None
     volumes = [v for v in case.all_volumes if not v["spec"].get("storageClassName")]
     if volumes and has_class(claims[0].obj):
@@ -383,9 +389,6 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
         f"claim {list_names(claims)} cannot be bound: it names no storage class, and "
         f"{'it asks for none' if has_class(claim.obj) else 'there is no default'}"
     )
-    classes = [name_of(c) for c in case.evidence.list(CLASSES)]
-    used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
-    likely = max(classes, key=lambda name: used[name], default="")
     existing = {str(v["spec"]["storageClassName"]) for v in case.all_volumes if _is_free(v)}
     hint = f". The volumes that are free are of class {', '.join(sorted(existing))}" if existing else ""
     if has_class(claim.obj):
