@@ -453,11 +453,7 @@ def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
             return done(f"claim {name_of(claim)} of class {name} has grown")
     command = quorate("resize", workload.ref.argument, n=scope.namespace).followed_by("--storage", Syntax('"$SIZE"'))
     text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
-    return needs_a_person(text, *((command,) if _is_plain_set(workload) else ()))
-
-
-def _is_plain_set(workload: AuditedWorkload) -> bool:
-    return workload.is_stateful_set and not workload.operator
+    return needs_a_person(text, *((command,) if workload.is_stateful_set and not workload.operator else ()))
 
 
 def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:

@@ -354,7 +354,7 @@ def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step
         yield Step(text, compact_yaml(fields), "yaml")
         if writer.command:
             yield _shell("", report, writer.command)
-    elif finding.fix.withheld or (_is_immutable(change, finding) and not _recreates(change)):
+    elif finding.fix.withheld or (_is_immutable(change, finding) and not change.recreate):
         why = " (no command is given, as it is not safe now)" if finding.fix.withheld else ""
         yield Step(f"In {label}{why}:", compact_yaml(fields), "yaml")
     else:
@@ -363,10 +363,6 @@ def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step
         wait = [Wait(change.ref, "rolled-out")] if change.ref in restarted and len(restarted) > 1 else []
         commands = commands_for((change, *wait), as_yaml=True)
         yield _shell("This restarts its pods:" if change.ref in restarted else "", report, *commands)
-
-
-def _recreates(change: Edit) -> bool:
-    return isinstance(change, Patch) and bool(change.recreate)
 
 
 def _is_immutable(change: Edit, finding: Finding) -> bool:
@@ -381,7 +377,7 @@ def _immutable(finding: Finding, report: Report) -> Step:
     if any(isinstance(step, Manual) for step in finding.fix.steps):
         return Step(f"{text}; quorate resize changes it without a restart.")
     change = next((c for c in finding.fix.edits if _is_immutable(c, finding)), None)
-    if change is not None and _recreates(change) and report.result.kind != "manifests":
+    if change is not None and change.recreate and report.result.kind != "manifests":
         return Step(f"{text}, so {change.ref.argument} is deleted and created again.")
     if change is None or change.old is None or change.new["kind"] != "StatefulSet":
         return Step(f"{text}: it takes a new object.")

@@ -21,18 +21,18 @@ POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.i
 # A list without objects does not say what was asked for. So the command notes that beside the objects, if kubectl has succeeded.
 
 RESOURCES = (
-    "statefulsets.apps",
-    "pods",
-    "deployments.apps",
-    "persistentvolumeclaims",
-    "persistentvolumes",
-    "services",
+    SETS,
+    PODS,
+    DEPLOYMENTS,
+    CLAIMS,
+    VOLUMES,
+    SERVICES,
     "configmaps",
-    "poddisruptionbudgets.policy",
-    "nodes",
-    "storageclasses.storage.k8s.io",
-    "horizontalpodautoscalers.autoscaling",
-    "cronjobs.batch",
+    BUDGETS,
+    NODES,
+    CLASSES,
+    AUTOSCALERS,
+    CRON_JOBS,
     "events",
     "csidrivers.storage.k8s.io",
     "csinodes.storage.k8s.io",
@@ -45,8 +45,8 @@ RESOURCES = (
     "clusterrolebindings.rbac.authorization.k8s.io",
     "roles.rbac.authorization.k8s.io",
     "clusterroles.rbac.authorization.k8s.io",
-    "validatingadmissionpolicybindings.admissionregistration.k8s.io",
-    "validatingadmissionpolicies.admissionregistration.k8s.io",
+    POLICY_BINDINGS,
+    POLICIES,
 )
 NOT_IN_DUMP = "not in the dump"
 DUMP_COMMAND = (

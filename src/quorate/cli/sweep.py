@@ -166,8 +166,6 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     from quorate.rehearse.drill_sources import known_drills
     from quorate.rehearse.sweep import sweeping
     from quorate.rehearse.sweep.report import summarise
-    from quorate.rehearse.sweep.sweeping import DaskCluster, Journal, JournalError, from_data, input_hash, to_data
-    from quorate.rehearse.sweep.sweeping import sweep as rehearse_all
     from quorate.software.entry import added
     from quorate.system.parallel import ParallelMap, WorkerError
     from quorate.system.signals import exit_on_signals
@@ -177,32 +175,36 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     variants = {combination: options.variant(combination) for combination in combinations}
     known = known_drills(options.own_drills, given.read().documents)
     drills = known.chosen(options.drill)
-    shared = input_hash([m.obj for m in known.manifests], drills, options.quorum, options.software, *map(repr, added()))
+    shared = sweeping.input_hash(
+        [m.obj for m in known.manifests], drills, options.quorum, options.software, *map(repr, added())
+    )
     results: dict[Case, CaseResult] = {}
     stopped = 0
     with ExitStack() as stack:
         journal = None
         if options.journal is not None:
-            journal = stack.enter_context(Journal(options.journal, {"quorate": __version__, "input": shared}))
+            journal = stack.enter_context(sweeping.Journal(options.journal, {"quorate": __version__, "input": shared}))
             try:
-                results.update(map(from_data, journal.read()))
+                results.update(map(sweeping.from_data, journal.read()))
             except (AttributeError, KeyError, TypeError, ValueError):
-                raise JournalError(
+                raise sweeping.JournalError(
                     f"{options.journal} is damaged: delete it to begin again, or name another file"
                 ) from None
         try:
             with (
                 exit_on_signals(),
                 progress_bar(len(seeds) * len(combinations), "rehearsals") as advance,
-                ParallelMap(options.jobs) if options.scheduler is None else DaskCluster(options.scheduler) as workers,
+                ParallelMap(options.jobs)
+                if options.scheduler is None
+                else sweeping.DaskCluster(options.scheduler) as workers,
             ):
                 advance(sum(sweeping.Case(c, seed) in results for c in combinations for seed in seeds))
-                for case, result in rehearse_all(
+                for case, result in sweeping.sweep(
                     known.manifests, drills, variants, seeds, workers.as_completed, results
                 ):
                     results[case] = result
                     if journal is not None:
-                        journal.append(to_data(case, result))
+                        journal.append(sweeping.to_data(case, result))
                     advance(1)
         except SystemExit as stop:  # a signal
             stopped = int(stop.code or 0)

@@ -121,6 +121,7 @@ class Create:
         return cls(ObjectRef.of(obj), obj)
 
     old: ClassVar[None] = None
+    recreate: ClassVar[str] = ""
 
     @property
     def new(self) -> Obj:

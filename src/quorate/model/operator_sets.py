@@ -13,6 +13,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.objects import annotations_of, controller_of, labels_of, spec_of, status_of
 from quorate.kube.selectors import matches
+from quorate.model.fix import new_object
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
 
@@ -201,8 +202,7 @@ def _common_budget(budgets: Sequence[Obj], group: Group) -> Obj:
     """
     allowed = sum(status_of(b).get("disruptionsAllowed", 0) for b in budgets)
     spec = {"maxUnavailable": max(1, allowed), "selector": {"matchLabels": group.labels}}
-    meta = {"name": group.name, "namespace": group.namespace}
-    return {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": meta, "spec": spec}
+    return new_object("policy/v1", "PodDisruptionBudget", group.name, group.namespace, spec=spec)
 
 
 def _warning(group: Group) -> str:

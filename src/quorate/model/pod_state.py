@@ -10,7 +10,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import field_at, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import created_at, instant
+from quorate.model.events import created_at, instant, transition_at
 from quorate.model.redaction import redact
 
 Stage = Literal[
@@ -175,7 +175,7 @@ def state_of(
         if phase(pod) == "Succeeded":
             return state("succeeded", created)
         container = min(_containers(pod), key=_order_of_blame, default=None)
-        exit_ = exit_of((container[0].get("state") or {}).get("terminated")) if container else None
+        exit_ = _exit_in(container[0], "state") if container else None
         return state(
             "failed",
             _ended(pod, exit_) or created,
@@ -208,7 +208,7 @@ def state_of(
 def _order_of_blame(container: tuple[Obj, bool]) -> tuple[bool, bool, Instant]:
     """Sort key for the containers of a failed pod: the first that ended with an error. The others were stopped, or had done their work."""
     status, init = container
-    exit_ = exit_of((status.get("state") or {}).get("terminated"))
+    exit_ = _exit_in(status, "state")
     has_failed = exit_ is not None and (exit_.code != 0 or exit_.reason == "OOMKilled")
     return not has_failed, init and not has_failed, (exit_.finished or 0) if exit_ is not None and has_failed else 0
 
@@ -216,7 +216,7 @@ def _order_of_blame(container: tuple[Obj, bool]) -> tuple[bool, bool, Instant]:
 def as_failed(state: PodState) -> PodState:
     """Return the state of a succeeded pod as failed, for workloads whose pods should run forever."""
     container = next((s for s, init in _containers(state.pod) if not init), None)
-    exit_ = exit_of((container.get("state") or {}).get("terminated")) if container is not None else None
+    exit_ = _exit_in(container, "state") if container is not None else None
     return replace(
         state,
         stage="failed",
@@ -245,7 +245,7 @@ def _fresh(pod: Obj, now: Instant) -> bool:
 
 def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal: int) -> PodState:
     blocking = _held_up(pod, now)
-    restarts = _restarts(pod)
+    restarts, state = _restarts(pod), partial(PodState, pod, name, ordinal=ordinal)
     since = _changed(pod, "Ready")
     if since is None and "lastTransitionTime" in (condition(pod, "Ready") or {"lastTransitionTime": ""}):
         since = _changed(pod, "PodScheduled") or created  # else a description or a table omits when it changed
@@ -254,9 +254,7 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
         waiting = field_at(status, "state", "waiting")
         running = field_at(status, "state", "running")
         exit_ = (status.get("state") or {}).get("terminated") or (status.get("lastState") or {}).get("terminated")
-        return PodState(
-            pod,
-            name,
+        return state(
             stage,
             since,
             status["name"],
@@ -265,32 +263,21 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
             redact(waiting.get("message") or ""),
             exit_of(exit_),
             int(status.get("restartCount") or 0),
-            ordinal,
-            instant(running.get("startedAt")),
+            running_since=instant(running.get("startedAt")),
         )
     done = containers_done(pod)
     others = [s for s in pod["status"].get("containerStatuses") or () if s not in done]
     # The Ready condition is False while containers run beside one that has done its work.
     if is_ready(pod) or (done and all(s.get("ready") for s in others)):
-        return PodState(pod, name, "ready", since, ordinal=ordinal, restarts=restarts)
+        return state("ready", since, restarts=restarts)
     statuses = list(_containers(pod))
     if not statuses:
-        return PodState(pod, name, "creating", since, reason="ContainerCreating", ordinal=ordinal)
+        return state("creating", since, reason="ContainerCreating")
     containers = [s for s, init in statuses if not init]
     unready = next((s for s in containers if not s.get("ready")), containers[0] if containers else statuses[0][0])
     started = instant(field_at(unready, "state", "running").get("startedAt"))
-    exit_ = exit_of((unready.get("lastState") or {}).get("terminated"))
-    return PodState(
-        pod,
-        name,
-        "unready",
-        since,
-        unready["name"],
-        exit=exit_,
-        restarts=restarts,
-        ordinal=ordinal,
-        running_since=started,
-    )
+    exit_ = _exit_in(unready, "lastState")
+    return state("unready", since, unready["name"], exit=exit_, restarts=restarts, running_since=started)
 
 
 def held_up_by_other(state: PodState, now: Instant) -> PodState:
@@ -368,7 +355,7 @@ def _init_unfinished(pod: Obj, status: Obj) -> bool:
 
 def _loops(status: Obj, now: Instant) -> bool:
     """Whether a running container is between two crashes. Without a probe it is ready for that time."""
-    last_exit = exit_of((status.get("lastState") or {}).get("terminated"))
+    last_exit = _exit_in(status, "lastState")
     started = instant((status["state"]["running"] or {}).get("startedAt"))
     if int(status.get("restartCount") or 0) < FEW_RESTARTS or last_exit is None or started is None:
         return False
@@ -385,7 +372,7 @@ def _loops(status: Obj, now: Instant) -> bool:
 
 def has_outlived_crash(status: Obj, now: Instant) -> bool:
     """Whether the present run of a container tells how it fares, and no longer the one that ended before."""
-    state, last = status.get("state") or {}, exit_of((status.get("lastState") or {}).get("terminated"))
+    state, last = status.get("state") or {}, _exit_in(status, "lastState")
     if state.get("running") and _loops(status, now):
         return False
     started = instant((state.get("running") or {}).get("startedAt"))
@@ -416,12 +403,16 @@ def exit_of(terminated: Obj | None) -> Exit | None:
     )
 
 
+def _exit_in(status: Obj, field: str) -> Exit | None:
+    return exit_of(field_at(status, field, "terminated"))
+
+
 def _restarts(pod: Obj) -> int:
     return sum(int(s.get("restartCount") or 0) for s, init in _containers(pod) if not init)
 
 
 def _changed(pod: Obj, kind: str) -> Instant | None:
-    return instant((condition(pod, kind) or {}).get("lastTransitionTime"))
+    return transition_at(condition(pod, kind))
 
 
 def _ended(pod: Obj, exit_: Exit | None) -> Instant | None:

@@ -10,6 +10,7 @@ from quorate.kube.claims import NO_PROVISIONER, is_on_nodes, storage_class_name
 from quorate.kube.objects import name_of
 from quorate.kube.pod import config_references
 from quorate.model.command import kubectl
+from quorate.model.fix import new_object
 from quorate.model.manifests import Manifest
 from quorate.model.manifests import name_of as written_name
 from quorate.model.workload import is_rehearsed, namespace_of
@@ -31,17 +32,17 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
         return
     account = spec.get("serviceAccountName") or spec.get("serviceAccount")
     if account and account != "default":
-        yield _object("v1", "ServiceAccount", namespace, account), EXISTS
+        yield new_object("v1", "ServiceAccount", account, namespace), EXISTS
     priority = spec.get("priorityClassName")
     if priority and not priority.startswith("system-"):
-        yield {**_object("scheduling.k8s.io/v1", "PriorityClass", "", priority), "value": 1000}, EXISTS
+        yield new_object("scheduling.k8s.io/v1", "PriorityClass", priority, value=1000), EXISTS
     if spec.get("runtimeClassName"):
-        yield {**_object("node.k8s.io/v1", "RuntimeClass", "", spec["runtimeClassName"]), "handler": "assumed"}, EXISTS
+        yield new_object("node.k8s.io/v1", "RuntimeClass", spec["runtimeClassName"], handler="assumed"), EXISTS
     templates = {name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()}
     for volume in spec.get("volumes") or ():
         # The StatefulSet controller replaces volumes that have the name of a claim template.
         if volume.get("persistentVolumeClaim") and volume["name"] not in templates:
-            claim = _object("v1", "PersistentVolumeClaim", namespace, volume["persistentVolumeClaim"]["claimName"])
+            claim = new_object("v1", "PersistentVolumeClaim", volume["persistentVolumeClaim"]["claimName"], namespace)
             is_database = obj["kind"] == "Deployment" and is_rehearsed(obj)
             claim_spec = {
                 "accessModes": ["ReadWriteOnce" if is_database else "ReadWriteMany"],
@@ -52,7 +53,7 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
             yield {**claim, "spec": claim_spec}, f"its volume is assumed to be {where}"
     for kind, name, keys in _config_references(spec):
         field = "data" if kind == "ConfigMap" else "stringData"
-        yield {**_object("v1", kind, namespace, name), field: dict.fromkeys(keys, "assumed")}, EXISTS
+        yield {**new_object("v1", kind, name, namespace), field: dict.fromkeys(keys, "assumed")}, EXISTS
 
 
 def merge_keys(obj: Obj, other: Obj) -> Obj:
@@ -68,18 +69,13 @@ def _storage_classes(obj: Obj) -> Iterator[tuple[Obj, str]]:
     for claim in claims:
         name = storage_class_name(claim)
         if name and name not in BUILT_IN_CLASSES:
-            storage_class = _object("storage.k8s.io/v1", "StorageClass", "", name)
+            storage_class = new_object("storage.k8s.io/v1", "StorageClass", name)
             if is_on_nodes(name):
                 local = {"provisioner": NO_PROVISIONER, "volumeBindingMode": "WaitForFirstConsumer"}
                 yield {**storage_class, **local}, "its volumes are assumed to be on the disks of the nodes"
                 continue
             fields = {"provisioner": DRIVER, "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": True}
             yield {**storage_class, **fields}, "it is assumed to create zonal volumes on first use"
-
-
-def _object(api_version: str, kind: str, namespace: str, name: str) -> Obj:
-    meta = {"name": name, **({"namespace": namespace} if namespace else {})}
-    return {"apiVersion": api_version, "kind": kind, "metadata": meta}
 
 
 def _config_references(spec: Obj) -> Iterator[tuple[str, str, list[str]]]:

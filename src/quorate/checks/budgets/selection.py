@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from difflib import ndiff
 from itertools import chain
 
-from quorate.checks.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
+from quorate.checks.resources import AUTOSCALERS, BUDGETS, CRON_JOBS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
@@ -166,7 +166,7 @@ WITH_TEMPLATES = (
     "replicasets.apps",
     "replicationcontrollers",
     "jobs.batch",
-    "cronjobs.batch",
+    CRON_JOBS,
 )
 MAX_WRONG_LETTERS = 2
 _AFFIX = lazy_regex(r"^pdb-|-(?:pdb|(?:pod-?)?(?:disruption-?)?budget)$")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from quorate.checks.resources import DEPLOYMENTS, SETS
+from quorate.checks.resources import CRON_JOBS, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
@@ -17,7 +17,7 @@ from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels
 from quorate.software.configuration import SET_NAME, Text, configuration_of
 
-CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch", "configmaps")
+CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", CRON_JOBS, "configmaps")
 POD_OWNERS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "replicationcontrollers", "rollouts.argoproj.io")
 VARIABLE = lazy_regex(r"\$[({]?([A-Za-z_]\w*)[)}]?")
 ASSIGNMENT = lazy_regex(r"(?m)(?<!\S)(\w+)=[\"']?([a-z][-.\w]*)[\"']?$")

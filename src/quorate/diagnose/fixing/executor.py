@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from difflib import unified_diff
 from typing import Any, Literal, assert_never
 
+from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
@@ -70,8 +71,7 @@ class Plan:
 
 # Actions that no remedy may execute. Every step is checked before it is sent.
 
-CLAIMS = "persistentvolumeclaims"
-VOLUMES = "persistentvolumes"
+
 CLAIM_REMEDY = "remove-claim"
 """The only remedy that may delete a claim. The user has to name it and to give --yes."""
 
@@ -79,11 +79,8 @@ CLAIM_REMEDY = "remove-claim"
 def forbidden_reason(remedy: str, action: Action) -> str | None:
     """Return why the action is never done automatically; None if it is allowed."""
     match action:
-        case Patch(ref, body, "merge"):
-            if "finalizers" in metadata_of(body):
-                return f"the finalizers of {ref.label} guard what would be lost without them"
-        case Patch(ref, body, "json"):
-            if any(_touches_finalizers(op) for op in body):
+        case Patch(ref, body, "merge" | "json" as type):
+            if any(map(_touches_finalizers, body)) if type == "json" else "finalizers" in metadata_of(body):
                 return f"the finalizers of {ref.label} guard what would be lost without them"
         case Delete(ref):
             if ref.resource == VOLUMES:

@@ -117,10 +117,10 @@ def _drill(outcome: Outcome) -> dict[str, Any]:
         "drill": outcome.drill,
         "verdict": outcome.verdict,
         "availability": round(outcome.availability, 6) if ran else None,
-        "noQuorumSeconds": _seconds(outcome.total_outage) if ran else None,
-        "longestOutageSeconds": _seconds(outcome.longest_outage) if ran else None,
-        "recoverySeconds": _seconds(outcome.recovery) if ran else None,
-        "dataAtRiskSeconds": _seconds(outcome.at_risk) if ran else None,
+        "noQuorumSeconds": in_seconds(outcome.total_outage) if ran else None,
+        "longestOutageSeconds": in_seconds(outcome.longest_outage) if ran else None,
+        "recoverySeconds": in_seconds(outcome.recovery) if ran else None,
+        "dataAtRiskSeconds": in_seconds(outcome.at_risk) if ran else None,
         "lostWrites": outcome.lost_writes,
         "lostNewestWrites": outcome.lost_newest,
         "why": outcome.why,
@@ -165,7 +165,7 @@ def _verdict_change(change: VerdictChange) -> dict[str, str]:
     return {"workload": change.workload, "drill": change.drill, "before": change.before, "after": change.after}
 
 
-def _seconds(duration: Duration | None) -> float | None:
+def in_seconds(duration: Duration | None) -> float | None:
     return None if duration is None else round(duration / SECOND, 3)
 
 

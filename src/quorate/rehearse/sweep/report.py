@@ -11,7 +11,7 @@ from quorate.drills.verdict import Outcome
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.kube.regexes import lazy_regex
 from quorate.model.wording import short_duration
-from quorate.rehearse.report.formats import WORST_FIRST, duration_cell
+from quorate.rehearse.report.formats import WORST_FIRST, duration_cell, in_seconds
 from quorate.rehearse.sweep.sweeping import Case, CaseResult, Combination, ReplayCommand
 from quorate.report.document import Block, Document, Figure, Gap, Item, Paragraph, Section, code, status, table
 from quorate.report.formats import Formats
@@ -225,24 +225,20 @@ def _parameters(combination: Combination) -> dict[str, str]:
     return {choice.label: choice.value for choice in combination}
 
 
-def _distribution(found: Distribution) -> dict[str, float]:
-    return {"median": _seconds(found.median), "p95": _seconds(found.p95), "worst": _seconds(found.worst)}
+def _distribution(found: Distribution) -> dict[str, float | None]:
+    return {"median": in_seconds(found.median), "p95": in_seconds(found.p95), "worst": in_seconds(found.worst)}
 
 
 def _outcome_data(outcome: Outcome) -> dict[str, Any]:
     """Fields as in the report of `quorate rehearse`."""
     return {
         "verdict": outcome.verdict,
-        "longestOutageSeconds": _seconds(outcome.longest_outage),
-        "noQuorumSeconds": _seconds(outcome.total_outage),
-        "recoverySeconds": None if outcome.recovery is None else _seconds(outcome.recovery),
+        "longestOutageSeconds": in_seconds(outcome.longest_outage),
+        "noQuorumSeconds": in_seconds(outcome.total_outage),
+        "recoverySeconds": in_seconds(outcome.recovery),
         "lostWrites": outcome.lost_writes,
         "lostNewestWrites": outcome.lost_newest,
     }
-
-
-def _seconds(duration: Duration) -> float:
-    return round(duration / SECOND, 3)
 
 
 def seed_rows(report: SweepReport) -> list[dict[str, Any]]:

@@ -7,7 +7,6 @@ from hashlib import sha256
 from itertools import product
 from pathlib import Path
 from pkgutil import resolve_name
-from types import TracebackType
 from typing import IO, Any, Protocol, TypeVar
 
 import orjson
@@ -22,7 +21,7 @@ from quorate.errors import QuorateError
 from quorate.model.command import Command, Syntax
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
-from quorate.rehearse.engine import Report, rehearse_prepared
+from quorate.rehearse.engine import rehearse_prepared
 from quorate.system.files import try_lock
 from quorate.system.parallel import WorkerError, for_worker
 
@@ -143,11 +142,6 @@ class CaseResult:
     deployed: bool = True
 
 
-def case_result(report: Report) -> CaseResult:
-    outcomes = tuple(replace(outcome, facts=()) for outcome in report.outcomes)
-    return CaseResult(outcomes, {w.title: w.judged_as for w in report.workloads}, report.warnings)
-
-
 def to_data(case: Case, result: CaseResult) -> dict[str, Any]:
     return {"seed": case.seed, "options": [[c.option, c.name, c.value] for c in case.combination], **asdict(result)}
 
@@ -211,7 +205,8 @@ def play(task: CaseTask) -> CaseResult:
         return CaseResult(error=str(error), deployed=False)
     except Exception as error:  # one rehearsal must not end the others
         return CaseResult(error=f"{type(error).__name__}: {error}")
-    return case_result(report)
+    outcomes = tuple(replace(outcome, facts=()) for outcome in report.outcomes)
+    return CaseResult(outcomes, {w.title: w.judged_as for w in report.workloads}, report.warnings)
 
 
 def sweep(
@@ -313,9 +308,7 @@ class Journal:
         except OSError as error:
             raise JournalError(f"cannot write the journal {self.path}: {error.strerror}") from None
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         if self._file is not None:
             self._file.close()
 
@@ -393,8 +386,6 @@ class DaskCluster:
                 raise WorkerError(f"the Dask cluster {self._address} gave up a task: {error}") from None
             yield positions.pop(future.key), result
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         """Closing the client cancels what still runs."""
         self._client.close()
