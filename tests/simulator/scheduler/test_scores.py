@@ -14,7 +14,7 @@ PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 def score(plugin: Any, stage: Any, name: str = "app") -> Any:
     table = stage.view.table()
-    points = plugin.score(stage.info(name), stage.cluster(), table.all)
+    points = plugin(stage.info(name), stage.cluster(), table.all)
     return points and [number for node in table.nodes for number, nodes in points.items() if nodes & node.bit]
 
 
@@ -47,14 +47,14 @@ def test_least_allocated(stage: Any) -> None:
     stage.pod("there", node="node-1", requests={"cpu": "1", "memory": "4Gi"})
     stage.pod(requests={"cpu": "1", "memory": "4Gi"})
     # (75 + 75) / 2 and (50 + 50) / 2
-    assert score(scores, stage) == [75, 50]
+    assert score(scores.least_allocated, stage) == [75, 50]
 
 
 def test_pods_without_requests_are_spread_too(stage: Any) -> None:
     stage.nodes(2)
     stage.pod("there", node="node-1")
     stage.pod()
-    first, second = score(scores, stage)
+    first, second = score(scores.least_allocated, stage)
     assert first > second
 
 
@@ -71,13 +71,13 @@ def test_balanced_allocation(stage: Any, there: Any, requests: Any, wanted: int)
     stage.nodes(1)
     stage.pod("there", node="node-0", requests=there)
     stage.pod(requests=requests)
-    assert score(scores, stage) == [wanted]
+    assert score(scores.balanced_allocation, stage) == [wanted]
 
 
 def test_balanced_allocation_ignores_pods_without_requests(stage: Any) -> None:
     stage.nodes(1)
     stage.pod()
-    assert score(scores, stage) is None
+    assert score(scores.balanced_allocation, stage) is None
 
 
 def test_soft_taints(stage: Any) -> None:
@@ -86,11 +86,11 @@ def test_soft_taints(stage: Any) -> None:
     stage.node("node-1", taints=[soft])
     stage.node("node-2", taints=[soft, {**soft, "key": "b"}])
     stage.pod()
-    assert score(scores, stage) == [100, 50, 0]
+    assert score(scores.taint_toleration, stage) == [100, 50, 0]
     stage.pod(tolerations=[{"operator": "Exists"}])
-    assert score(scores, stage) == [100, 100, 100]
+    assert score(scores.taint_toleration, stage) == [100, 100, 100]
     stage.pod(tolerations=[{"operator": "Exists", "effect": "NoSchedule"}])
-    assert score(scores, stage) == [100, 50, 0]
+    assert score(scores.taint_toleration, stage) == [100, 50, 0]
 
 
 def test_preferred_node_affinity(stage: Any) -> None:
@@ -100,7 +100,7 @@ def test_preferred_node_affinity(stage: Any) -> None:
         for weight, zones in ((10, ["zone-a"]), (30, ["zone-a", "zone-b"]))
     ]
     stage.pod(affinity={"nodeAffinity": {PREFERRED: prefer}})
-    assert score(scores, stage) == [100, 75, 0]
+    assert score(scores.node_affinity, stage) == [100, 75, 0]
 
 
 def wish(weight: int, key: str = HOST) -> dict[str, Any]:
@@ -111,9 +111,9 @@ def test_preferred_pod_affinity(stage: Any) -> None:
     stage.nodes(4, zones=2)
     stage.pod("db", {"app": "db"}, node="node-0")
     stage.pod(affinity={"podAffinity": {PREFERRED: [wish(1), wish(3, ZONE)]}})
-    assert score(scores, stage) == [100, 0, 75, 0]
+    assert score(scores.inter_pod_affinity, stage) == [100, 0, 75, 0]
     stage.pod(affinity={"podAntiAffinity": {PREFERRED: [wish(5)]}})
-    assert score(scores, stage) == [0, 100, 100, 100]
+    assert score(scores.inter_pod_affinity, stage) == [0, 100, 100, 100]
 
 
 def test_preferred_terms_of_existing_pods(stage: Any) -> None:
@@ -121,9 +121,9 @@ def test_preferred_terms_of_existing_pods(stage: Any) -> None:
     stage.pod("likes", node="node-0", affinity={"podAffinity": {PREFERRED: [wish(4)]}})
     stage.pod("dislikes", node="node-1", affinity={"podAntiAffinity": {PREFERRED: [wish(4)]}})
     stage.pod(labels={"app": "db"})
-    assert score(scores, stage) == [100, 0, 50]
+    assert score(scores.inter_pod_affinity, stage) == [100, 0, 50]
     stage.pod()
-    assert score(scores, stage) is None
+    assert score(scores.inter_pod_affinity, stage) is None
 
 
 def test_soft_spread(stage: Any) -> None:
@@ -139,7 +139,7 @@ def test_soft_spread(stage: Any) -> None:
     }
     stage.pod(labels={"app": "db"}, topologySpreadConstraints=[constraint])
     # Counts 2, 1, 0 times ln(5): 3, 2, 0 rounded; 100 * (3 + 0 - s) // 3.
-    assert score(scores, stage) == [0, 33, 100]
+    assert score(scores.pod_topology_spread, stage) == [0, 33, 100]
 
 
 def owned(name: str) -> dict[str, Any]:
@@ -158,12 +158,12 @@ def test_siblings_are_spread_by_default(stage: Any) -> None:
     )
     stage.pod("db-0", {"app": "db"}, node="node-1", meta=owned("db"))
     stage.pod(labels={"app": "db"}, meta=owned("db"))
-    low = score(scores, stage)
+    low = score(scores.pod_topology_spread, stage)
     assert low[0] == low[2] == 100 and low[1] < 100
     stage.pod(labels={"app": "db"})
-    assert score(scores, stage) is None
+    assert score(scores.pod_topology_spread, stage) is None
     stage.put("services", {"metadata": {"namespace": "ns", "name": "db"}, "spec": {"selector": {"app": "db"}}})
-    assert score(scores, stage) == low
+    assert score(scores.pod_topology_spread, stage) == low
 
 
 def test_ties_are_broken_by_pod_and_repeatably(stage: Any) -> None:
