@@ -23,7 +23,7 @@ from quorate.checks.storage.claims import RETENTION, deleting_rules
 from quorate.checks.storage.simulations import claim_spec, plain_claim
 from quorate.drills.member_sets import main_container, selector_of_members, sets_of_members
 from quorate.kube import Obj
-from quorate.kube.budgets import allowed_evictions
+from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.clock import SECOND
 from quorate.kube.names import HOSTNAME, ZONE, full_name
 from quorate.kube.objects import name_of
@@ -154,9 +154,17 @@ def with_fixes(manifests: Manifests, title: str, ids: Collection[str]) -> Manife
 
 
 def snippet(change: Edit) -> Obj:
-    """Return the YAML for the user: a new object completely, else its name and a strategic merge patch."""
+    """Return the YAML for the user. A PodDisruptionBudget is whole: applied as it is, a patch would remove its selector."""
     if change.old is None:
         return change.new
+    if change.ref.kind != "PodDisruptionBudget":
+        return strategic_patch(change)
+    spec = change.new["spec"]
+    return {**change.new, "spec": {**{limit: spec[limit] for limit in LIMITS if limit in spec}, **spec}}
+
+
+def strategic_patch(change: Edit) -> Obj:
+    """Return the change of an existing object as a patch that names it."""
     meta = {k: v for k, v in change.new["metadata"].items() if k in ("name", "namespace")}
     return {"apiVersion": change.new["apiVersion"], "kind": change.ref.kind, "metadata": meta, **change.body}
 

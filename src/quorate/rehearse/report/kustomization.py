@@ -9,7 +9,7 @@ from quorate.model.manifests import Manifest
 from quorate.model.workload import namespace_of
 from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.fix_evaluation import EvaluatedFix
-from quorate.rehearse.fixes import snippet
+from quorate.rehearse.fixes import strategic_patch
 
 KUSTOMIZATION = "kustomization.yaml"
 MANIFESTS = "manifests.yaml"
@@ -31,7 +31,7 @@ def kustomization(changes: Sequence[Edit], manifests: Sequence[Manifest], base: 
             files[name] = _yaml([change.new])
         elif _identity(change.old) in given:
             patches.append({"path": name})
-            files[name] = _yaml([snippet(change)])
+            files[name] = _yaml([strategic_patch(change)])
     head = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization"}
     return {
         KUSTOMIZATION: _yaml([{**head, "resources": resources, **({"patches": patches} if patches else {})}]),
