@@ -165,3 +165,8 @@ def test_neither_finds_it_without_the_shared_function(id: str, monkeypatch: pyte
 def test_a_service_is_never_created_again_with_addresses_that_were_not_seen() -> None:
     (patch,) = answers("service-not-headless")[1].advice.actions
     assert patch.body == {"spec": {"clusterIP": "None", "clusterIPs": None}}
+
+
+def test_nobody_is_told_to_install_a_driver_while_there_is_a_class() -> None:
+    (finding,), _ = answers("storage-class-unset")
+    assert finding.fix.title == "mark a class as the default, or name one"

@@ -332,7 +332,7 @@ def storage_class_unset(scope: Scope, claim: Obj, siblings: Iterable[Obj], in_do
         return None
     known = set(map(name_of, scope.list(CLASSES)))
     used = known.intersection(map(storage_class_name, siblings)) or known
-    name = used.pop() if len(used) == 1 else in_doubt
+    name = min(used) if len(used) == 1 else in_doubt
     mark = set_annotations(ObjectRef("StorageClass", "", name), {DEFAULT_CLASS: "true"})
     has_none = not known and scope.was_read(CLASSES)
     return Fix(
