@@ -1,11 +1,10 @@
 """The resources that checks read, and the command that makes a dump of all of them."""
 
 from quorate.kube import Obj
-from quorate.kube.objects import namespace_of, spec_of
+from quorate.kube.objects import spec_of
 from quorate.model.command import Command, Syntax
 from quorate.model.evidence import LISTED
 from quorate.model.fix import Fix
-from quorate.simulator.apiserver.access.user import service_account_username
 
 SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.apps", "pods", "services", "nodes"
 BUDGETS = "poddisruptionbudgets.policy"
@@ -69,9 +68,3 @@ DUMP_STATS = Fix("", (Command((Syntax(STATS_COMMAND),)),))
 def pod_template(cron_job: Obj) -> Obj:
     job = spec_of(cron_job).get("jobTemplate") or {}
     return spec_of(job).get("template") or {}
-
-
-def username_of(cron_job: Obj) -> str:
-    """Return the user as which its pods reach the API server."""
-    account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
-    return service_account_username(namespace_of(cron_job), account)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from quorate.checks.api_server import BareServer
 from quorate.checks.check import check
-from quorate.checks.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS, pod_template, username_of
+from quorate.checks.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS, pod_template
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
@@ -31,7 +31,7 @@ from quorate.simulator.apiserver.access.rbac import (
     rule_allows,
 )
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
-from quorate.simulator.apiserver.access.user import User, user_named
+from quorate.simulator.apiserver.access.user import User, service_account_username, user_named
 
 # The roles and bindings by which a user may delete the claims of a namespace.
 
@@ -246,3 +246,9 @@ class Deletion:
 def _manifest(claim: Claim) -> Obj:
     meta = {"name": claim.name, "namespace": claim.workload.namespace, "labels": dict(claim.labels)}
     return {**plain_claim(claim.name), "metadata": meta}
+
+
+def username_of(cron_job: Obj) -> str:
+    """Return the user as which its pods reach the API server."""
+    account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
+    return service_account_username(namespace_of(cron_job), account)
