@@ -5,7 +5,6 @@ from quorate.simulator.apiserver.negotiate import (
     JSON,
     YAML,
     MediaTypeOptions,
-    is_pretty,
     negotiate_error_media_type,
     negotiate_media_type,
 )
@@ -60,7 +59,7 @@ def test_errors_have_the_media_type_of_the_client() -> None:
 
 
 def test_interactive_tools_get_indented_responses() -> None:
-    assert is_pretty({"user-agent": "curl/8.1"}, {})
-    assert not is_pretty({"user-agent": "curl/8.1"}, {"pretty": "false"})
-    assert is_pretty({"user-agent": "kubectl/1"}, {"pretty": "true"})
-    assert not is_pretty({"user-agent": "kubectl/1"}, {})
+    assert negotiate_media_type({"user-agent": "curl/8.1"}, {}).pretty
+    assert not negotiate_media_type({"user-agent": "curl/8.1"}, {"pretty": "false"}).pretty
+    assert negotiate_media_type({"user-agent": "kubectl/1"}, {"pretty": "true"}).pretty
+    assert not negotiate_media_type({"user-agent": "kubectl/1"}, {}).pretty

@@ -3,12 +3,13 @@
 The servers behind them are simulated: one that is available serves its groups without any resources.
 """
 
+from collections.abc import Iterable
 from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES, RESTMapper, is_available, is_remote, version_rank
 from quorate.kube.ports import Reader
-from quorate.simulator.apiserver.http import HttpResponse, json_response
+from quorate.simulator.apiserver.http import HttpResponse, json_response, plain_text
 
 Versions = dict[str, bool]
 """Whether the server of each version is available, the preferred version first."""
@@ -43,17 +44,16 @@ def serve(groups: dict[str, Versions], path: str) -> HttpResponse | None:
         return json_response(200, {"kind": "APIGroup", "apiVersion": "v1", **group_entry(parts[1], versions)})
     if parts[2] not in versions:
         return None
-    headers = (("X-Content-Type-Options", "nosniff"),)
     if not versions[parts[2]]:
-        return HttpResponse(503, b"service unavailable\n", "text/plain; charset=utf-8", headers)
+        return plain_text(503, "service unavailable\n")
     if len(parts) > 3:
-        return HttpResponse(404, b"404 page not found\n", "text/plain; charset=utf-8", headers)
+        return plain_text(404, "404 page not found\n")
     group_version = f"{parts[1]}/{parts[2]}"
     body = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": group_version, "resources": []}
     return json_response(200, body)
 
 
-def group_entry(group: str, versions: Versions) -> Obj:
+def group_entry(group: str, versions: Iterable[str]) -> Obj:
     """Return the group as /apis lists it, available or not."""
     rows = [{"groupVersion": f"{group}/{version}", "version": version} for version in versions]
     return {"name": group, "versions": rows, "preferredVersion": rows[0]}

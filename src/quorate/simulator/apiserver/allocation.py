@@ -11,7 +11,8 @@ from quorate.kube.errors import StatusError
 from quorate.kube.objects import spec_of, uid_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.conversion import get_view
-from quorate.simulator.apiserver.defaults.core import externally_accessible
+from quorate.simulator.apiserver.defaults.core import INSIDE, externally_accessible
+from quorate.simulator.apiserver.disabled_fields import without_fields
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
 from quorate.simulator.apiserver.validation.fields import errors_of
 from quorate.simulator.apiserver.validation.services import address_fields, family_of, is_headless, needs_health_check
@@ -141,8 +142,6 @@ class ServiceAllocations:
 # (Kubernetes: pkg/registry/core/service, patchAllocatedValues, normalizeClusterIPs and dropTypeDependentFields.)
 # The functions change copied specs in place.
 
-INTERNAL = frozenset({"ClusterIP", "NodePort", "LoadBalancer"})
-
 
 def needs_cluster_ip(spec: Obj) -> bool:
     return spec.get("type") != "ExternalName"
@@ -193,40 +192,34 @@ def normalize_cluster_ips(spec: Obj, old: Obj | None) -> None:
         spec.pop("clusterIP", None)
 
 
+_TYPE_DEPENDENT: tuple[tuple[Callable[[Obj], bool], tuple[str, ...]], ...] = (
+    (needs_cluster_ip, ("ipFamilies", "ipFamilyPolicy")),
+    (lambda spec: spec.get("type") in INSIDE, ("internalTrafficPolicy",)),
+    (needs_health_check, ("healthCheckNodePort",)),
+    (externally_accessible, ("externalTrafficPolicy",)),
+    (lambda spec: spec.get("type") == "LoadBalancer", ("loadBalancerClass", "allocateLoadBalancerNodePorts")),
+    (lambda spec: spec.get("type") == "ExternalName", ("externalName",)),
+)
+
+
 def drop_type_dependent_fields(spec: Obj, old: Obj) -> None:
     """After a change of type, drop the fields that the new type does not have, unless the client has changed them, too."""
-    dropped: list[str] = []
-    if needs_cluster_ip(old) and not needs_cluster_ip(spec):
-        if (spec.get("clusterIP") or "") in ("", old.get("clusterIP")):
-            dropped += ["clusterIP", "clusterIPs"]
-        dropped += [f for f in ("ipFamilies", "ipFamilyPolicy") if spec.get(f) == old.get(f)]
-    if old.get("type") in INTERNAL and spec.get("type") not in INTERNAL:
-        dropped += (
-            ["internalTrafficPolicy"] if spec.get("internalTrafficPolicy") == old.get("internalTrafficPolicy") else []
-        )
+    if (
+        needs_cluster_ip(old)
+        and not needs_cluster_ip(spec)
+        and (spec.get("clusterIP") or "") in ("", old.get("clusterIP"))
+    ):
+        spec.pop("clusterIP", None)
+        spec.pop("clusterIPs", None)
     if needs_node_ports(old) and not needs_node_ports(spec):
         old_ports = {p.get("nodePort") for p in old.get("ports") or ()}
         spec["ports"] = [
-            _without_node_port(p) if p.get("nodePort") in old_ports else p for p in spec.get("ports") or ()
+            without_fields(p, "nodePort") if p.get("nodePort") in old_ports else p for p in spec.get("ports") or ()
         ]
-    if needs_health_check(old) and not needs_health_check(spec):
-        dropped += _unchanged("healthCheckNodePort", spec, old)
-    if externally_accessible(old) and not externally_accessible(spec):
-        dropped += _unchanged("externalTrafficPolicy", spec, old)
-    if old.get("type") == "LoadBalancer" != spec.get("type"):
-        dropped += _unchanged("loadBalancerClass", spec, old) + _unchanged("allocateLoadBalancerNodePorts", spec, old)
-    if old.get("type") == "ExternalName" != spec.get("type"):
-        dropped += _unchanged("externalName", spec, old)
-    for field in dropped:
-        spec.pop(field, None)
-
-
-def _unchanged(field: str, spec: Obj, old: Obj) -> list[str]:
-    return [field] if spec.get(field) == old.get(field) else []
-
-
-def _without_node_port(port: Obj) -> Obj:
-    return {k: v for k, v in port.items() if k != "nodePort"}
+    lost = [field for has, fields in _TYPE_DEPENDENT if has(old) and not has(spec) for field in fields]
+    for field in lost:
+        if spec.get(field) == old.get(field):
+            spec.pop(field, None)
 
 
 # Allocates cluster IPs, IP families and node ports to Services.

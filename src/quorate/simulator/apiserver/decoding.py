@@ -14,13 +14,13 @@ from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.patch.json_patch import go_value, json_kind
 from quorate.kube.schema import type_named
 from quorate.simulator.apiserver.conversion import is_converted, stored_kind, to_stored
+from quorate.simulator.apiserver.custom.crd_strategy import cannot_handle
 from quorate.simulator.apiserver.custom.strategy import check_kind
 from quorate.simulator.apiserver.negotiate import Body, unrecognized
 from quorate.simulator.apiserver.registered_kinds import is_registered, scheme_of
 from quorate.simulator.apiserver.request import FieldValidation
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.apiserver.validation.errors import invalid as invalid_field
-from quorate.simulator.apiserver.validation.errors import status_error
+from quorate.simulator.apiserver.validation.errors import invalid, status_error
 
 NO_KIND = APIResource("", "", "", "", "", False, "")
 """Errors of patches name no kind."""
@@ -59,8 +59,8 @@ def decode_body(
         return decoded.obj, ()
     if validation == "Strict":
         warnings = ", ".join((*body.duplicates, *decoded.unknown))
-        cannot_handle = f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}'
-        raise bad_request(f"{cannot_handle}: strict decoding error: {warnings}")
+
+        raise bad_request(f"{cannot_handle(resource)}strict decoding error: {warnings}")
     return decoded.obj, (*duplicate_warnings(body.duplicates), *decoded.unknown)
 
 
@@ -85,14 +85,12 @@ def _check_kind(mapper: RESTMapper, resource: APIResource, tree: Obj, raw: bytes
     given_version, given_kind = given_version or resource.api_version, given_kind or resource.kind
     if (given_version, given_kind) == (resource.api_version, resource.kind):
         return
-    cannot_handle = (
-        f'{given_kind} in version "{given_version.rpartition("/")[2]}" cannot be handled as a {resource.kind}'
-    )
+    prefix = f'{given_kind} in version "{given_version.rpartition("/")[2]}" cannot be handled as a {resource.kind}'
     if given_kind == resource.kind and is_registered(mapper, resource.group, given_version, given_kind):
         raise bad_request(
             f"the API version in the data ({given_version}) does not match the expected API version ({resource.api_version})"
         )
-    raise bad_request(f"{cannot_handle}: {_conversion_error(mapper, resource, given_version, given_kind)}")
+    raise bad_request(f"{prefix}: {_conversion_error(mapper, resource, given_version, given_kind)}")
 
 
 def _conversion_error(mapper: RESTMapper, resource: APIResource, given_version: str, given_kind: str) -> str:
@@ -101,11 +99,12 @@ def _conversion_error(mapper: RESTMapper, resource: APIResource, given_version: 
         scheme = scheme_of(resource.group)
         return f'no kind "{given_kind}" is registered for version "{given_version}" in scheme "{scheme}"'
     version = given_version.rpartition("/")[2]
-    return f"converting ({version}.{given_kind}) to ({_package(resource.group)}.{resource.kind}): unknown conversion"
+    return f"converting ({version}.{given_kind}) to ({go_name(resource)}): unknown conversion"
 
 
-def _package(group: str) -> str:
-    return "core" if group in ("", "events.k8s.io") else group.partition(".")[0]
+def go_name(resource: APIResource) -> str:
+    package = "core" if resource.group in ("", "events.k8s.io") else resource.group.partition(".")[0]
+    return f"{package}.{resource.kind}"
 
 
 def decode_patched(
@@ -129,8 +128,7 @@ def decode_patched(
         decoded = strategy_of(resource).decode(resource, changed, old)
         obj, unknown = decoded.obj, decoded.unknown
     except DecodeError as error:
-        prefix = f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: '
-        message = error.restoring if type == "strategic" else str(error).removeprefix(prefix)
+        message = error.restoring if type == "strategic" else str(error).removeprefix(cannot_handle(resource))
         raise _bad_patch(type, patch, changed, message) from None
     if validation != "Ignore" and (unknown or patch.duplicates):
         if validation == "Strict":
@@ -142,7 +140,7 @@ def decode_patched(
 def _bad_patch(type: str, patch: Body, changed: Any, message: str) -> StatusError:
     """Return the 422. It quotes a strategic merge patch as Go prints it, and for others the patched object."""
     value = go_value(patch.tree) if type == "strategic" else orjson.dumps(changed).decode()
-    return status_error(NO_KIND, "", [invalid_field("patch", value, message)])
+    return status_error(NO_KIND, "", [invalid("patch", value, message)])
 
 
 def convert_to_stored(mapper: RESTMapper, resource: APIResource, obj: Obj) -> Obj:

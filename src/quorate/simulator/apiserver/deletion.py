@@ -8,9 +8,10 @@ from dataclasses import dataclass
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.errors import StatusError, conflict
+from quorate.kube.errors import conflict
 from quorate.kube.objects import finalizers_of
 from quorate.kube.times import parse_time, time_text
+from quorate.simulator.apiserver.http import SUCCESS
 from quorate.simulator.apiserver.options import invalid_options, propagation_errors
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.strategies.strategy import Strategy
@@ -30,8 +31,8 @@ class Deletion:
     removed: bool
 
 
-def precondition_error(resource: APIResource, obj: Obj, options: Options) -> StatusError | None:
-    """Return a 409 if the uid or resourceVersion in the preconditions differs from the object's, else None."""
+def check_preconditions(resource: APIResource, obj: Obj, options: Options) -> None:
+    """Raise StatusError (409) if the uid or resourceVersion in the preconditions differs from the object's."""
     meta = obj["metadata"]
     if options.uid is not None and options.uid != meta["uid"]:
         detail = (
@@ -44,10 +45,9 @@ def precondition_error(resource: APIResource, obj: Obj, options: Options) -> Sta
             f"in record ({meta['resourceVersion']}). The object might have been modified"
         )
     else:
-        return None
-    error = conflict(resource.plural, resource.group, meta["name"], detail)
-    message = f'Operation cannot be fulfilled on {resource.group_kind} "{meta["name"]}": {detail}'
-    return StatusError("Conflict", message, {**(error.details or {}), "kind": resource.kind})
+        return
+
+    raise conflict(resource.kind, resource.group, meta["name"], detail)
 
 
 def check_options(options: Options) -> None:
@@ -121,10 +121,4 @@ def deleted_status(resource: APIResource, obj: Obj) -> Obj:
     """Return the Status for a DELETE that removed the object."""
     meta = obj["metadata"]
     details = {"name": meta["name"], "group": resource.group, "kind": resource.plural, "uid": meta["uid"]}
-    return {
-        "kind": "Status",
-        "apiVersion": "v1",
-        "metadata": {},
-        "status": "Success",
-        "details": {k: v for k, v in details.items() if v},
-    }
+    return {**SUCCESS, "details": {k: v for k, v in details.items() if v}}

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.objects import field_at
 
 _PROJECTIONS = ("clusterTrustBundle", "podCertificate")
 _SPEC_FIELDS = ("workloadRef", "schedulingGroup")
@@ -15,19 +16,13 @@ _CONTAINER_LISTS = ("containers", "initContainers", "ephemeralContainers")
 
 def drop_pod_fields(new: Obj, old: Obj | None, path: tuple[str, ...]) -> Obj:
     """Return `new` without disabled fields in the pod's spec at this path; the identical object if it has none."""
-    return _changed(new, path, _pod_spec, old and _at(old, *path))
+    return _changed(new, path, _pod_spec, old and field_at(old, *path))
 
 
 def drop_max_unavailable(stateful_set: Obj, old: Obj | None) -> Obj:
     """Return the StatefulSet without the field of MaxUnavailableStatefulSet."""
     path = ("spec", "updateStrategy", "rollingUpdate")
-    return _changed(stateful_set, path, _rolling, _at(old, *path))
-
-
-def _at(obj: Obj | None, *path: str) -> Any:
-    for field in path:
-        obj = (obj or {}).get(field)
-    return obj
+    return _changed(stateful_set, path, _rolling, field_at(old, *path))
 
 
 def _changed(obj: Obj, path: tuple[str, ...], function: Callable[[Obj, Any], Obj], old: Any) -> Obj:
@@ -42,7 +37,7 @@ def _changed(obj: Obj, path: tuple[str, ...], function: Callable[[Obj, Any], Obj
 def _rolling(strategy: Obj, old: Obj | None) -> Obj:
     if "maxUnavailable" not in strategy or (old or {}).get("maxUnavailable") is not None:
         return strategy
-    return {field: value for field, value in strategy.items() if field != "maxUnavailable"}
+    return without_fields(strategy, "maxUnavailable")
 
 
 def _pod_spec(spec: Obj, old: Obj | None) -> Obj:
@@ -51,7 +46,7 @@ def _pod_spec(spec: Obj, old: Obj | None) -> Obj:
         return spec
     for gone in _SPEC_FIELDS:
         if gone in spec and old.get(gone) is None:
-            spec = {field: value for field, value in spec.items() if field != gone}
+            spec = without_fields(spec, gone)
     for volume in spec.get("volumes") or ():
         if "projected" in volume:
             spec = _without_projections(spec, old)
@@ -81,7 +76,7 @@ def _without_projections(spec: Obj, old: Obj) -> Obj:
     for volume in spec["volumes"]:
         projected = volume.get("projected")
         if projected and projected.get("sources"):
-            sources = [{k: v for k, v in source.items() if k not in gone} for source in projected["sources"]]
+            sources = [without_fields(source, *gone) for source in projected["sources"]]
             volume = {**volume, "projected": {**projected, "sources": sources}}
         volumes.append(volume)
     return {**spec, "volumes": volumes}
@@ -100,8 +95,8 @@ def _without_stop_signal(container: Obj) -> Obj:
     lifecycle = container.get("lifecycle") or {}
     if "stopSignal" not in lifecycle:
         return container
-    rest = {field: value for field, value in lifecycle.items() if field != "stopSignal"}
-    container = {field: value for field, value in container.items() if field != "lifecycle"}
+    rest = without_fields(lifecycle, "stopSignal")
+    container = without_fields(container, "lifecycle")
     return {**container, "lifecycle": rest} if rest else container
 
 
@@ -113,3 +108,7 @@ def copy_field(into: Obj, field: str, source: Obj) -> None:
     into.pop(field, None)
     if field in source:
         into[field] = source[field]
+
+
+def without_fields(obj: Obj, *fields: str) -> Obj:
+    return {field: value for field, value in obj.items() if field not in fields}

@@ -5,6 +5,7 @@ from hashlib import sha256
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
+from quorate.simulator.apiserver.aggregation import group_entry
 
 _PROXY = ("create", "delete", "get", "patch", "update")
 _STREAM = ("create", "get")
@@ -62,8 +63,7 @@ def group(mapper: RESTMapper, name: str) -> Obj | None:
 
 
 def _group(mapper: RESTMapper, name: str) -> Obj:
-    versions = [{"groupVersion": f"{name}/{version}", "version": version} for version in _versions(mapper, name)]
-    return {"name": name, "versions": versions, "preferredVersion": versions[0]}
+    return group_entry(name, _versions(mapper, name))
 
 
 def _versions(mapper: RESTMapper, name: str) -> list[str]:
@@ -90,11 +90,8 @@ def _rows(mapper: RESTMapper, resource: APIResource) -> list[Obj]:
         "namespaced": resource.namespaced,
         "kind": resource.kind,
         "verbs": list(resource.verbs),
+        **_aliases(resource),
     }
-    if resource.short_names:
-        row["shortNames"] = list(resource.short_names)
-    if resource.categories:
-        row["categories"] = list(resource.categories)
     if resource.stored:
         row["storageVersionHash"] = storage_version_hash(mapper, resource)
     out = [row]
@@ -175,11 +172,8 @@ def _resource(resource: APIResource) -> Obj:
         "scope": "Namespaced" if resource.namespaced else "Cluster",
         "singularResource": resource.singular,
         "verbs": list(resource.verbs),
+        **_aliases(resource),
     }
-    if resource.short_names:
-        row["shortNames"] = list(resource.short_names)
-    if resource.categories:
-        row["categories"] = list(resource.categories)
     if resource.subresources:
         row["subresources"] = [_subresource(resource, name) for name in resource.subresources]
     return row
@@ -192,3 +186,8 @@ def _subresource(resource: APIResource, name: str) -> Obj:
         "responseKind": {"group": group, "version": version, "kind": response_kind},
         "verbs": list(verbs),
     }
+
+
+def _aliases(resource: APIResource) -> Obj:
+    aliases = {"shortNames": resource.short_names, "categories": resource.categories}
+    return {field: list(names) for field, names in aliases.items() if names}

@@ -1,13 +1,14 @@
 """Routes HTTP requests to their handlers, by path and method."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from quorate.kube.errors import StatusError, not_found
 from quorate.simulator.apiserver import non_resource, reading, respond, writing
 from quorate.simulator.apiserver.custom.strategy import check_version
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed, parse_route, warning_headers
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.subresources import reviews, serve
+from quorate.simulator.apiserver.subresources import serve
 from quorate.simulator.apiserver.subresources.connect import ReadPage
 from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog
 from quorate.simulator.apiserver.warnings import DEPRECATION_WARNINGS
@@ -75,20 +76,15 @@ class RequestHandler:
         if handle is None or verb not in resource.verbs or route.watch:
             raise not_allowed()
         if not resource.stored:
-            return reviews.create(self.server, request, route)
+            return serve.post(self.server, request, route)
         return handle(self.server, request, route)
 
 
 def _with_warning(response: Response, text: str) -> Response:
     """Return the response with one more Warning header, before its own."""
-    headers = (*warning_headers((text,)), *response.headers)
-    if isinstance(response, HttpResponse):
-        return HttpResponse(response.code, response.body, response.content_type, headers)
-    if isinstance(response, WatchRequest):
-        return WatchRequest(
-            response.resource, response.namespace, response.query, response.encode, response.content_type, headers
-        )
-    return response
+    if isinstance(response, LogRequest):
+        return response
+    return replace(response, headers=(*warning_headers((text,)), *response.headers))
 
 
 __all__ = ["LogRequest", "RequestHandler", "Response", "WatchRequest", "Watcher"]

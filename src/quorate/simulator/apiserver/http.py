@@ -11,6 +11,7 @@ from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.access.user import ADMIN, User
 
 JSON = "application/json"
+SUCCESS = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success"}
 _CONTROL = re.compile(r"[\x00-\x1f\x7f]")
 
 
@@ -66,6 +67,15 @@ def retry_after(status: StatusError) -> tuple[tuple[str, str], ...]:
 
 def not_served() -> StatusError:
     return StatusError("NotFound", "the server could not find the requested resource", {})
+
+
+def internal_error(text: str) -> StatusError:
+    """Return the 500 that apimachinery makes of any error (NewInternalError)."""
+    return StatusError("InternalError", f"Internal error occurred: {text}", {"causes": [{"message": text}]})
+
+
+def plain_text(code: int, text: str) -> HttpResponse:
+    return HttpResponse(code, text.encode(), "text/plain; charset=utf-8", (("X-Content-Type-Options", "nosniff"),))
 
 
 def not_allowed() -> StatusError:

@@ -116,13 +116,12 @@ def _stored_path(resource: APIResource, path: str) -> str:
     return path
 
 
+@dataclass(slots=True)
 class FieldFilter:
     """`terms` have the paths of stored objects."""
 
-    __slots__ = ("resource", "terms")
-
-    def __init__(self, resource: str, terms: FieldTerms) -> None:
-        self.resource, self.terms = resource, terms
+    resource: str
+    terms: FieldTerms
 
     def __call__(self, obj: Obj) -> bool:
         return all((field_value(self.resource, obj, path) == value) == (op != "!=") for path, op, value in self.terms)

@@ -61,15 +61,14 @@ def _media_type(accept: str, user_agent: str, pretty: str | None) -> MediaTypeOp
 def negotiate_error_media_type(headers: dict[str, str], query: dict[str, str]) -> MediaTypeOptions:
     """Return the form of an error response: JSON if the client accepts nothing that is served."""
     options = _negotiate(headers.get("accept", ""))
-    return MediaTypeOptions(JSON if options is None else options.media, pretty=is_pretty(headers, query))
-
-
-def is_pretty(headers: dict[str, str], query: dict[str, str]) -> bool:
-    """Whether to indent: as the query says, by default for curl, wget and browsers."""
-    return _is_pretty(headers.get("user-agent", ""), query.get("pretty"))
+    return MediaTypeOptions(
+        JSON if options is None else options.media,
+        pretty=_is_pretty(headers.get("user-agent", ""), query.get("pretty")),
+    )
 
 
 def _is_pretty(user_agent: str, pretty: str | None) -> bool:
+    """Whether to indent: as the query says, by default for curl, wget and browsers."""
     if pretty:
         return pretty in ("1", "t", "T", "true", "TRUE", "True")
     return user_agent.startswith(("curl", "Wget", "Mozilla/5.0"))
@@ -135,10 +134,8 @@ def unsupported_media_type(known: Iterable[str]) -> StatusError:
 
 # Finds JSON syntax errors with the messages of Go's decoder, which clients see for a malformed body.
 
-_SPACE = " \t\r\n"
-_DIGITS = "0123456789"
-_ESCAPES = '"\\/bfnrtu'
-_CONTROL = re.compile(r"[\x00-\x1f]")
+
+_SPACE = r"[ \t\r\n]*"
 MAX_DEPTH = 200
 """Maximum nesting depth of a body. (Go's decoder allows 10,000; no API object comes near either.)"""
 
@@ -152,9 +149,8 @@ def syntax_error(text: str) -> str:
     scanner = _Scanner(text)
     try:
         scanner.value(0)
-        scanner.space()
-        if scanner.position < len(text):
-            raise scanner.error("after top-level value")
+        scanner.take(_SPACE)
+        scanner.expect(r"\Z", "after top-level value")
     except _SyntaxError as error:
         return str(error)
     return ""
@@ -189,128 +185,70 @@ class _Scanner:
     def __init__(self, text: str) -> None:
         self.text, self.position = text, 0
 
-    def error(self, where: str) -> _SyntaxError:
-        """Return the error for an unexpected next character."""
+    def take(self, pattern: str) -> bool:
+        """Whether the text goes on with the pattern, which is then skipped."""
+        match = re.compile(pattern).match(self.text, self.position)
+        if match:
+            self.position = match.end()
+        return match is not None
+
+    def expect(self, pattern: str, where: str) -> None:
+        if self.take(pattern):
+            return
         if self.position >= len(self.text):
-            return _SyntaxError("unexpected end of JSON input")
-        return _SyntaxError(f"invalid character {_quoted(self.text[self.position])} {where}")
-
-    def space(self) -> None:
-        while self.position < len(self.text) and self.text[self.position] in _SPACE:
-            self.position += 1
-
-    def peek(self) -> str:
-        return self.text[self.position : self.position + 1]
+            raise _SyntaxError("unexpected end of JSON input")
+        raise _SyntaxError(f"invalid character {_quoted(self.text[self.position])} {where}")
 
     def value(self, depth: int) -> None:
         if depth > MAX_DEPTH:
             raise _SyntaxError("exceeded max depth")
-        self.space()
-        letter = self.peek()
-        if letter == "{":
-            self.object(depth)
-        elif letter == "[":
-            self.array(depth)
-        elif letter == '"':
+        self.take(_SPACE)
+        first = self.text[self.position : self.position + 1]
+        if self.take("{"):
+            self.items(depth, "}", "after object key:value pair")
+        elif self.take(r"\["):
+            self.items(depth, "]", "after array element")
+        elif self.take('"'):
             self.string()
-        elif letter == "-" or (letter and letter in _DIGITS):
-            self.number()
-        elif letter in ("t", "f", "n"):
-            self.literal({"t": "true", "f": "false", "n": "null"}[letter])
+        elif word := {"t": "true", "f": "false", "n": "null"}.get(first):
+            for letter in word:
+                self.expect(letter, f"in literal {word} (expecting {_quoted(letter)})")
         else:
-            raise self.error("looking for beginning of value")
+            self.number()
 
-    def object(self, depth: int) -> None:
-        self.position += 1
-        self.space()
-        if self.peek() == "}":
-            self.position += 1
-            return
-        while True:
-            self.space()
-            if self.peek() != '"':
-                raise self.error("looking for beginning of object key string")
+    def items(self, depth: int, end: str, where: str) -> None:
+        """Read the rest of an object or array."""
+        while not self.take(_SPACE + end):
+            self.item(depth, end)
+            while self.take(_SPACE) and self.take(","):
+                self.item(depth, end)
+            self.expect(f"(?={end})", where)
+
+    def item(self, depth: int, end: str) -> None:
+        if end == "}":
+            self.take(_SPACE)
+            self.expect('"', "looking for beginning of object key string")
             self.string()
-            self.space()
-            if self.peek() != ":":
-                raise self.error("after object key")
-            self.position += 1
-            self.value(depth + 1)
-            if self._ends("}", "after object key:value pair"):
-                return
-
-    def array(self, depth: int) -> None:
-        self.position += 1
-        self.space()
-        if self.peek() == "]":
-            self.position += 1
-            return
-        while True:
-            self.value(depth + 1)
-            if self._ends("]", "after array element"):
-                return
-
-    def _ends(self, end: str, where: str) -> bool:
-        self.space()
-        letter = self.peek()
-        if letter not in (end, ","):
-            raise self.error(where)
-        self.position += 1
-        return letter == end
+            self.take(_SPACE)
+            self.expect(":", "after object key")
+        self.value(depth + 1)
 
     def string(self) -> None:
-        self.position += 1
-        while True:
-            letter = self.peek()
-            if letter == '"':
-                self.position += 1
-                return
-            if letter == "\\":
-                self.position += 1
-                self._escape()
-            elif not letter or _CONTROL.match(letter):
-                raise self.error("in string literal")
+        while not self.take('"'):
+            if self.take(r"\\u"):
+                for _ in range(4):
+                    self.expect("[0-9a-fA-F]", "in \\u hexadecimal character escape")
+            elif self.take(r"\\"):
+                self.expect(r'["\\/bfnrt]', "in string escape code")
             else:
-                self.position += 1
-
-    def _escape(self) -> None:
-        letter = self.peek()
-        if not letter or letter not in _ESCAPES:
-            raise self.error("in string escape code")
-        self.position += 1
-        if letter == "u":
-            for _ in range(4):
-                if not self.peek() or self.peek() not in "0123456789abcdefABCDEF":
-                    raise self.error("in \\u hexadecimal character escape")
-                self.position += 1
+                self.expect(r'[^"\\\x00-\x1f]+', "in string literal")
 
     def number(self) -> None:
-        if self.peek() == "-":
-            self.position += 1
-        if self.peek() == "0":
-            self.position += 1
-        else:
-            self._digits("in numeric literal")
-        if self.peek() == ".":
-            self.position += 1
-            self._digits("after decimal point in numeric literal")
-        if self.peek() in ("e", "E"):
-            self.position += 1
-            if self.peek() in ("+", "-"):
-                self.position += 1
-            self._digits("in exponent of numeric literal")
-
-    def _digits(self, where: str) -> None:
-        if not self.peek() or self.peek() not in _DIGITS:
-            raise self.error(where)
-        while self.peek() and self.peek() in _DIGITS:
-            self.position += 1
-
-    def literal(self, word: str) -> None:
-        for letter in word:
-            if self.peek() != letter:
-                raise self.error(f"in literal {word} (expecting {_quoted(letter)})")
-            self.position += 1
+        self.expect("0|[0-9]+", "in numeric literal" if self.take("-") else "looking for beginning of value")
+        if self.take(r"\."):
+            self.expect("[0-9]+", "after decimal point in numeric literal")
+        if self.take("[eE][+-]?"):
+            self.expect("[0-9]+", "in exponent of numeric literal")
 
 
 def _quoted(letter: str) -> str:

@@ -8,7 +8,7 @@ import orjson
 from quorate import __version__
 from quorate.simulator.apiserver import aggregation, discovery, openapi
 from quorate.simulator.apiserver.custom.strategy import schema_of
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed, not_served
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed, not_served, plain_text
 from quorate.simulator.apiserver.negotiate import negotiate_media_type
 from quorate.simulator.apiserver.respond import encode
 from quorate.simulator.apiserver.server import ApiServer
@@ -30,8 +30,8 @@ VERSION = {
 }
 HEALTH = ("/healthz", "/livez", "/readyz")
 CHECKS = ("ping", "log", "etcd", "informer-sync")
-TEXT = "text/plain; charset=utf-8"
-NOSNIFF = (("X-Content-Type-Options", "nosniff"),)
+
+
 ROOT = ("/api", "/apis", *HEALTH, "/openapi/v2", "/openapi/v3", "/version")
 
 
@@ -56,7 +56,7 @@ def serve(server: ApiServer, request: HttpRequest, ready: bool) -> HttpResponse:
             raise not_served()
     elif parts[1] == "apis" and len(parts) > 3 and parts[2] in server.rest_mapper.groups():
         raise not_served()
-    return HttpResponse(404, b"404 page not found\n", TEXT, NOSNIFF)
+    return plain_text(404, "404 page not found\n")
 
 
 def _roots(server: ApiServer) -> list[str]:
@@ -68,16 +68,16 @@ def _roots(server: ApiServer) -> list[str]:
 def _health(request: HttpRequest, path: str, ready: bool) -> HttpResponse:
     root, _, check = path[1:].partition("/")
     if f"/{root}" not in HEALTH or (check and check not in CHECKS):
-        return HttpResponse(404, b"404 page not found\n", TEXT, NOSNIFF)
+        return plain_text(404, "404 page not found\n")
     if request.method not in ("GET", "HEAD"):
         raise not_allowed()
     if root == "readyz" and not ready:
         text = "[+]ping ok\n[-]informer-sync failed: reason withheld\nreadyz check failed\n"
-        return HttpResponse(500, text.encode(), TEXT, NOSNIFF)
+        return plain_text(500, text)
     if "verbose" in request.query and not check:
         lines = [*(f"[+]{name} ok" for name in CHECKS), f"{root} check passed", ""]
-        return HttpResponse(200, "\n".join(lines).encode(), TEXT, NOSNIFF)
-    return HttpResponse(200, b"ok", TEXT, NOSNIFF)
+        return plain_text(200, "\n".join(lines))
+    return plain_text(200, "ok")
 
 
 def _discovery(

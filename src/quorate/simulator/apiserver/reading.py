@@ -17,7 +17,7 @@ from quorate.simulator.apiserver.negotiate import JSON, PROTOBUF, YAML, MediaTyp
 from quorate.simulator.apiserver.options import list_query
 from quorate.simulator.apiserver.prepare import check_path_segment
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.watching import WatchRequest, encode_event
+from quorate.simulator.apiserver.watching import EncodeEvent, WatchRequest, encode_event
 
 
 def get(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
@@ -70,12 +70,7 @@ def _watch(
         streams = f"{JSON};stream=watch, {PROTOBUF};stream=watch"
         raise StatusError("NotAcceptable", f"only the following media types are accepted: {streams}")
     selection_predicate(route.resource, query)  # raises errors in the selectors before the stream begins
-    line = encode_event
+    encode: EncodeEvent = encode_event
     if media_type.shape or is_converted(route.resource) or route.resource.custom is not None:
-        return WatchRequest(
-            route.resource,
-            route.namespace,
-            query,
-            respond.EventEncoder(server, route.resource, media_type, request.query),
-        )
-    return WatchRequest(route.resource, route.namespace, query, line)
+        encode = respond.EventEncoder(server, route.resource, media_type, request.query)
+    return WatchRequest(route.resource, route.namespace, query, encode)

@@ -13,7 +13,8 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.conversion import is_converted, to_served
-from quorate.simulator.apiserver.http import HttpResponse, json_response, retry_after, warning_headers
+from quorate.simulator.apiserver.decoding import go_name
+from quorate.simulator.apiserver.http import HttpResponse, retry_after, warning_headers
 from quorate.simulator.apiserver.listing import ListResult
 from quorate.simulator.apiserver.negotiate import JSON, YAML, MediaTypeOptions, negotiate_error_media_type
 from quorate.simulator.apiserver.server import ApiServer
@@ -46,7 +47,7 @@ def check_single_object(resource: APIResource, media_type: MediaTypeOptions, que
     """Raise StatusError (400, 406) if a single object cannot be returned in this form. Runs before a write."""
     if media_type.shape == "PartialObjectMetadataList":
         message = (
-            f"you requested PartialObjectMetadataList, but the requested object is not a list (*{_go_name(resource)})"
+            f"you requested PartialObjectMetadataList, but the requested object is not a list (*{go_name(resource)})"
         )
         raise StatusError("NotAcceptable", message)
     if media_type.shape == "Table":
@@ -64,9 +65,7 @@ def object_json(server: ApiServer, resource: APIResource, obj: Obj) -> bytes:
 
 def write_other(code: int, obj: Any, media_type: MediaTypeOptions, warnings: tuple[str, ...] = ()) -> HttpResponse:
     """Return the response with an object that is not stored: a Scale, a review, a Status."""
-    if media_type.media == YAML or media_type.pretty:
-        return encode(code, orjson.dumps(obj), media_type, warning_headers(warnings))
-    return json_response(code, obj, warnings)
+    return encode(code, orjson.dumps(obj), media_type, warning_headers(warnings))
 
 
 def write_error(status: StatusError, headers: dict[str, str], query: dict[str, str]) -> HttpResponse:
@@ -95,7 +94,7 @@ def write_list(
         items = [_metadata(o, api) for o in result.objects]
         body = {"kind": "PartialObjectMetadataList", "apiVersion": api, "metadata": meta, "items": items}
     else:
-        message = f"you requested PartialObjectMetadata, but the requested object is a list (*{_go_name(resource)}List)"
+        message = f"you requested PartialObjectMetadata, but the requested object is a list (*{go_name(resource)}List)"
         raise StatusError("NotAcceptable", message)
     return encode(200, orjson.dumps(body), media_type)
 
@@ -135,24 +134,15 @@ def _table(
         response = table(resource, objects, server.loop.now(), "None", version=media_type.version)
         rows = [{**row, "object": to_served(resource, o)} for row, o in zip(response["rows"], objects, strict=True)]
         return {**response, "rows": rows}
-    columns, objects = _columns_and_objects(resource, objects)
+    columns = None
+    if resource.custom is not None:
+        columns = resource.custom.columns
+        objects = [strategy_of(resource).from_storage(resource, obj) for obj in objects]
     return table(resource, objects, server.loop.now(), include, version=media_type.version, columns=columns)
-
-
-def _columns_and_objects(resource: APIResource, objects: Sequence[Obj]) -> tuple[Sequence[Obj] | None, Sequence[Obj]]:
-    """Return the columns of a custom resource, and the objects that a Table shows."""
-    if resource.custom is None:
-        return None, objects
-    return resource.custom.columns, [strategy_of(resource).from_storage(resource, obj) for obj in objects]
 
 
 def _metadata(obj: Obj, api: str) -> Obj:
     return {"kind": "PartialObjectMetadata", "apiVersion": api, "metadata": obj["metadata"]}
-
-
-def _go_name(resource: APIResource) -> str:
-    package = "core" if resource.group in ("", "events.k8s.io") else resource.group.partition(".")[0]
-    return f"{package}.{resource.kind}"
 
 
 def encode(code: int, raw: bytes, media_type: MediaTypeOptions, headers: Headers = ()) -> HttpResponse:

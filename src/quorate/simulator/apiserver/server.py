@@ -1,7 +1,7 @@
 """The write path of the API server, for HTTP clients and for controllers (through `client`).
 
 A body is decoded, converted to the kind as which its objects are stored (see `conversion`), and goes through
-`write_steps.STEPS`. A `StatusError` leaves the store unchanged.
+`STEPS`. A `StatusError` leaves the store unchanged.
 """
 
 from collections.abc import Callable
@@ -11,6 +11,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import DecodeError
 from quorate.kube.errors import StatusError, already_exists, bad_request, conflict, not_found
+from quorate.kube.objects import metadata_of
 from quorate.kube.patch import PatchError, apply_patch
 from quorate.kube.patch.apply import apply
 from quorate.kube.patch.managed import same_managers, track
@@ -51,14 +52,6 @@ from quorate.simulator.apiserver.validation.errors import status_error
 from quorate.simulator.loop import RandomStreams, SimulationLoop
 
 # Applies patches and server-side apply. (Kubernetes: endpoints/handlers/patch.go.)
-
-
-def patch_object(resource: APIResource, current: Obj, body: Body, type: str) -> Any:
-    """Return what a patch makes of an object of the served kind, not yet decoded. Raises StatusError."""
-    try:
-        return apply_patch(resource, current, body.tree, type)
-    except PatchError as error:
-        raise patch_status_error(error) from None
 
 
 def server_side_apply(
@@ -102,9 +95,9 @@ def server_side_apply(
     if body.duplicates and options.field_validation == "Strict":
         raise bad_request(f"error strict decoding YAML: error converting YAML to JSON: {', '.join(body.duplicates)}")
     warnings = () if options.field_validation == "Ignore" else duplicate_warnings(body.duplicates)
-    meta = config.get("metadata") or {}
-    if old is None:
-        _check_new(resource, name, meta)
+    if old is None and (uid := metadata_of(config).get("uid")):
+        message = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
+        raise conflict(resource.plural, resource.group, name, message)
     check_namespace(resource, namespace, merged)
     check_name(name, merged)
     if old is not None and merged is current:
@@ -114,14 +107,6 @@ def server_side_apply(
     except DecodeError as error:
         raise StatusError("", str(error), code=500) from None
     return server.write(resource, namespace, subresource, obj, old, options, warnings, applied=True)
-
-
-def _check_new(resource: APIResource, name: str, meta: Obj) -> None:
-    """Raise StatusError (409) if the configuration of a new object has a uid."""
-    uid = meta.get("uid")
-    if uid:
-        message = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
-        raise conflict(resource.plural, resource.group, name, message)
 
 
 def patch_status_error(error: PatchError) -> StatusError:
@@ -435,7 +420,10 @@ class ApiServer:
         if old is None:
             raise not_found(resource.plural, resource.group, name)
         current = to_served(resource, old) if is_converted(resource) else old
-        changed = patch_object(resource, current, body, type)
+        try:
+            changed = apply_patch(resource, current, body.tree, type)
+        except PatchError as error:
+            raise patch_status_error(error) from None
         obj, warnings = decode_patched(
             self.rest_mapper, resource, current, changed, body, type, options.field_validation
         )
@@ -471,9 +459,7 @@ class ApiServer:
         old = self.store.get(resource.group_resource, namespace, name)
         if old is None:
             raise not_found(request_kind.plural, request_kind.group, name)
-        error = deletion.precondition_error(resource, old, options)
-        if error is not None:
-            raise error
+        deletion.check_preconditions(resource, old, options)
         warnings = (*self.admit_deletion(request_kind, old, options), *strategy.delete_warnings(options))
         step = deletion.delete(strategy, old, options, self.loop.now())
         last_state = old

@@ -6,7 +6,7 @@ from ipaddress import IPv6Address, IPv6Interface, ip_address, ip_interface
 
 from quorate.kube import Obj, quantity
 from quorate.kube.names import dns1123_label_errors, label_value_errors
-from quorate.kube.objects import annotations_of, metadata_of, spec_of
+from quorate.kube.objects import annotations_of, field_at, metadata_of, resources_of, spec_of
 from quorate.kube.regexes import lazy_regex
 
 # Warnings about IP addresses that are valid but not in the usual form (Kubernetes: GetWarningsForIP, GetWarningsForCIDR).
@@ -111,10 +111,9 @@ def template_warnings(path: str, template: Obj) -> list[str]:
     for field_path, container in _containers(at, spec):
         if annotations:
             out += _profile_annotations(bool(path), annotations_path, annotations, container, security)
-        resources = container.get("resources") or {}
         for name in ("memory", "ephemeral-storage"):
             for part in ("limits", "requests"):
-                amounts = resources.get(part) or {}
+                amounts = resources_of(container, part)
                 if name in amounts:
                     out += fractions(f"{field_path}.resources.{part}", {name: amounts[name]})
         out += _hidden_variables(field_path, container)
@@ -174,16 +173,17 @@ def _term(field_path: str, term: Obj, *, check_values: bool = False) -> list[str
     return out
 
 
+def _deprecated_volume(kind: str) -> str:
+    return f"{'storageOS' if kind == 'storageos' else kind}: {_DEPRECATED_VOLUMES[kind]}"
+
+
 def _volume_warnings(at: str, volumes: list[Obj]) -> list[str]:
     out: list[str] = []
     for i, volume in enumerate(volumes):
-        for kind in volume:
-            if kind in _DEPRECATED_VOLUMES:
-                field = "storageOS" if kind == "storageos" else kind
-                out.append(f"{at}.volumes[{i}].{field}: {_DEPRECATED_VOLUMES[kind]}")
-        claim = ((volume.get("ephemeral") or {}).get("volumeClaimTemplate") or {}).get("spec") or {}
+        out += [f"{at}.volumes[{i}].{_deprecated_volume(kind)}" for kind in volume if kind in _DEPRECATED_VOLUMES]
+        claim = field_at(volume, "ephemeral", "volumeClaimTemplate", "spec")
         for part in ("requests", "limits"):
-            amounts = (claim.get("resources") or {}).get(part) or {}
+            amounts = resources_of(claim, part)
             out += fractions(f"{at}.volumes[{i}].ephemeral.volumeClaimTemplate.spec.resources.{part}", amounts)
     for volume in volumes:
         name = volume.get("name", "")
@@ -353,27 +353,16 @@ _HINTS = "service.kubernetes.io/topology-aware-hints"
 _INGRESS_CLASS = "kubernetes.io/ingress.class"
 _MOUNTABLE = "kubernetes.io/enforce-mountable-secrets"
 _MAX_COMPLETIONS, _MAX_PARALLELISM = 100_000, 10_000
-_REMOVED_VOLUMES = {
-    "cephfs": ("cephfs", "deprecated in v1.28, non-functional in v1.31+"),
-    "photonPersistentDisk": ("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
-    "scaleIO": ("scaleIO", "deprecated in v1.16, non-functional in v1.22+"),
-    "storageos": ("storageOS", "deprecated in v1.22, non-functional in v1.25+"),
-    "glusterfs": ("glusterfs", "deprecated in v1.25, non-functional in v1.26+"),
-    "rbd": ("rbd", "deprecated in v1.28, non-functional in v1.31+"),
-}
-"""Removed volume sources: the field name and reason in the warning."""
+_REMOVED_VOLUMES = ("cephfs", "photonPersistentDisk", "scaleIO", "storageos", "glusterfs", "rbd")
+"""Removed sources of PersistentVolumes."""
 _PEM = lazy_regex(rb"-----BEGIN ([A-Z0-9 ]+)-----\s[A-Za-z0-9+/=\s]*-----END \1-----")
-
-
-def _annotations(obj: Obj) -> Obj:
-    return annotations_of(obj)
 
 
 def service(obj: Obj, _: Obj | None) -> list[str]:
     spec = spec_of(obj)
     kind, external_ips = spec.get("type", ""), spec.get("externalIPs") or ()
     out: list[str] = []
-    if _HINTS in _annotations(obj):
+    if _HINTS in annotations_of(obj):
         out.append(f"annotation {_HINTS} is deprecated, please use service.kubernetes.io/topology-mode instead")
     addresses = spec.get("clusterIPs") or ()
     if spec.get("clusterIP") not in (None, "", "None"):
@@ -412,7 +401,7 @@ def network_policy(obj: Obj, _: Obj | None) -> list[str]:
 
 
 def _beta_class(obj: Obj) -> list[str]:
-    if _BETA_CLASS not in _annotations(obj):
+    if _BETA_CLASS not in annotations_of(obj):
         return []
     return [f'metadata.annotations[{_BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead']
 
@@ -424,7 +413,7 @@ def claim(obj: Obj, _: Obj | None) -> list[str]:
 def _storage_warnings(path: str, claim_spec: Obj) -> list[str]:
     out: list[str] = []
     for part in ("requests", "limits"):
-        storage = ((claim_spec.get("resources") or {}).get(part) or {}).get("storage")
+        storage = resources_of(claim_spec, part).get("storage")
         if storage is not None:
             out += fractions(f"{path}.resources.{part}", {"storage": storage})
     return out
@@ -436,30 +425,18 @@ def volume(obj: Obj, _: Obj | None) -> list[str]:
     if spec.get("persistentVolumeReclaimPolicy") == "Recycle":
         message = "The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning."
         out.append(f"spec.persistentVolumeReclaimPolicy: {message}")
-    terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    terms = field_at(spec, "nodeAffinity", "required").get("nodeSelectorTerms") or ()
     for i, term in enumerate(terms):
-        path = f"spec.nodeAffinity.required.nodeSelectorTerms[{i}].matchExpressions"
-        out += [
-            f"{path}[{j}].key: {key} is {message}"
-            for j, key, message in _old_labels(term.get("matchExpressions") or ())
-        ]
-    return out + [
-        f"spec.{name}: {message}" for field, (name, message) in _REMOVED_VOLUMES.items() if spec.get(field) is not None
-    ]
-
-
-def _old_labels(expressions: list[Obj] | tuple[()]) -> Iterator[tuple[int, str, str]]:
-    for j, expression in enumerate(expressions):
-        key = expression.get("key", "")
-        if key in DEPRECATED_LABELS:
-            yield j, key, DEPRECATED_LABELS[key]
+        out += _term(f"spec.nodeAffinity.required.nodeSelectorTerms[{i}]", term)
+    return out + [f"spec.{_deprecated_volume(kind)}" for kind in _REMOVED_VOLUMES if spec.get(kind) is not None]
 
 
 def storage_class(obj: Obj, _: Obj | None) -> list[str]:
     return [
-        f"allowedTopologies[{i}].matchLabelExpressions[{j}].key: {message}"
+        f"allowedTopologies[{i}].matchLabelExpressions[{j}].key: {DEPRECATED_LABELS[expression['key']]}"
         for i, term in enumerate(obj.get("allowedTopologies") or ())
-        for j, _, message in _old_labels(term.get("matchLabelExpressions") or ())
+        for j, expression in enumerate(term.get("matchLabelExpressions") or ())
+        if expression.get("key") in DEPRECATED_LABELS
     ]
 
 
@@ -471,7 +448,7 @@ def runtime_class(obj: Obj, _: Obj | None) -> list[str]:
 
 
 def ingress(obj: Obj, old: Obj | None) -> list[str]:
-    if old is not None or _INGRESS_CLASS not in _annotations(obj):
+    if old is not None or _INGRESS_CLASS not in annotations_of(obj):
         return []
     if spec_of(obj).get("ingressClassName") is not None:
         return []
@@ -479,7 +456,7 @@ def ingress(obj: Obj, old: Obj | None) -> list[str]:
 
 
 def service_account(obj: Obj, old: Obj | None) -> list[str]:
-    if _MOUNTABLE not in _annotations(obj) or (old is not None and _MOUNTABLE in _annotations(old)):
+    if _MOUNTABLE not in annotations_of(obj) or (old is not None and _MOUNTABLE in annotations_of(old)):
         return []
     message = "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets"
     return [f"metadata.annotations[{_MOUNTABLE}]: {message}"]
@@ -504,7 +481,7 @@ def job(obj: Obj, _: Obj | None) -> list[str]:
 
 
 def cron_job(obj: Obj, _: Obj | None) -> list[str]:
-    return _indexes("spec.jobTemplate.spec", (spec_of(obj).get("jobTemplate") or {}).get("spec") or {})
+    return _indexes("spec.jobTemplate.spec", field_at(obj, "spec", "jobTemplate", "spec"))
 
 
 def _indexes(path: str, job: Obj) -> list[str]:

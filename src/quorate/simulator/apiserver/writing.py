@@ -8,10 +8,11 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookPending
-from quorate.simulator.apiserver.deletion import precondition_error
+from quorate.simulator.apiserver.deletion import check_preconditions
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed
 from quorate.simulator.apiserver.listing import list_objects
 from quorate.simulator.apiserver.negotiate import (
+    Body,
     MediaTypeOptions,
     media_type,
     negotiate_media_type,
@@ -35,7 +36,7 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     """Create an object. Raises StatusError."""
     kind, media_type = route.resource, _media_type(request, route)
     options = write_options(request, "CreateOptions")
-    body = object_body(request.body, request.headers.get("content-type", ""), kind, options.field_validation)
+    body = body_of(request, kind, options)
     result = server.create(kind, _namespace(route), body, options)
     return respond.write_object(server, kind, result.obj, media_type, result.code, request.query, result.warnings)
 
@@ -44,7 +45,7 @@ def replace(server: ApiServer, request: HttpRequest, route: Route, subresource: 
     """Replace an object or its subresource. Raises StatusError."""
     kind, media_type = route.resource, _media_type(request, route)
     options = write_options(request, "UpdateOptions")
-    body = object_body(request.body, request.headers.get("content-type", ""), kind, options.field_validation)
+    body = body_of(request, kind, options)
     result = server.replace(kind, _namespace(route), route.name, body, options, subresource)
     return respond.write_object(server, kind, result.obj, media_type, result.code, request.query, result.warnings)
 
@@ -57,6 +58,10 @@ def patch(server: ApiServer, request: HttpRequest, route: Route, subresource: st
     body = patch_body(request.body, type, options.field_validation)
     result = server.patch(kind, _namespace(route), route.name, body, type, options, subresource)
     return respond.write_object(server, kind, result.obj, media_type, result.code, request.query, result.warnings)
+
+
+def body_of(request: HttpRequest, kind: APIResource, options: Options) -> Body:
+    return object_body(request.body, request.headers.get("content-type", ""), kind, options.field_validation)
 
 
 def patch_type(request: HttpRequest, resource: APIResource) -> Any:
@@ -88,9 +93,7 @@ def delete_many(server: ApiServer, request: HttpRequest, route: Route) -> HttpRe
     options = delete_options(request)
     response = respond.write_list(server, route.resource, selected, media_type, request.query)
     for obj in selected.objects:
-        error = precondition_error(route.resource, obj, options)
-        if error is not None:
-            raise error
+        check_preconditions(route.resource, obj, options)
     if server.dynamic_admission.configurations.has_webhooks:
         _admit_all(server, route.resource, selected.objects, options)
     for obj in selected.objects:

@@ -62,6 +62,10 @@ class InvalidTokenError(Exception):
     """A token is invalid. The message is that of a TokenReview."""
 
 
+def _invalid(why: str) -> InvalidTokenError:
+    return InvalidTokenError(f"[{INVALID}, {why}]")
+
+
 @dataclass(frozen=True, slots=True)
 class Certificate:
     """A verified client certificate: the subject's CN and Os, and its SHA-256 fingerprint in hex."""
@@ -105,32 +109,32 @@ class Authenticator:
             return self._legacy(claims, token), accepted or self._wrong_audience((ISSUER,), requested)
         now = self._loop.now() // SECOND
         if now >= claims.get("exp", 0):
-            raise InvalidTokenError(f"[{INVALID}, service account token has expired]")
+            raise _invalid("service account token has expired")
         if now < claims.get("nbf", 0):
-            raise InvalidTokenError(f"[{INVALID}, service account token is not valid yet]")
+            raise _invalid("service account token is not valid yet")
         accepted = [audience for audience in requested if audience in claims.get("aud", ())]
         return self._service_account(claims), accepted or self._wrong_audience(claims.get("aud", ()), requested)
 
     def _wrong_audience(self, audiences: Any, requested: tuple[str, ...]) -> NoReturn:
         actual, target = _format_audiences(audiences), _format_audiences(requested)
-        raise InvalidTokenError(f"[{INVALID}, token audiences {actual} is invalid for the target audiences {target}]")
+        raise _invalid(f"token audiences {actual} is invalid for the target audiences {target}")
 
     def _legacy(self, claims: dict[str, Any], token: str) -> User:
         """Validate a token from a Secret. The Secret and the account must still exist (pkg/serviceaccount/legacy.go)."""
         namespace, name = claims[f"{LEGACY}/namespace"], claims[f"{LEGACY}/service-account.name"]
         secret = self._reader.get("secrets", namespace, claims[f"{LEGACY}/secret.name"])
         if secret is None or is_terminating(secret):
-            raise InvalidTokenError(f"[{INVALID}, service account token has been invalidated]")
+            raise _invalid("service account token has been invalidated")
         if not hmac.compare_digest((secret.get("data") or {}).get("token", ""), b64encode(token.encode()).decode()):
-            raise InvalidTokenError(f"[{INVALID}, service account token does not match server's copy]")
+            raise _invalid("service account token does not match server's copy")
         account, uid = self._reader.get("serviceaccounts", namespace, name), claims[f"{LEGACY}/service-account.uid"]
         if account is None:
-            raise InvalidTokenError(f'[{INVALID}, serviceaccounts "{name}" not found]')
+            raise _invalid(f'serviceaccounts "{name}" not found')
         if is_terminating(account):
-            raise InvalidTokenError(f"[{INVALID}, service account {namespace}/{name} has been deleted]")
+            raise _invalid(f"service account {namespace}/{name} has been deleted")
         if uid_of(account) != uid:
             message = f"service account UID ({uid_of(account)}) does not match claim ({uid})"
-            raise InvalidTokenError(f"[{INVALID}, {message}]")
+            raise _invalid(message)
         return with_authenticated_group(
             User(service_account_username(namespace, name), service_account_groups(namespace), uid)
         )
@@ -138,25 +142,25 @@ class Authenticator:
     def _service_account(self, claims: dict[str, Any]) -> User:
         private = claims["kubernetes.io"]
         namespace, ref = private["namespace"], private["serviceaccount"]
-        self._check_exists("serviceaccounts", namespace, ref, "service account token has been invalidated")
+        self._check_exists("serviceaccounts", namespace, ref)
         extra = [(CREDENTIAL, [f"JTI={claims['jti']}"])]
         for kind, scope_namespace in (("pod", namespace), ("secret", namespace), ("node", "")):
             reference = private.get(kind)
             if reference is None:
                 continue
             if kind != "node" or "pod" not in private:  # a pod can outlive its node
-                self._check_exists(f"{kind}s", scope_namespace, reference, "service account token has been invalidated")
+                self._check_exists(f"{kind}s", scope_namespace, reference)
             if kind != "secret":
                 extra.append((f"authentication.kubernetes.io/{kind}-name", [reference["name"]]))
                 extra.append((f"authentication.kubernetes.io/{kind}-uid", [reference.get("uid", "")]))
         name = service_account_username(namespace, ref["name"])
         return with_authenticated_group(User(name, service_account_groups(namespace), ref["uid"], sorted_extra(extra)))
 
-    def _check_exists(self, resource: str, namespace: str, ref: dict[str, str], message: str) -> None:
+    def _check_exists(self, resource: str, namespace: str, ref: dict[str, str]) -> None:
         """Check that the object a token is bound to still exists with the same uid."""
         found = self._reader.get(resource, namespace, ref["name"])
         if found is None or uid_of(found) != ref.get("uid"):
-            raise InvalidTokenError(f"[{INVALID}, {message}]")
+            raise _invalid("service account token has been invalidated")
 
 
 @lru_cache(maxsize=64)

@@ -14,6 +14,7 @@ from quorate.kube.patch.json_patch import quoted
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.user import User, split_service_account
+from quorate.simulator.apiserver.validation.errors import aggregate
 
 # RBAC PolicyRules: matching, coverage, and their text in error messages.
 #
@@ -58,12 +59,8 @@ def _path_matches(pattern: str, path: str) -> bool:
 
 def uncovered_rules(owner_rules: Sequence[Obj], requested: Iterable[Obj]) -> list[Obj]:
     """Return the single permissions of `requested` that `owner_rules` do not cover."""
-    out = []
-    for rule in requested:
-        for permission in break_down_rule(rule):
-            if not any(_covers(owned_rule, permission) for owned_rule in owner_rules):
-                out.append(permission)
-    return out
+    permissions = (permission for rule in requested for permission in break_down_rule(rule))
+    return [permission for permission in permissions if not any(_covers(rule, permission) for rule in owner_rules)]
 
 
 def break_down_rule(rule: Obj) -> list[Obj]:
@@ -86,12 +83,12 @@ def _covers(owned: Obj, part: Obj) -> bool:
         return False
     urls = part.get("nonResourceURLs")
     if urls:
-        return all(any(_covers_url(own, url) for own in owned.get("nonResourceURLs") or ()) for url in urls)
+        return all(any(_path_matches(own, url) for own in owned.get("nonResourceURLs") or ()) for url in urls)
     if not _has_all(owned.get("apiGroups"), part["apiGroups"]):
         return False
-    own, resource = owned.get("resources") or (), part["resources"][0]
+    resource = part["resources"][0]
     _, slash, subresource = resource.partition("/")
-    if not ("*" in own or resource in own or (slash and f"*/{subresource}" in own)):
+    if {"*", resource, f"*/{subresource}" if slash else "*"}.isdisjoint(owned.get("resources") or ()):
         return False
     names, required = owned.get("resourceNames"), part.get("resourceNames")
     return not names or (bool(required) and set(required or ()) <= set(names))
@@ -99,10 +96,6 @@ def _covers(owned: Obj, part: Obj) -> bool:
 
 def _has_all(owned: Sequence[str] | None, required: Sequence[str]) -> bool:
     return "*" in (owned or ()) or set(required) <= set(owned or ())
-
-
-def _covers_url(own: str, url: str) -> bool:
-    return own in ("*", url) or (own.endswith("*") and url.startswith(own.rstrip("*")))
 
 
 def compact_rules(parts: Iterable[Obj]) -> list[Obj]:
@@ -173,7 +166,7 @@ class RbacAuthorizer:
         for rule in granted.granted:
             if rule_allows(rule.rule, attributes):
                 return True, f"RBAC: allowed by {rule.binding}"
-        return False, f"RBAC: {join_errors(granted.errors)}" if granted.errors else ""
+        return False, f"RBAC: {aggregate(granted.errors)}" if granted.errors else ""
 
     def rules_for(self, user: User, namespace: str) -> GrantedRules:
         """Return the rules that apply to a user in a namespace; "" for the cluster scope."""
@@ -241,12 +234,6 @@ def _describe_binding(kind: str, binding: Obj, subject: Obj, namespace: str) -> 
     if subject["kind"] == "ServiceAccount":
         subject_name = f"{subject_name}/{subject.get('namespace') or namespace}"
     return f'{kind} "{name}" of {ref["kind"]} "{ref["name"]}" to {subject["kind"]} "{subject_name}"'
-
-
-def join_errors(errors: Sequence[str]) -> str:
-    """Join error messages without duplicates, as apimachinery does (Aggregate.Error)."""
-    once = list(dict.fromkeys(errors))
-    return once[0] if len(once) == 1 else f"[{', '.join(once)}]"
 
 
 # The default ClusterRoles and ClusterRoleBindings, from data/roles.yaml.

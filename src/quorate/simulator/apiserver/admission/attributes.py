@@ -1,6 +1,8 @@
 """The request that admission plugins decide on (Kubernetes: admission.Attributes)."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, field
+from operator import attrgetter
 from typing import TYPE_CHECKING, Literal
 
 from quorate.kube import Obj
@@ -14,6 +16,7 @@ if TYPE_CHECKING:
     from quorate.simulator.apiserver.access.authorizer import Authorizer
 
 
+@dataclass(slots=True, eq=False)
 class AdmissionAttributes:
     """One write request in admission. Plugins, policies and webhooks only read it.
 
@@ -29,52 +32,26 @@ class AdmissionAttributes:
     authorizer    checks permissions in plugins and CEL expressions; None if no built-in plugin needs it
     """
 
-    __slots__ = (
-        "authorizer",
-        "dry_run",
-        "group_resource",
-        "name",
-        "namespace",
-        "now",
-        "obj",
-        "object_kind",
-        "old",
-        "operation",
-        "options",
-        "request_kind",
-        "resource",
-        "rng",
-        "subresource",
-        "user",
-        "warnings",
-    )
+    operation: Literal["CREATE", "UPDATE", "DELETE"]
+    resource: APIResource
+    namespace: str
+    name: str
+    subresource: str
+    obj: Obj | None
+    old: Obj | None
+    user: User
+    now: Instant
+    rng: RandomStreams
+    dry_run: bool = False
+    request_kind: APIResource | None = None
+    options: Options | None = None
+    warnings: tuple[str, ...] = ()
+    object_kind: APIResource | None = None
+    authorizer: "Authorizer | None" = None
+    group_resource: str = field(init=False)
 
-    def __init__(
-        self,
-        operation: Literal["CREATE", "UPDATE", "DELETE"],
-        resource: APIResource,
-        namespace: str,
-        name: str,
-        subresource: str,
-        obj: Obj | None,
-        old: Obj | None,
-        user: User,
-        now: Instant,
-        rng: RandomStreams,
-        dry_run: bool = False,
-        request_kind: APIResource | None = None,
-        options: Options | None = None,
-        warnings: tuple[str, ...] = (),
-        object_kind: APIResource | None = None,
-        authorizer: "Authorizer | None" = None,
-    ) -> None:
-        self.operation, self.resource, self.subresource = operation, resource, subresource
-        self.group_resource = resource.group_resource
-        self.namespace, self.name = namespace, name
-        self.obj, self.old = obj, old
-        self.user, self.now, self.rng = user, now, rng
-        self.dry_run, self.request_kind, self.options = dry_run, request_kind, options
-        self.warnings, self.object_kind, self.authorizer = warnings, object_kind, authorizer
+    def __post_init__(self) -> None:
+        self.group_resource = self.resource.group_resource
 
     def with_obj(self, obj: Obj) -> "AdmissionAttributes":
         return self if obj is self.obj else self.copy(obj, self.warnings, self.authorizer)
@@ -88,21 +65,11 @@ class AdmissionAttributes:
     def copy(
         self, obj: Obj | None, warnings: tuple[str, ...], authorizer: "Authorizer | None"
     ) -> "AdmissionAttributes":
-        return AdmissionAttributes(
-            self.operation,
-            self.resource,
-            self.namespace,
-            self.name,
-            self.subresource,
-            obj,
-            self.old,
-            self.user,
-            self.now,
-            self.rng,
-            self.dry_run,
-            self.request_kind,
-            self.options,
-            warnings,
-            self.object_kind,
-            authorizer,
-        )
+        new = AdmissionAttributes(
+            *_arguments(self)
+        )  # faster than `replace`, and every plugin that changes a pod copies
+        new.obj, new.warnings, new.authorizer = obj, warnings, authorizer
+        return new
+
+
+_arguments = attrgetter(*AdmissionAttributes.__match_args__)

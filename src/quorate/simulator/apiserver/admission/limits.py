@@ -1,12 +1,13 @@
 """Enforces the minima, maxima and ratios of the namespace's LimitRanges (Kubernetes: LimitRanger)."""
 
 from quorate.kube import Obj
-from quorate.kube.objects import is_terminating, spec_of
+from quorate.kube.objects import is_terminating, resources_of, spec_of
 from quorate.kube.pod import ResourceList, totals
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import canonical, compare, is_zero, parse
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
+from quorate.simulator.apiserver.validation.errors import aggregate
 
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:
@@ -18,9 +19,7 @@ def check(attributes: AdmissionAttributes, reader: Reader) -> None:
         items: list[Obj] = spec_of(limit_range).get("limits") or []
         errors = _pod_errors(obj, items) if attributes.group_resource == "pods" else _claim_errors(obj, items)
         if errors:
-            # Equal messages for several containers appear once.
-            messages = list(dict.fromkeys(errors))
-            raise new_forbidden(attributes, messages[0] if len(messages) == 1 else f"[{', '.join(messages)}]")
+            raise new_forbidden(attributes, aggregate(errors))
 
 
 def _pod_errors(pod: Obj, items: list[Obj]) -> list[str]:
@@ -28,8 +27,7 @@ def _pod_errors(pod: Obj, items: list[Obj]) -> list[str]:
     for item in items:
         if item.get("type") == "Container":
             for container in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())):
-                resources = container.get("resources") or {}
-                errors += _limit_errors(item, resources.get("requests") or {}, resources.get("limits") or {})
+                errors += _limit_errors(item, resources_of(container, "requests"), resources_of(container, "limits"))
         elif item.get("type") == "Pod":
             errors += _limit_errors(item, totals(pod["spec"], "requests"), totals(pod["spec"], "limits"))
     return errors
@@ -83,7 +81,7 @@ def _ratio_errors(kind: str, name: str, max_: str, request: str | None, limit: s
 
 def _claim_errors(claim: Obj, items: list[Obj]) -> list[str]:
     """Check a claim, which has requests but no limits."""
-    requested: ResourceList = (claim["spec"].get("resources") or {}).get("requests") or {}
+    requested: ResourceList = resources_of(claim["spec"], "requests")
     errors: list[str] = []
     for item in items:
         if item.get("type") != "PersistentVolumeClaim":

@@ -16,11 +16,9 @@ from quorate.simulator.apiserver.custom.version import CLEANUP_FINALIZER, storag
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 
 
-def decode_error(resource: APIResource, error: DecodeError) -> DecodeError:
-    """Return the error as the API server for custom resources words it."""
-    return DecodeError(
-        f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: {error}'
-    )
+def cannot_handle(resource: APIResource) -> str:
+    """Return the beginning of the error for a body that cannot be decoded."""
+    return f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: '
 
 
 class CustomResourceDefinitionStrategy(Strategy):
@@ -29,7 +27,7 @@ class CustomResourceDefinitionStrategy(Strategy):
             decoded = super().decode(resource, body)
             return decoded._replace(obj=decode_schemas(decoded.obj))
         except DecodeError as error:
-            raise decode_error(resource, error) from None
+            raise DecodeError(f"{cannot_handle(resource)}{error}") from None
 
     def prepare_for_create(self, resource: APIResource, obj: Obj) -> Obj:
         version = storage_version(spec_of(obj))

@@ -21,31 +21,20 @@ ValidationResult = tuple[list[FieldError], list[str]]
 """(errors, warnings)."""
 
 
-def validate(resource: APIResource, version: CustomResourceVersion, obj: Obj) -> ValidationResult:
-    errors = _type_meta(resource, obj)
-    if errors:
-        return errors, []
-    errors = decoding.validate(obj["metadata"])
-    errors += value_validation.validate(version.schema, obj)
-    errors += _scale_spec(version, obj) + _scale_status(version, obj)
-    errors += value_validation.embedded_errors(version.schema, obj) + value_validation.duplicate_errors(
-        version.schema, obj
-    )
-    return _with_rules(version, obj, None, errors)
-
-
-def validate_update(resource: APIResource, version: CustomResourceVersion, new: Obj, old: Obj) -> ValidationResult:
+def validate(
+    resource: APIResource, version: CustomResourceVersion, new: Obj, old: Obj | None = None
+) -> ValidationResult:
     errors = _type_meta(resource, new)
     if errors:
         return errors, []
-    errors = decoding.validate_update(new["metadata"], old["metadata"])
-    errors += value_validation.validate(version.schema, new, old)
+    if old is None:
+        errors = decoding.validate(new["metadata"]) + value_validation.validate(version.schema, new)
+    else:
+        errors = decoding.validate_update(new["metadata"], old["metadata"])
+        errors += value_validation.validate(version.schema, new, old)
     errors += _scale_spec(version, new) + _scale_status(version, new)
     errors += value_validation.embedded_errors(version.schema, new)
-    duplicates = value_validation.duplicate_errors(version.schema, new)
-    if duplicates and not value_validation.duplicate_errors(version.schema, old):
-        errors += duplicates
-    return _with_rules(version, new, old, errors)
+    return _with_duplicates_and_rules(version, new, old, errors)
 
 
 def validate_status_update(version: CustomResourceVersion, new: Obj, old: Obj) -> ValidationResult:
@@ -55,15 +44,16 @@ def validate_status_update(version: CustomResourceVersion, new: Obj, old: Obj) -
     if schema is not None and "status" in new:
         errors += value_validation.validate(schema, new["status"], old.get("status", value_validation.ABSENT), "status")
     errors += _scale_status(version, new)
-    duplicates = value_validation.duplicate_errors(version.schema, new)
-    if duplicates and not value_validation.duplicate_errors(version.schema, old):
-        errors += duplicates
-    return _with_rules(version, new, old, errors)
+
+    return _with_duplicates_and_rules(version, new, old, errors)
 
 
-def _with_rules(
+def _with_duplicates_and_rules(
     version: CustomResourceVersion, new: Obj, old: Obj | None, errors: list[FieldError]
 ) -> ValidationResult:
+    duplicates = value_validation.duplicate_errors(version.schema, new)
+    if duplicates and (old is None or not value_validation.duplicate_errors(version.schema, old)):
+        errors += duplicates
     if b"x-kubernetes-validations" not in version.schema_json:
         return errors, []
     if any(error.cause in BLOCKING_CAUSES for error in errors):

@@ -9,16 +9,27 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, bad_request
 from quorate.simulator.apiserver.custom.object_validation import nested_field, nested_int
+from quorate.simulator.apiserver.http import internal_error
 
 UNSET = -(2**31)
 """Replicas of a Scale whose object has none; only used within a write of the scale."""
 _SCALE_METADATA = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
 
 
+def new_scale(obj: Obj, replicas: int | None, current: int, selector: str | None) -> Obj:
+    return {
+        "kind": "Scale",
+        "apiVersion": "autoscaling/v1",
+        "metadata": {field: obj["metadata"][field] for field in _SCALE_METADATA if field in obj["metadata"]},
+        "spec": {"replicas": replicas} if replicas else {},
+        "status": {"replicas": current, "selector": selector} if selector else {"replicas": current},
+    }
+
+
 def scale_of(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale of an object, with replicas UNSET if it has none. Raises StatusError (500)."""
     paths: Obj = resource.custom.scale
-    meta = obj["metadata"]
+
     try:
         replicas = nested_int(obj, paths["specReplicasPath"])
         current = nested_int(obj, paths["statusReplicasPath"]) or 0
@@ -28,16 +39,7 @@ def scale_of(resource: APIResource, obj: Obj) -> Obj:
             raise ValueError(f"{path} accessor error: {selector} is of the wrong type, expected string")
     except ValueError as error:
         raise StatusError("", str(error), code=500) from None
-    scale: Obj = {
-        "kind": "Scale",
-        "apiVersion": "autoscaling/v1",
-        "metadata": {k: meta[k] for k in _SCALE_METADATA if k in meta},
-        "spec": {"replicas": UNSET if replicas is None else replicas} if replicas != 0 else {},
-        "status": {"replicas": current},
-    }
-    if selector:
-        scale["status"]["selector"] = selector
-    return scale
+    return new_scale(obj, UNSET if replicas is None else replicas, current, selector)
 
 
 def get_scale(resource: APIResource, obj: Obj) -> Obj:
@@ -45,7 +47,7 @@ def get_scale(resource: APIResource, obj: Obj) -> Obj:
     scale = scale_of(resource, obj)
     if scale["spec"].get("replicas") == UNSET:
         detail = f'the spec replicas field "{resource.custom.scale["specReplicasPath"]}" does not exist'
-        raise StatusError("InternalError", f"Internal error occurred: {detail}", {"causes": [{"message": detail}]})
+        raise internal_error(detail)
     return scale
 
 

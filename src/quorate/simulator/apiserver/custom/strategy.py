@@ -10,15 +10,15 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.decode import Decoded, DecodeError
-from quorate.kube.errors import StatusError, bad_request, forbidden
+from quorate.kube.errors import bad_request, forbidden
 from quorate.kube.indexer import key_of
 from quorate.kube.patch.fieldset import EMPTY, Node
 from quorate.kube.schema import Type
 from quorate.simulator.apiserver.custom import decoding
-from quorate.simulator.apiserver.custom import version as ownership
-from quorate.simulator.apiserver.custom.crd_strategy import decode_error
-from quorate.simulator.apiserver.custom.version import CustomResourceVersion
+from quorate.simulator.apiserver.custom.crd_strategy import cannot_handle
+from quorate.simulator.apiserver.custom.version import CustomResourceVersion, type_of
 from quorate.simulator.apiserver.disabled_fields import copy_field
+from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 from quorate.simulator.apiserver.validation.errors import FieldError
 
@@ -32,7 +32,7 @@ class CustomResourceStrategy(Strategy):
         try:
             return decoding.decode(custom.schema, custom.preserve_unknown_fields, body)
         except DecodeError as error:
-            raise decode_error(resource, error) from None
+            raise DecodeError(f"{cannot_handle(resource)}{error}") from None
 
     def from_storage(self, resource: APIResource, obj: Obj) -> Obj:
         """Return a stored object as this version serves it: with its apiVersion, pruned, with defaults."""
@@ -57,7 +57,7 @@ class CustomResourceStrategy(Strategy):
 
     def field_ownership(self, resource: APIResource) -> tuple[Type | str, Node | None]:
         custom: CustomResourceVersion = resource.custom
-        return ownership.type_of(custom.schema_json), None if custom.status else EMPTY
+        return type_of(custom.schema_json), None if custom.status else EMPTY
 
     def check_create(self, resource: APIResource, name: str) -> None:
         """Raise StatusError (403) while the CustomResourceDefinition is being deleted."""
@@ -88,12 +88,9 @@ class CustomResourceStrategy(Strategy):
         from quorate.simulator.apiserver.custom import object_validation
 
         custom: CustomResourceVersion = resource.custom
-        if old is None:
-            errors, warnings = object_validation.validate(resource, custom, obj)
-        elif subresource == "status":
+        if old is not None and subresource == "status":
             return object_validation.validate_status_update(custom, obj, old)
-        else:
-            errors, warnings = object_validation.validate_update(resource, custom, obj, old)
+        errors, warnings = object_validation.validate(resource, custom, obj, old)
         return errors, [*warnings, *decoding.warnings(obj["metadata"], old["metadata"] if old else None)]
 
 
@@ -125,4 +122,4 @@ def check_version(resource: APIResource) -> None:
             f"conversion webhook for {stored}, Kind={resource.kind} failed: conversion webhooks are not supported; "
             f"use the storage version {stored}"
         )
-        raise StatusError("InternalError", f"Internal error occurred: {message}", {"causes": [{"message": message}]})
+        raise internal_error(message)

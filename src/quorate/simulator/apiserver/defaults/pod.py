@@ -184,7 +184,13 @@ def default_volume(volume: Obj) -> Obj:
 
 # Defaults of a pod's spec, of its own or in a template (Kubernetes: SetDefaults_PodSpec).
 
-_TEXTS = {"dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler"}
+_SPEC_DEFAULTS = {
+    "dnsPolicy": "ClusterFirst",
+    "restartPolicy": "Always",
+    "schedulerName": "default-scheduler",
+    "securityContext": {},
+    "terminationGracePeriodSeconds": 30,
+}
 INIT_CONTAINER_ANNOTATIONS = frozenset(
     f"pod.{stage}.kubernetes.io/init-container{what}" for stage in ("alpha", "beta") for what in ("s", "-statuses")
 )
@@ -192,14 +198,7 @@ INIT_CONTAINER_ANNOTATIONS = frozenset(
 
 
 def default_pod_spec(spec: Obj) -> Obj:
-    out = spec
-    for field, value in _TEXTS.items():
-        if not out.get(field):
-            out = {**out, field: value}
-    if out.get("securityContext") is None:
-        out = {**out, "securityContext": {}}
-    if out.get("terminationGracePeriodSeconds") is None:
-        out = {**out, "terminationGracePeriodSeconds": 30}
+    out = with_defaults(spec, _SPEC_DEFAULTS)
     account = out.get("serviceAccountName") or out.get("serviceAccount")
     if account and (out.get("serviceAccount") != account or out.get("serviceAccountName") != account):
         out = {**out, "serviceAccountName": account, "serviceAccount": account}

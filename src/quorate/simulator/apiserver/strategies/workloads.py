@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from quorate.kube import Obj
+from quorate.kube.objects import field_at
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.disabled_fields import drop_max_unavailable, drop_pod_fields
 from quorate.simulator.apiserver.request import Options
@@ -38,10 +39,7 @@ class WorkloadStrategy(Strategy):
     def pod_template_warnings(self, obj: Obj, old: Obj | None) -> list[str]:
         if old is not None and obj["metadata"].get("generation") == old["metadata"].get("generation"):
             return []
-        template = obj
-        for field in self.pod_template:
-            template = template.get(field) or {}
-        return template_warnings(".".join(self.pod_template), template)
+        return template_warnings(".".join(self.pod_template), field_at(obj, *self.pod_template))
 
 
 class DeploymentStrategy(WorkloadStrategy):

@@ -18,7 +18,7 @@ from quorate.kube.errors import StatusError, bad_request, forbidden, not_found
 from quorate.kube.objects import metadata_of, name_of, set_condition, status_of
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver.deletion import precondition_error
+from quorate.simulator.apiserver.deletion import check_preconditions
 from quorate.simulator.apiserver.options import dry_run_errors, invalid_options
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
@@ -190,9 +190,7 @@ def evict(server: ApiServer, namespace: str, name: str, body: Obj, options: Opti
         uid=verdict.uid,
         resource_version=verdict.resource_version,
     )
-    error = precondition_error(pods, pod, delete)
-    if error is not None:
-        raise error
+    check_preconditions(pods, pod, delete)
     if server.dynamic_admission.configurations.has_webhooks:
         # Call the webhooks before the first write: a pending call restarts the whole request.
         server.admit_deletion(pods, pod, delete)

@@ -26,22 +26,11 @@ def scale_of(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale of a workload."""
     if resource.custom is not None:
         return custom.scale_of(resource, obj)
-    meta, spec, status = obj["metadata"], obj["spec"], status_of(obj)
-    fields = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
-    out: Obj = {
-        "kind": "Scale",
-        "apiVersion": "autoscaling/v1",
-        "metadata": {k: meta[k] for k in fields if k in meta},
-        "spec": {"replicas": spec["replicas"]} if spec.get("replicas") else {},
-        "status": {"replicas": status.get("replicas", 0)},
-    }
-    selector = spec.get("selector")
+    selector = obj["spec"].get("selector")
     selector_text = (
         of_labels(selector).text() if resource.group_resource == "replicationcontrollers" else text(selector)
     )
-    if selector_text:
-        out["status"]["selector"] = selector_text
-    return out
+    return custom.new_scale(obj, obj["spec"].get("replicas"), status_of(obj).get("replicas", 0), selector_text)
 
 
 def get_scale(server: ApiServer, resource: APIResource, namespace: str, name: str, *, to_change: bool = False) -> Obj:

@@ -4,22 +4,27 @@ from dataclasses import replace
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.objects import metadata_of
 from quorate.kube.patch import PatchError, apply_plain_patch
 from quorate.simulator.apiserver import reading, respond, writing
 from quorate.simulator.apiserver.decoding import decode_body, decode_patched
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed
-from quorate.simulator.apiserver.negotiate import negotiate_media_type, object_body, patch_body
+from quorate.simulator.apiserver.http import SUCCESS, HttpRequest, HttpResponse, Route, not_allowed
+from quorate.simulator.apiserver.negotiate import negotiate_media_type, patch_body
 from quorate.simulator.apiserver.options import write_options
+from quorate.simulator.apiserver.prepare import check_namespace
 from quorate.simulator.apiserver.server import ApiServer, patch_status_error
 from quorate.simulator.apiserver.subresources import binding, connect, eviction, scale, token
 from quorate.simulator.apiserver.subresources.connect import ReadPage
 from quorate.simulator.apiserver.subresources.eviction import EVICTION
 from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog, read_log
+from quorate.simulator.apiserver.subresources.reviews import reviewed
 from quorate.simulator.apiserver.watching import WatchRequest
 
 OBJECT_SUBRESOURCES = frozenset({"status", "finalize", "ephemeralcontainers", "resize", "approval"})
 """Subresources that are read and written as the object itself."""
-CREATED: Obj = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "code": 201}
+
+
+POSTED_KINDS = {"eviction": EVICTION, "binding": binding.BINDING, "token": token.REQUEST}
 
 
 def serve_subresource(
@@ -34,12 +39,8 @@ def serve_subresource(
             return _scale(server, request, route)
         case "log" if method == "GET":
             return read_log(server, logs, request, route.namespace or "", route.name)
-        case "eviction" if method == "POST":
-            return _evict(server, request, route)
-        case "binding" if method == "POST":
-            return _bind(server, request, route)
-        case "token" if method == "POST":
-            return token.create(server, request, route)
+        case "eviction" | "binding" | "token" if method == "POST":
+            return post(server, request, route)
         case "exec" | "attach" | "portforward" if method in ("GET", "POST"):
             raise connect.unsupported_error(server, route)
         case "proxy":
@@ -70,8 +71,7 @@ def _scale(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
             return respond.write_other(200, scale_object, media_type)
         case "PUT":
             options = write_options(request, "UpdateOptions")
-            content_type = request.headers.get("content-type", "")
-            body = object_body(request.body, content_type, scale.SCALE, options.field_validation)
+            body = writing.body_of(request, scale.SCALE, options)
             obj, warnings = decode_body(server.rest_mapper, scale.SCALE, body, options.field_validation)
         case "PATCH":
             type: Any = writing.patch_type(request, resource)
@@ -94,24 +94,25 @@ def _scale(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     return respond.write_other(result.code, result.obj, media_type, (*warnings, *result.warnings))
 
 
-def _evict(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+def post(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+    """Handle a posted object that is never stored: an Eviction, Binding, TokenRequest or review. Raises StatusError."""
+    kind, namespace = POSTED_KINDS.get(route.subresource, route.resource), route.namespace or ""
+    if kind.namespaced and not route.subresource and route.namespace is None:
+        raise not_allowed()
     media_type = negotiate_media_type(request.headers, request.query)
     options = write_options(request, "CreateOptions")
-    content_type = request.headers.get("content-type", "")
-    body = object_body(request.body, content_type, EVICTION, options.field_validation)
-    if isinstance(body.tree, dict) and body.tree.get("apiVersion") == eviction.OLD_API_VERSION:
+    body = writing.body_of(request, kind, options)
+    if kind is EVICTION and isinstance(body.tree, dict) and body.tree.get("apiVersion") == eviction.OLD_API_VERSION:
         body = replace(body, tree={**body.tree, "apiVersion": EVICTION.api_version})
-    obj, warnings = decode_body(server.rest_mapper, EVICTION, body, options.field_validation)
-    eviction.evict(server, route.namespace or "", route.name, obj, options)
-    return respond.write_other(201, CREATED, media_type, warnings)
-
-
-def _bind(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
-    """POST pods/NAME/binding."""
-    media_type = negotiate_media_type(request.headers, request.query)
-    options = write_options(request, "CreateOptions")
-    content_type = request.headers.get("content-type", "")
-    body = object_body(request.body, content_type, binding.BINDING, options.field_validation)
-    obj, warnings = decode_body(server.rest_mapper, binding.BINDING, body, options.field_validation)
-    binding.post(server, route.namespace or "", route.name, obj, options)
-    return respond.write_other(201, CREATED, media_type, warnings)
+    obj, warnings = decode_body(server.rest_mapper, kind, body, options.field_validation)
+    response: Obj = {**SUCCESS, "code": 201}
+    if kind is EVICTION:
+        eviction.evict(server, namespace, route.name, obj, options)
+    elif kind.kind == "Binding":
+        binding.post(server, namespace, route.name or metadata_of(obj).get("name") or "", obj, options)
+    elif route.subresource == "token":
+        response = token.create_token(server, route, obj, options)
+    else:
+        check_namespace(kind, namespace, obj)
+        response = reviewed(server, kind, obj, options, namespace)
+    return respond.write_other(201, response, media_type, warnings)

@@ -9,15 +9,12 @@ from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request, not_found
 from quorate.kube.objects import metadata_of, name_of, spec_of, uid_of
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver import respond
 from quorate.simulator.apiserver.access.authenticate import ISSUER
 from quorate.simulator.apiserver.access.user import service_account_username
-from quorate.simulator.apiserver.decoding import decode_body
-from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route
-from quorate.simulator.apiserver.negotiate import negotiate_media_type, object_body
-from quorate.simulator.apiserver.options import write_options
+from quorate.simulator.apiserver.http import Route
+from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
+from quorate.simulator.apiserver.validation.errors import invalid, status_error
 
 REQUEST = APIResource(
     "authentication.k8s.io",
@@ -32,13 +29,8 @@ HOUR_SECONDS, MIN_SECONDS, MAX_SECONDS = 3600, 600, 1 << 32
 BOUND = {"Pod": "pods", "Secret": "secrets", "Node": "nodes"}
 
 
-def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
-    """Create a token. Raises StatusError: 400, 404, 409, 422."""
-    media_type = negotiate_media_type(request.headers, request.query)
-    options = write_options(request, "CreateOptions")
-    content_type = request.headers.get("content-type", "")
-    body = object_body(request.body, content_type, REQUEST, options.field_validation)
-    token_request, warnings = decode_body(server.rest_mapper, REQUEST, body, options.field_validation)
+def create_token(server: ApiServer, route: Route, token_request: Obj, options: Options) -> Obj:
+    """Return the TokenRequest with a new token. Raises StatusError: 400, 404, 409, 422."""
     namespace = route.namespace or ""
     account = server.store.get("serviceaccounts", namespace, route.name)
     if account is None:
@@ -48,9 +40,11 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     spec = {"audiences": None, "expirationSeconds": None, "boundObjectRef": None, **spec_of(token_request)}
     seconds = HOUR_SECONDS if spec["expirationSeconds"] is None else spec["expirationSeconds"]
     spec["expirationSeconds"], spec["audiences"] = seconds, spec["audiences"] or [ISSUER]
-    errors = _errors(seconds)
-    if errors:
-        raise status_error(REQUEST, "", errors)
+    if not MIN_SECONDS <= seconds <= MAX_SECONDS:
+        bound = "less than 10 minutes" if seconds < MIN_SECONDS else "larger than 2^32 seconds"
+        raise status_error(
+            REQUEST, "", [invalid("spec.expirationSeconds", seconds, f"may not specify a duration {bound}")]
+        )
     private: Obj = {
         "namespace": namespace,
         "serviceaccount": {"name": route.name, "uid": uid_of(account)},
@@ -68,13 +62,12 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
         "nbf": now // SECOND,
         "sub": service_account_username(namespace, route.name),
     }
-    response: Obj = {
+    return {
         **token_request,
         "metadata": {"name": route.name, "namespace": namespace, "creationTimestamp": time_text(now)},
         "spec": spec,
         "status": {"token": server.authorizer.sign(claims), "expirationTimestamp": time_text(expires)},
     }
-    return respond.write_other(201, response, media_type, warnings)
 
 
 def _bound(server: ApiServer, namespace: str, account: str, ref: Obj | None) -> Obj:
@@ -108,11 +101,3 @@ def _bound(server: ApiServer, namespace: str, account: str, ref: Obj | None) -> 
         if node is not None:
             out["node"] = {"name": name_of(node), "uid": uid_of(node)}
     return out
-
-
-def _errors(seconds: int) -> list[FieldError]:
-    if seconds < MIN_SECONDS:
-        return [invalid("spec.expirationSeconds", seconds, "may not specify a duration less than 10 minutes")]
-    if seconds > MAX_SECONDS:
-        return [invalid("spec.expirationSeconds", seconds, "may not specify a duration larger than 2^32 seconds")]
-    return []

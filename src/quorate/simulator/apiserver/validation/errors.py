@@ -1,6 +1,6 @@
 """Field errors, worded as Kubernetes words them (apimachinery/pkg/util/validation/field)."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Literal
 
@@ -92,10 +92,15 @@ def too_many(field: str, actual: int, limit: int) -> FieldError:
     return FieldError("FieldValueTooMany", field, f"Too many: {actual}: must have at most {limit} items")
 
 
+def aggregate(messages: Iterable[str]) -> str:
+    """Join error messages without duplicates, as apimachinery does (Aggregate.Error)."""
+    texts = list(dict.fromkeys(messages))
+    return texts[0] if len(texts) == 1 else f"[{', '.join(texts)}]"
+
+
 def summary(errors: list[FieldError]) -> str:
     """Return the errors in one text, each once."""
-    texts = list(dict.fromkeys(f"{e.field}: {e.message}" for e in errors))
-    return texts[0] if len(texts) == 1 else "[" + ", ".join(texts) + "]"
+    return aggregate(f"{e.field}: {e.message}" for e in errors)
 
 
 def status_error(kind: APIResource, name: str, errors: list[FieldError]) -> StatusError:

@@ -2,7 +2,8 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
@@ -11,9 +12,9 @@ from quorate.simulator.apiserver.store import Change
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something
     from quorate.simulator.apiserver.admission.dynamic.matching import Expression
-    from quorate.simulator.apiserver.admission.dynamic.mutating_policy import MutatingPolicy
-    from quorate.simulator.apiserver.admission.dynamic.validating_policy import ValidatingPolicy
+    from quorate.simulator.apiserver.admission.dynamic.validating_policy import Policy
 
+T = TypeVar("T")
 MUTATING_WEBHOOKS = "mutatingwebhookconfigurations.admissionregistration.k8s.io"
 VALIDATING_WEBHOOKS = "validatingwebhookconfigurations.admissionregistration.k8s.io"
 VALIDATING_POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
@@ -31,11 +32,6 @@ class Webhook:
     fails: bool
     conditions: "tuple[Expression, ...]"
 
-    @property
-    def reinvoke(self) -> bool:
-        """Whether the webhook is called again if the object changes after its call."""
-        return self.spec.get("reinvocationPolicy") == "IfNeeded"
-
 
 class AdmissionConfigurations:
     """Caches the compiled configurations until one of them changes in the store.
@@ -45,82 +41,58 @@ class AdmissionConfigurations:
 
     def __init__(self, objects: Indexer, disabled_plugins: frozenset[str] = frozenset()) -> None:
         self._objects, self._disabled_plugins = objects, disabled_plugins
-        self._cache: dict[str, Any] = {}
-        self.has_any = self._any()
+        self._cache: dict[str, tuple[Any, ...]] = {}
+        self.on_change()
 
     def __getstate__(self) -> dict[str, Any]:
-        return {
-            "_objects": self._objects,
-            "_disabled_plugins": self._disabled_plugins,
-            "_cache": {},
-            "has_any": self.has_any,
-        }
+        return {**vars(self), "_cache": {}}
 
-    def on_change(self, change: Change) -> None:
+    def on_change(self, change: Change | None = None) -> None:
         """Take note of a change of one of `RESOURCES`."""
         self._cache.clear()
-        self.has_any = self._any()
+        self.has_any = bool(
+            self.mutating_webhooks or self.validating_webhooks or self.validating_policies or self.mutating_policies
+        )
 
     @property
     def mutating_webhooks(self) -> tuple[Webhook, ...]:
-        found: tuple[Webhook, ...] = self._cached(MUTATING_WEBHOOKS, _compile_webhooks)
-        return found
+        return self._cached(MUTATING_WEBHOOKS, _compile_webhooks)
 
     @property
     def validating_webhooks(self) -> tuple[Webhook, ...]:
-        found: tuple[Webhook, ...] = self._cached(VALIDATING_WEBHOOKS, _compile_webhooks)
-        return found
+        return self._cached(VALIDATING_WEBHOOKS, _compile_webhooks)
 
     @property
     def has_webhooks(self) -> bool:
         return self.has_any and bool(self.mutating_webhooks or self.validating_webhooks)
 
-    def _any(self) -> bool:
-        return bool(
-            self.mutating_webhooks or self.validating_webhooks or self.validating_policies or self.mutating_policies
-        )
-
     @property
-    def validating_policies(self) -> "tuple[ValidatingPolicy, ...]":
+    def validating_policies(self) -> "tuple[Policy, ...]":
         """The validating policies that have a binding."""
-        found: tuple[ValidatingPolicy, ...] = self._cached(VALIDATING_POLICIES, self._compile_validating)
-        return found
+        return self._cached(VALIDATING_POLICIES, partial(self._compile_policies, VALIDATING_BINDINGS))
 
     @property
-    def mutating_policies(self) -> "tuple[MutatingPolicy, ...]":
+    def mutating_policies(self) -> "tuple[Policy, ...]":
         """The mutating policies that have a binding."""
-        found: tuple[MutatingPolicy, ...] = self._cached(MUTATING_POLICIES, self._compile_mutating)
-        return found
+        return self._cached(MUTATING_POLICIES, partial(self._compile_policies, MUTATING_BINDINGS))
 
-    def _cached(self, resource: str, make: Callable[[list[Obj]], Any]) -> Any:
+    def _cached(self, resource: str, make: Callable[[list[Obj]], tuple[T, ...]]) -> tuple[T, ...]:
         found = self._cache.get(resource)
         if found is None:
             objects = [] if PLUGIN_OF[resource] in self._disabled_plugins else list(self._objects.list(resource))
             found = self._cache[resource] = make(objects)
         return found
 
-    def _bindings_by_policy(self, resource: str) -> dict[str, list[Obj]]:
+    def _compile_policies(self, binding_resource: str, policies: list[Obj]) -> "tuple[Policy, ...]":
         bindings: dict[str, list[Obj]] = {}
-        for binding in self._objects.list(resource):
+        for binding in self._objects.list(binding_resource):
             bindings.setdefault(binding["spec"].get("policyName", ""), []).append(binding)
-        return bindings
-
-    def _compile_mutating(self, found: list[Obj]) -> "tuple[MutatingPolicy, ...]":
-        bindings = self._bindings_by_policy(MUTATING_BINDINGS)
         if not bindings:
             return ()
-        from quorate.simulator.apiserver.admission.dynamic import mutating_policy
+        from quorate.simulator.apiserver.admission.dynamic.validating_policy import compile_policy
 
-        return tuple(mutating_policy.compile_policy(p, bindings[name_of(p)]) for p in found if name_of(p) in bindings)
-
-    def _compile_validating(self, found: list[Obj]) -> "tuple[ValidatingPolicy, ...]":
-        bindings = self._bindings_by_policy(VALIDATING_BINDINGS)
-        if not bindings:
-            return ()
-        from quorate.simulator.apiserver.admission.dynamic import validating_policy
-
-        compiled = (validating_policy.compile_policy(p, bindings.get(name_of(p), ())) for p in found)
-        return tuple(p for p in compiled if p.bindings)
+        mutating = binding_resource == MUTATING_BINDINGS
+        return tuple(compile_policy(p, bindings[name_of(p)], mutating) for p in policies if name_of(p) in bindings)
 
 
 PLUGIN_OF = {
@@ -129,16 +101,7 @@ PLUGIN_OF = {
     VALIDATING_POLICIES: "ValidatingAdmissionPolicy",
     VALIDATING_WEBHOOKS: "ValidatingAdmissionWebhook",
 }
-RESOURCES = frozenset(
-    {
-        MUTATING_WEBHOOKS,
-        VALIDATING_WEBHOOKS,
-        VALIDATING_POLICIES,
-        VALIDATING_BINDINGS,
-        MUTATING_POLICIES,
-        MUTATING_BINDINGS,
-    }
-)
+RESOURCES = frozenset({*PLUGIN_OF, VALIDATING_BINDINGS, MUTATING_BINDINGS})
 
 
 def _compile_webhooks(configurations: list[Obj]) -> tuple[Webhook, ...]:

@@ -1,16 +1,16 @@
 """Types and compilation of CEL expressions in webhooks and policies (Kubernetes: apiserver/pkg/admission/plugin/cel/compile.go)."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.cel import compiler as messages
 from quorate.kube.cel import kubernetes as authorization
 from quorate.kube.cel.kubernetes import AccessCheck
 from quorate.kube.cel.kubernetes_types import namespace_type, request_type
 from quorate.kube.cel.program import CompileError, Program, compile_text
 from quorate.kube.cel.types import DYN, NULL, Type, list_of
-from quorate.kube.cel.values import Opaque
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.authorizer import Authorizer
 from quorate.simulator.apiserver.access.user import User, service_account_username, user_named
@@ -98,40 +98,23 @@ class Values(dict[str, Any]):
 # The `authorizer` variable of CEL expressions: permission checks with the API server's own authorizer.
 
 
-class ExpressionAuthorizer:
-    """Checks permissions of the requesting user or of a service account."""
-
-    def __init__(self, access: Authorizer, user: User) -> None:
-        self.access, self.user = access, user
-
-    def __call__(self, question: AccessCheck) -> tuple[bool, str]:
-        user = (
-            self.user
-            if question.service_account is None
-            else user_named(service_account_username(*question.service_account))
-        )
-        if question.path:
-            return self.access.decide(user, Attributes(question.verb, question.path))
-        return self.access.decide(
-            user,
-            Attributes(
-                question.verb,
-                group=question.group,
-                version="*",
-                resource=question.resource,
-                subresource=question.subresource,
-                name=question.name,
-                namespace=question.namespace,
-            ),
-        )
+def _decide(authorizer: Authorizer, user: User, question: AccessCheck) -> tuple[bool, str]:
+    """Check a permission of the requesting user or of a service account."""
+    if question.service_account is not None:
+        user = user_named(service_account_username(*question.service_account))
+    if question.path:
+        return authorizer.decide(user, Attributes(question.verb, question.path))
+    target = question.resource, question.subresource, question.name, question.namespace
+    return authorizer.decide(user, Attributes(question.verb, "", question.group, "*", *target))
 
 
-def authorizer_variables(attributes: AdmissionAttributes) -> dict[str, Opaque]:
-    """Return the authorizer variables for an expression; none if the request has no authorizer."""
+def request_variables(attributes: AdmissionAttributes, request: Obj) -> dict[str, Any]:
+    """Return the values of `of_webhooks` from an AdmissionRequest; those of the authorizer only if there is one."""
+    variables = {"object": request.pop("object"), "oldObject": request.pop("oldObject"), "request": request}
     if attributes.authorizer is None:
-        return {}
+        return variables
     resource = attributes.request_kind or attributes.resource
-    answer = ExpressionAuthorizer(attributes.authorizer, attributes.user)
-    return authorization.scope(
+    answer = partial(_decide, attributes.authorizer, attributes.user)
+    return variables | authorization.scope(
         answer, resource.group, resource.plural, attributes.subresource, attributes.namespace, attributes.name
     )

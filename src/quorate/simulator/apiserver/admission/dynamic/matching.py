@@ -11,11 +11,12 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.cel.program import CelError, Program
 from quorate.kube.cel.types import BOOL, Type
-from quorate.kube.objects import metadata_of
+from quorate.kube.objects import labels_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.dynamic.expressions import compiled
+from quorate.simulator.apiserver.validation.errors import aggregate
 
 GROUP = "admissionregistration.k8s.io"
 EXEMPT = frozenset(
@@ -38,7 +39,7 @@ def is_exempt(attributes: AdmissionAttributes) -> bool:
 
 
 def matching_kind(
-    mapper: RESTMapper, attributes: AdmissionAttributes, rules: Iterable[Obj], policy: str
+    mapper: RESTMapper, attributes: AdmissionAttributes, rules: Iterable[Obj], policy: str | None
 ) -> APIResource | None:
     """Return the kind by which a rule matches this request, or None.
 
@@ -103,14 +104,20 @@ def selects_namespace(spec: Obj | None, attributes: AdmissionAttributes, reader:
         return True
     else:
         found = reader.get("namespaces", "", attributes.namespace)
-    return matches(spec, ((found or {}).get("metadata") or {}).get("labels"))
+    return matches(spec, labels_of(found or {}))
+
+
+def is_selected(spec: Obj, attributes: AdmissionAttributes, reader: Reader) -> bool:
+    """Whether both selectors of a webhook or of match constraints match."""
+    in_namespace = selects_namespace(spec.get("namespaceSelector"), attributes, reader)
+    return in_namespace and selects_object(spec.get("objectSelector"), attributes)
 
 
 def selects_object(spec: Obj | None, attributes: AdmissionAttributes) -> bool:
     """Whether an objectSelector matches the new or the old object."""
     if not spec or not (spec.get("matchLabels") or spec.get("matchExpressions")):
         return True
-    return any(o is not None and matches(spec, metadata_of(o).get("labels")) for o in (attributes.obj, attributes.old))
+    return any(o is not None and matches(spec, labels_of(o)) for o in (attributes.obj, attributes.old))
 
 
 # matchConditions: CEL expressions that decide whether a webhook or policy applies to a request.
@@ -156,6 +163,5 @@ def all_true(conditions: Sequence[Expression], scope: dict[str, Any], fails: boo
         except CelError as error:
             errors.append(str(error))
     if errors and fails:
-        errors = list(dict.fromkeys(errors))
-        raise MatchConditionError(errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]")
+        raise MatchConditionError(aggregate(errors))
     return not errors

@@ -5,8 +5,8 @@ from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import DecodeError
 from quorate.kube.objects import metadata_of
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic.review import internal_error
 from quorate.simulator.apiserver.decoding import convert_to_stored
+from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.prepare import PREPARE
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 

@@ -3,6 +3,11 @@
 The modules that evaluate policies and call webhooks are imported only once a cluster has configured some.
 """
 
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
 from quorate.kube.api_resources import RESTMapper
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.access.authorizer import Authorizer
@@ -12,20 +17,50 @@ from quorate.simulator.apiserver.admission.dynamic.configurations import Admissi
 from quorate.simulator.apiserver.admission.webhook_client import WebhookClient
 
 
+@dataclass
 class DynamicAdmission:
     """What both phases need to run the configured policies and webhooks."""
 
+    configurations: AdmissionConfigurations
+    rest_mapper: RESTMapper
+    webhook_client: WebhookClient
+    authorizer: Authorizer
+
+
+class _Dispatcher:
+    """Runs one request through the mutating policies, or the mutating webhooks.
+
+    mutate    returns the request after one of them; None if that was not invoked. Raises StatusError
+    changed   whether one of them has changed the object
+    """
+
     def __init__(
-        self,
-        configurations: AdmissionConfigurations,
-        mapper: RESTMapper,
-        webhook_client: WebhookClient,
-        authorizer: Authorizer,
+        self, hooks: Sequence[Any], mutate: Callable[..., AdmissionAttributes | None], mapper: RESTMapper
     ) -> None:
-        self.configurations, self.rest_mapper = configurations, mapper
-        self.webhook_client, self.authorizer = webhook_client, authorizer
+        self.hooks, self.mutate, self.rest_mapper = hooks, mutate, mapper
+        self.changed = False
+        self._reinvocable: set[Any] = set()
+        self._to_reinvoke: set[Any] = set()
+
+    def run(self, attributes: AdmissionAttributes, reader: Reader, only: set[Any] | None = None) -> AdmissionAttributes:
+        for hook in self.hooks:
+            after = self.mutate(hook, attributes, self.rest_mapper, reader) if only is None or hook in only else None
+            if after is None:
+                continue
+            if after.obj is not attributes.obj:
+                self.changed = True
+                self._to_reinvoke |= self._reinvocable
+            if hook.spec.get("reinvocationPolicy") == "IfNeeded":
+                self._reinvocable.add(hook)
+            attributes = after
+        return attributes
+
+    def reinvoke(self, attributes: AdmissionAttributes, reader: Reader, changed_elsewhere: bool) -> AdmissionAttributes:
+        """Invoke those with reinvocationPolicy IfNeeded again if the object has changed since, here or elsewhere."""
+        return self.run(attributes, reader, self._reinvocable if changed_elsewhere else self._to_reinvoke)
 
 
+@dataclass
 class MutatingPhase:
     """Runs the built-in plugins, the mutating policies and the mutating webhooks.
 
@@ -33,8 +68,8 @@ class MutatingPhase:
     reinvocationPolicy IfNeeded.
     """
 
-    def __init__(self, plugins: PluginChain, dynamic: DynamicAdmission) -> None:
-        self.plugins, self.dynamic = plugins, dynamic
+    plugins: PluginChain
+    dynamic: DynamicAdmission
 
     def run(self, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
         """Return the request with the object as admission changes it. Raises StatusError."""
@@ -42,14 +77,14 @@ class MutatingPhase:
         dynamic = self.dynamic
         if not dynamic.configurations.has_any:
             return attributes
-        policies, hooks = dynamic.configurations.mutating_policies, dynamic.configurations.mutating_webhooks
-        if not (policies or hooks):
+        bound, hooks = dynamic.configurations.mutating_policies, dynamic.configurations.mutating_webhooks
+        if not (bound or hooks):
             return attributes
         from quorate.simulator.apiserver.admission.dynamic import mutating_policy, webhooks
 
         attributes = attributes.with_authorizer(dynamic.authorizer)
-        for_policies = mutating_policy.MutatingPolicyDispatcher(policies, dynamic.rest_mapper)
-        for_webhooks = webhooks.MutatingWebhookDispatcher(hooks, dynamic.rest_mapper, dynamic.webhook_client)
+        for_policies = _Dispatcher(bound, mutating_policy.mutate, dynamic.rest_mapper)
+        for_webhooks = _Dispatcher(hooks, partial(webhooks.mutate, dynamic.webhook_client), dynamic.rest_mapper)
         attributes = for_webhooks.run(for_policies.run(attributes, reader), reader)
         if not (for_policies.changed or for_webhooks.changed):
             return attributes
@@ -59,11 +94,13 @@ class MutatingPhase:
         return for_webhooks.reinvoke(reinvoked, reader, changed_elsewhere=by_plugins or reinvoked is not rerun)
 
 
+@dataclass
 class ValidatingPhase:
     """Runs the built-in plugins, the validating policies, the validating webhooks, and ResourceQuota last."""
 
-    def __init__(self, plugins: PluginChain, quota: PluginChain, dynamic: DynamicAdmission) -> None:
-        self.plugins, self.quota, self.dynamic = plugins, quota, dynamic
+    plugins: PluginChain
+    quota: PluginChain
+    dynamic: DynamicAdmission
 
     def run(self, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
         """Return the request with the warnings of this phase. Raises StatusError."""

@@ -10,14 +10,10 @@ from quorate.kube.objects import name_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic import expressions, review
-from quorate.simulator.apiserver.admission.dynamic.matching import (
-    is_exempt,
-    matching_kind,
-    selects_namespace,
-    selects_object,
-)
-from quorate.simulator.apiserver.admission.dynamic.validating_policy import PolicyDenial, ValidatingPolicy, evaluate
+from quorate.simulator.apiserver.admission.dynamic import review
+from quorate.simulator.apiserver.admission.dynamic.expressions import request_variables
+from quorate.simulator.apiserver.admission.dynamic.matching import is_exempt, is_selected, matching_kind
+from quorate.simulator.apiserver.admission.dynamic.validating_policy import Policy, PolicyDenial, evaluate
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
 
 CODES = {"Forbidden": 403, "Unauthorized": 401, "RequestEntityTooLarge": 413}
@@ -28,7 +24,7 @@ class BindingError(Exception):
 
 
 def validate(
-    policies: Iterable[ValidatingPolicy], attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader
+    policies: Iterable[Policy], attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader
 ) -> AdmissionAttributes:
     """Return the request with the warnings of all matching policies. Raises StatusError."""
     if is_exempt(attributes):
@@ -40,11 +36,7 @@ def validate(
         if kind is None:
             continue
         for binding in policy.bindings:
-            match_resources = binding["spec"].get("matchResources")
-            if (
-                match_resources is not None
-                and match_constraints(match_resources, attributes, mapper, reader, of_binding=True) is None
-            ):
+            if not binding_matches(binding, attributes, mapper, reader):
                 continue
             name = name_of(binding)
             try:
@@ -79,17 +71,20 @@ def match_constraints(
     `of_binding`: they are a binding's, which without rules matches all that its policy does.
     """
     spec = spec or {}
-    if not selects_namespace(spec.get("namespaceSelector"), attributes, reader):
+    if not is_selected(spec, attributes, reader):
         return None
-    if not selects_object(spec.get("objectSelector"), attributes):
-        return None
-    policy = spec.get("matchPolicy") or "Equivalent"
+    policy = spec.get("matchPolicy")
     if matching_kind(mapper, attributes, spec.get("excludeResourceRules") or (), policy) is not None:
         return None
     rules = spec.get("resourceRules") or ()
     if of_binding and not rules:
         return attributes.resource
     return matching_kind(mapper, attributes, rules, policy)
+
+
+def binding_matches(binding: Obj, attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader) -> bool:
+    spec = binding["spec"].get("matchResources")
+    return spec is None or match_constraints(spec, attributes, mapper, reader, of_binding=True) is not None
 
 
 def collect_params(
@@ -132,24 +127,16 @@ def expression_variables(
     mutating: bool = False,
 ) -> dict[str, Any]:
     """Return the values that a policy's expressions can use, without its own variables."""
-    request = review.review_request(attributes, resource, mutating)
-    variables: dict[str, Any] = {
-        "object": request.pop("object"),
-        "oldObject": request.pop("oldObject"),
-        "request": request,
-    }
-    variables |= expressions.authorizer_variables(attributes)
+    variables = request_variables(attributes, review.review_request(attributes, resource, mutating))
     namespace = attributes.namespace if attributes.resource.group_resource != "namespaces" else ""
-    namespace_object = reader.get("namespaces", "", namespace) if namespace else None
-    variables["namespaceObject"] = namespace_object
+    variables["namespaceObject"] = reader.get("namespaces", "", namespace) if namespace else None
+
     if spec.get("paramKind"):
         variables["params"] = params
     return variables
 
 
-def _denied_error(
-    attributes: AdmissionAttributes, policy: ValidatingPolicy, binding: str, denial: PolicyDenial
-) -> StatusError:
+def _denied_error(attributes: AdmissionAttributes, policy: Policy, binding: str, denial: PolicyDenial) -> StatusError:
     message = f"ValidatingAdmissionPolicy '{policy.name}' with binding '{binding}' denied request: {denial.message}"
     forbidden = new_forbidden_early(attributes, message)
     reason = denial.reason or "Invalid"

@@ -1,7 +1,6 @@
 """Builds the AdmissionRequest (admission.k8s.io/v1) that webhooks and policies receive."""
 
 import base64
-import binascii
 from dataclasses import dataclass
 from typing import Any
 
@@ -14,41 +13,35 @@ from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.simulated_webhooks import denied
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError
 from quorate.simulator.apiserver.conversion import is_converted, to_served
+from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.prepare import has_generated_name
 
 API_VERSION = "admission.k8s.io/v1"
-OPTIONS = {"CREATE": "CreateOptions", "UPDATE": "UpdateOptions", "DELETE": "DeleteOptions"}
 
 
-def uid(attributes: AdmissionAttributes) -> str:
-    """Return a uid from a random stream of its own, so that webhook calls do not change other random values."""
-    return attributes.rng.uid("admission")
-
-
-def to_version(resource: APIResource, obj: Obj | None, without_name: bool = False) -> Obj | None:
-    """Convert a stored object to the matched version. `without_name`: leave out the name that the server generated."""
+def to_version(resource: APIResource, obj: Obj | None) -> Obj | None:
+    """Convert a stored object to the matched version."""
     if obj is None:
         return None
     if is_converted(resource):
-        obj = to_served(resource, obj)
-    elif obj.get("apiVersion") != resource.api_version or obj.get("kind") != resource.kind:
-        obj = {**obj, "apiVersion": resource.api_version, "kind": resource.kind}
-    if without_name:
-        obj = {**obj, "metadata": {k: v for k, v in obj["metadata"].items() if k != "name"}}
+        return to_served(resource, obj)
+    if obj.get("apiVersion") != resource.api_version or obj.get("kind") != resource.kind:
+        return {**obj, "apiVersion": resource.api_version, "kind": resource.kind}
     return obj
 
 
-def without_system_fields(attributes: AdmissionAttributes, obj: Obj | None) -> Obj | None:
-    """Return a new object without the uid, generation and creation time, which Kubernetes sets after mutation."""
-    if attributes.operation != "CREATE" or obj is None:
+def object_to_mutate(attributes: AdmissionAttributes, matched: APIResource) -> Obj:
+    """Return the object without what Kubernetes sets after mutation: generated name, uid, generation, creation time."""
+    obj = to_version(matched, attributes.obj)
+    assert obj is not None
+    if attributes.operation != "CREATE":
         return obj
-    meta = {k: v for k, v in obj["metadata"].items() if k not in ("uid", "generation")}
-    meta["creationTimestamp"] = None
-    return {**obj, "metadata": meta}
+    hidden = ("uid", "generation", "name") if _name_is_generated(attributes) else ("uid", "generation")
+    meta = {field: value for field, value in obj["metadata"].items() if field not in hidden}
+    return {**obj, "metadata": {**meta, "creationTimestamp": None}}
 
 
-def name_is_generated(attributes: AdmissionAttributes) -> bool:
-    """Whether this is a new object whose name was made from generateName."""
+def _name_is_generated(attributes: AdmissionAttributes) -> bool:
     return attributes.operation == "CREATE" and has_generated_name(attributes.obj or {}, attributes.name)
 
 
@@ -58,7 +51,7 @@ def review_request(attributes: AdmissionAttributes, matched: APIResource, mutati
     Mutating webhooks see a new object without generated name, uid, creation time and generation.
     """
     own = attributes.request_kind or attributes.resource
-    without_name = mutating and name_is_generated(attributes)
+    without_name = mutating and _name_is_generated(attributes)
     out: Obj = {"kind": _kind(attributes.object_kind or matched), "resource": _resource(matched)}
     if attributes.subresource:
         out["subResource"] = attributes.subresource
@@ -73,8 +66,8 @@ def review_request(attributes: AdmissionAttributes, matched: APIResource, mutati
     return out | {
         "operation": attributes.operation,
         "userInfo": attributes.user.user_info(),
-        "object": without_system_fields(attributes, to_version(matched, attributes.obj, without_name))
-        if mutating
+        "object": object_to_mutate(attributes, matched)
+        if mutating and attributes.obj is not None
         else to_version(attributes.object_kind or matched, attributes.obj),
         "oldObject": to_version(matched, attributes.old),
         "dryRun": attributes.dry_run,
@@ -91,7 +84,7 @@ def _resource(resource: APIResource) -> Obj:
 
 
 def _options(attributes: AdmissionAttributes) -> Obj:
-    out: dict[str, Any] = {"kind": OPTIONS[attributes.operation], "apiVersion": "meta.k8s.io/v1"}
+    out: dict[str, Any] = {"kind": f"{attributes.operation.title()}Options", "apiVersion": "meta.k8s.io/v1"}
     options = attributes.options
     if options is None:
         return out
@@ -133,11 +126,6 @@ class WebhookResponse:
     denial: StatusError | None
     patch: list[Any]
     warnings: tuple[str, ...]
-
-
-def internal_error(text: str) -> StatusError:
-    """Return the 500 that apimachinery makes of any error (NewInternalError)."""
-    return StatusError("InternalError", f"Internal error occurred: {text}", {"causes": [{"message": text}]})
 
 
 def verify_response(call: WebhookCall, answer: Obj | WebhookCallError, mutating: bool) -> WebhookResponse:
@@ -184,8 +172,8 @@ def _check_response(call: WebhookCall, review: Obj, mutating: bool) -> tuple[Obj
 def _operations(patch: Any) -> list[Any]:
     try:
         found = orjson.loads(base64.b64decode(patch, validate=True))
-    except (binascii.Error, TypeError, ValueError):
-        raise internal_error("error decoding patch: Invalid JSON Patch") from None
+    except (TypeError, ValueError):
+        found = None
     if not isinstance(found, list):
         raise internal_error("error decoding patch: Invalid JSON Patch")
     return found

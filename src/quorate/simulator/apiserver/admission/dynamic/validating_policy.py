@@ -8,8 +8,10 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.cel.program import CelError
 from quorate.kube.cel.types import BOOL, DYN, STRING, Type
-from quorate.kube.objects import name_of
+from quorate.kube.objects import field_at, name_of
 from quorate.simulator.apiserver.admission.dynamic.expressions import (
+    APPLY_RESULT,
+    PATCH_RESULT,
     Values,
     compiled,
     of_policies,
@@ -44,8 +46,12 @@ class PolicyDenial:
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class ValidatingPolicy:
-    """A compiled policy and its bindings. `fails`: whether failurePolicy is Fail."""
+class Policy:
+    """A compiled validating or mutating policy and its bindings.
+
+    fails       whether failurePolicy is Fail
+    mutations   (whether it is a JSON patch, its expression), in order
+    """
 
     name: str
     spec: Obj
@@ -53,14 +59,20 @@ class ValidatingPolicy:
     conditions: tuple[Expression, ...]
     variables: tuple[tuple[str, Expression], ...]
     validations: tuple[Validation, ...]
+    mutations: tuple[tuple[bool, Expression], ...]
     bindings: tuple[Obj, ...]
 
+    def with_own_variables(self, variables: dict[str, Any]) -> dict[str, Any]:
+        scope = dict(variables)
+        scope["variables"] = Values({name: partial(expression.value, scope) for name, expression in self.variables})
+        return scope
 
-def compile_policy(policy: Obj, bindings: Sequence[Obj]) -> ValidatingPolicy:
+
+def compile_policy(policy: Obj, bindings: Sequence[Obj], mutating: bool) -> Policy:
     """Compile a policy. An expression with an error raises only when it is evaluated."""
     spec = policy["spec"]
     known = of_policies(bool(spec.get("paramKind")))
-    variables, all_variables = compile_variables(spec.get("variables"), known)
+    variables, all_variables = compile_variables(spec.get("variables"), known, mutating)
     validations = tuple(
         Validation(
             validation,
@@ -71,9 +83,15 @@ def compile_policy(policy: Obj, bindings: Sequence[Obj]) -> ValidatingPolicy:
         )
         for validation in spec.get("validations") or ()
     )
-    compiled_conditions = compile_conditions(spec.get("matchConditions"), known)
+    mutations = []
+    for mutation in spec.get("mutations") or ():
+        is_patch = mutation.get("patchType") == "JSONPatch"
+        source = field_at(mutation, "jsonPatch" if is_patch else "applyConfiguration").get("expression") or ""
+        result = PATCH_RESULT if is_patch else APPLY_RESULT
+        mutations.append((is_patch, Expression(source, compiled(source, all_variables, result, mutating=True))))
+    conditions = compile_conditions(spec.get("matchConditions"), known)
     fails = spec.get("failurePolicy") != "Ignore"
-    return ValidatingPolicy(name_of(policy), spec, fails, compiled_conditions, variables, validations, tuple(bindings))
+    return Policy(name_of(policy), spec, fails, conditions, variables, validations, tuple(mutations), tuple(bindings))
 
 
 def compile_variables(
@@ -81,26 +99,23 @@ def compile_variables(
 ) -> tuple[tuple[tuple[str, Expression], ...], Mapping[str, Type]]:
     """Return (the variables, the types with them added). Each variable can use those before it."""
     types: dict[str, Type] = {}
-    compiled_conditions: list[tuple[str, Expression]] = []
+    expressions: list[tuple[str, Expression]] = []
     for variable in variables or ():
         name, source = variable["name"], variable["expression"]
         program = compiled(source, with_variables(known, types), None, mutating)
-        compiled_conditions.append((name, Expression(source, program)))
+        expressions.append((name, Expression(source, program)))
         types[name] = DYN if isinstance(program, str) else program.type
-    return tuple(compiled_conditions), with_variables(known, types)
+    return tuple(expressions), with_variables(known, types)
 
 
-def evaluate(policy: ValidatingPolicy, variables: dict[str, Any]) -> list[PolicyDenial]:
+def evaluate(policy: Policy, variables: dict[str, Any]) -> list[PolicyDenial]:
     """Return the validations that deny the request. `variables` has a value for each name in `of_policies`."""
     try:
         if not all_true(policy.conditions, variables, policy.fails):
             return []
     except MatchConditionError as error:
         return [PolicyDenial(str(error))]
-    all_variables = dict(variables)
-    all_variables["variables"] = Values(
-        {name: partial(compiled_conditions.value, all_variables) for name, compiled_conditions in policy.variables}
-    )
+    all_variables = policy.with_own_variables(variables)
     out: list[PolicyDenial] = []
     for validation in policy.validations:
         try:

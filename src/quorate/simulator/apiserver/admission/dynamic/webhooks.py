@@ -4,7 +4,7 @@ Mutating webhooks are called one after another, each with the object as the prev
 are called together; the first denial in their order is returned.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from quorate.kube import Obj
@@ -14,25 +14,21 @@ from quorate.kube.objects import annotations_of, labels_of, spec_of
 from quorate.kube.patch.json_patch import PatchError, apply_json_patch
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.dynamic import expressions, review
+from quorate.simulator.apiserver.admission.dynamic import review
 from quorate.simulator.apiserver.admission.dynamic.configurations import Webhook
+from quorate.simulator.apiserver.admission.dynamic.expressions import request_variables
 from quorate.simulator.apiserver.admission.dynamic.matching import (
     MatchConditionError,
     all_true,
     is_exempt,
+    is_selected,
     matching_kind,
-    selects_namespace,
-    selects_object,
 )
 from quorate.simulator.apiserver.admission.dynamic.mutated_object import with_mutated_object
-from quorate.simulator.apiserver.admission.dynamic.review import (
-    WebhookFailedError,
-    WebhookResponse,
-    internal_error,
-    verify_response,
-)
+from quorate.simulator.apiserver.admission.dynamic.review import WebhookFailedError, verify_response
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookClient
+from quorate.simulator.apiserver.http import internal_error
 
 # Builds webhook calls: the URL, the endpoint behind it and the AdmissionReview (Kubernetes: apiserver/pkg/util/webhook).
 
@@ -62,7 +58,8 @@ def new_call(
     webhook: Webhook, attributes: AdmissionAttributes, matched: APIResource, reader: Reader, mutating: bool
 ) -> WebhookCall:
     client, timeout = webhook.spec.get("clientConfig") or {}, webhook.spec.get("timeoutSeconds") or TIMEOUT
-    body = {"uid": review.uid(attributes), **review.review_request(attributes, matched, mutating)}
+    # A random stream of its own, so that webhook calls do not change other random values.
+    body = {"uid": attributes.rng.uid("admission"), **review.review_request(attributes, matched, mutating)}
     admission_review = {"kind": "AdmissionReview", "apiVersion": review.API_VERSION, "request": body}
     name, endpoint = "", ServiceEndpoint()
     service = client.get("service")
@@ -123,16 +120,6 @@ HARMLESS = ("None", "NoneOnDryRun")
 """Values of sideEffects with which a webhook is called for a dry run."""
 
 
-def matching_webhooks(
-    webhooks: Iterable[Webhook], attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader
-) -> Iterator[tuple[Webhook, APIResource]]:
-    """Yield the webhooks that match a request, each with the kind that its rules match. Raises StatusError (403)."""
-    for webhook in webhooks:
-        kind = matches(webhook, attributes, mapper, reader)
-        if kind is not None:
-            yield webhook, kind
-
-
 def matches(
     webhook: Webhook, attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader, mutating: bool = False
 ) -> APIResource | None:
@@ -143,20 +130,12 @@ def matches(
     spec = webhook.spec
     if is_exempt(attributes) or attributes.user.name == FAULT_USER or _is_internal_event(attributes):
         return None
-    if not selects_namespace(spec.get("namespaceSelector"), attributes, reader):
+    if not is_selected(spec, attributes, reader):
         return None
-    if not selects_object(spec.get("objectSelector"), attributes):
-        return None
-    kind = matching_kind(mapper, attributes, spec.get("rules") or (), spec.get("matchPolicy") or "Equivalent")
+    kind = matching_kind(mapper, attributes, spec.get("rules") or (), spec.get("matchPolicy"))
     if kind is None or not webhook.conditions:
         return kind
-    request = review.review_request(attributes, kind, mutating)
-    variables = {
-        "object": request.pop("object"),
-        "oldObject": request.pop("oldObject"),
-        "request": request,
-        **expressions.authorizer_variables(attributes),
-    }
+    variables = request_variables(attributes, review.review_request(attributes, kind, mutating))
     try:
         return kind if all_true(webhook.conditions, variables, webhook.fails) else None
     except MatchConditionError as error:
@@ -181,7 +160,7 @@ def validate(
     client: WebhookClient,
 ) -> AdmissionAttributes:
     """Return the request with the warnings of all matching webhooks. Raises StatusError."""
-    found = list(matching_webhooks(webhooks, attributes, mapper, reader))
+    found = [(webhook, kind) for webhook in webhooks if (kind := matches(webhook, attributes, mapper, reader))]
     if not found:
         return attributes
     for webhook, _ in found:
@@ -203,82 +182,38 @@ def validate(
     return attributes.with_warnings(warnings)
 
 
-class MutatingWebhookDispatcher:
-    """Runs one request through the mutating webhooks.
-
-    changed   whether a webhook has changed the object
-    """
-
-    def __init__(self, webhooks: tuple[Webhook, ...], mapper: RESTMapper, client: WebhookClient) -> None:
-        self.webhooks, self.rest_mapper, self.client = webhooks, mapper, client
-        self.changed = False
-        self._reinvocable: list[Webhook] = []
-        self._to_reinvoke: set[Webhook] = set()
-
-    def run(self, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
-        """Call every matching webhook. Raises StatusError."""
-        for webhook in self.webhooks:
-            attributes = self._call(webhook, attributes, reader)
+def mutate(
+    client: WebhookClient, webhook: Webhook, attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader
+) -> AdmissionAttributes | None:
+    """Return the request as a mutating webhook changes it; None if it does not match or fails and is ignored. Raises StatusError."""
+    kind = matches(webhook, attributes, mapper, reader, mutating=True)
+    if kind is None:
+        return None
+    _check_dry_run(webhook, attributes)
+    call = new_call(webhook, attributes, kind, reader, mutating=True)
+    (answer,) = client.call([call])
+    try:
+        response = verify_response(call, answer, mutating=True)
+    except WebhookFailedError as error:
+        if webhook.fails:
+            raise _with_warnings(internal_error(str(error)), attributes.warnings) from None
+        return None
+    attributes = attributes.with_warnings(response.warnings)
+    if response.denial is not None:
+        raise _with_warnings(response.denial, attributes.warnings)
+    if not response.patch:
         return attributes
-
-    def reinvoke(self, attributes: AdmissionAttributes, reader: Reader, changed_elsewhere: bool) -> AdmissionAttributes:
-        """Call the webhooks with reinvocationPolicy IfNeeded again if the object has changed since their call.
-
-        `changed_elsewhere`: whether a plugin or policy has changed it, too. Raises StatusError.
-        """
-        due = set(self._reinvocable) if changed_elsewhere else set(self._to_reinvoke)
-        for webhook in self.webhooks:
-            if webhook in due:
-                before = attributes.obj
-                attributes = self._call(webhook, attributes, reader)
-                if attributes.obj is not before:
-                    due |= self._to_reinvoke
-        return attributes
-
-    def _call(self, webhook: Webhook, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
-        kind = matches(webhook, attributes, self.rest_mapper, reader, mutating=True)
-        if kind is None:
-            return attributes
-        _check_dry_run(webhook, attributes)
-        call = new_call(webhook, attributes, kind, reader, mutating=True)
-        (answer,) = self.client.call([call])
-        try:
-            response = verify_response(call, answer, mutating=True)
-        except WebhookFailedError as error:
-            if webhook.fails:
-                raise _with_warnings(internal_error(str(error)), attributes.warnings) from None
-            return attributes
-        if response.warnings:
-            attributes = attributes.with_warnings(response.warnings)
-        if response.denial is not None:
-            raise _with_warnings(response.denial, attributes.warnings)
-        changed = self._apply_patch(call, attributes, kind, response)
-        if changed is not attributes:
-            self.changed = True
-            self._to_reinvoke |= set(self._reinvocable)
-        if webhook.reinvoke and webhook not in self._reinvocable:
-            self._reinvocable.append(webhook)
-        return changed
-
-    def _apply_patch(
-        self, call: WebhookCall, attributes: AdmissionAttributes, resource: APIResource, response: WebhookResponse
-    ) -> AdmissionAttributes:
-        if not response.patch:
-            return attributes
-        if attributes.obj is None:
-            raise internal_error(
-                f'admission webhook "{call.webhook}" attempted to modify the object, which is not supported for this '
-                "operation"
-            )
-        current = review.without_system_fields(
-            attributes, review.to_version(resource, attributes.obj, review.name_is_generated(attributes))
+    if attributes.obj is None:
+        raise internal_error(
+            f'admission webhook "{call.webhook}" attempted to modify the object, which is not supported for this '
+            "operation"
         )
-        assert current is not None
-        try:
-            obj = apply_json_patch(current, response.patch)
-        except PatchError as error:
-            raise internal_error(str(error)) from None
-        return attributes if obj == current else with_mutated_object(attributes, resource, obj, self.rest_mapper)
+    current = review.object_to_mutate(attributes, kind)
+    try:
+        obj = apply_json_patch(current, response.patch)
+    except PatchError as error:
+        raise internal_error(str(error)) from None
+    return attributes if obj == current else with_mutated_object(attributes, kind, obj, mapper)
 
 
 def _with_warnings(error: StatusError, warnings: tuple[str, ...]) -> StatusError:

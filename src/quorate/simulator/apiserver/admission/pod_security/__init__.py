@@ -1,15 +1,12 @@
 """Enforces the Pod Security Standards by the namespace's labels (Kubernetes: PodSecurity; k8s.io/pod-security-admission).
 
-    policy.py       the level and version in a namespace's labels, for each mode
-    standards.py    the checks of each level, and the wording of violations
+
 
 Without labels a namespace is privileged, and there are no exemptions: Kubernetes' defaults.
 """
 
-from typing import Any
-
 from quorate.kube import Obj
-from quorate.kube.objects import labels_of, name_of, owners_of
+from quorate.kube.objects import field_at, labels_of, name_of, owners_of
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
@@ -22,8 +19,6 @@ RESOURCES = frozenset({"pods", "namespaces", *(name for name, kind in STRATEGIES
 _MAX_PODS = 3000
 _CHECKED_SUBRESOURCES = frozenset({"", "ephemeralcontainers", "resize"})
 """Subresources of pods that can change checked fields."""
-
-__all__ = ["MODES", "RESOURCES", "check"]
 
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> tuple[str, ...]:
@@ -44,9 +39,7 @@ def check(attributes: AdmissionAttributes, reader: Reader) -> tuple[str, ...]:
     policy = policy_of(labels)[0]
     if attributes.group_resource == "pods":
         return _pod(attributes, attributes.obj, policy)
-    template: Any = attributes.obj
-    for field in strategy_of(attributes.resource).pod_template:
-        template = template.get(field) or {}
+    template = field_at(attributes.obj, *strategy_of(attributes.resource).pod_template)
     return _warnings(policy.warn, template) if template else ()
 
 

@@ -1,10 +1,10 @@
 """The Pod Security Standards (Kubernetes: pod-security-admission/policy)."""
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.objects import annotations_of, spec_of
+from quorate.kube.objects import annotations_of, field_at, spec_of
 from quorate.simulator.apiserver.admission.pod_security.policy import Standard
 
 # The result of a Pod Security check, and helpers for its wording.
@@ -68,8 +68,15 @@ def container_names(pod: Obj, is_match: Callable[[Obj], bool]) -> list[str]:
     return [c.get("name", "") for c in containers(pod) if is_match(c)]
 
 
-def on_windows(pod: Obj) -> bool:
-    return bool((spec_of(pod).get("os") or {}).get("name") == "windows")
+def offenders(items: Iterable[Obj], values_of: Callable[[Obj], Iterable[Any]]) -> tuple[list[str], list[str]]:
+    """Return (the names of the containers or volumes that have forbidden values, these values in order)."""
+    found = [(item.get("name", ""), set(values_of(item))) for item in items]
+    return [name for name, values in found if values], sorted({value for _, values in found for value in values})
+
+
+def uses(noun: str, names: list[str], what: str, values: list[str]) -> str:
+    """`container "a" uses hostPorts`."""
+    return f"{noun_with_names(noun, names)} {'uses' if len(names) == 1 else 'use'} {what}{'s' * (len(values) != 1)}"
 
 
 def relaxed_for_user_namespace(pod: Obj, version: int) -> bool:
@@ -113,6 +120,7 @@ _SYSCTLS = {
 """Allowed sysctls, each with the first minor version of the standard that allows it."""
 _SELINUX = {"": 0, "container_t": 0, "container_init_t": 0, "container_kvm_t": 0, "container_engine_t": 31}
 _APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
+_PROFILES = ("RuntimeDefault", "Localhost")
 _HANDLERS = (
     ("livenessProbe",),
     ("readinessProbe",),
@@ -126,16 +134,9 @@ _SECCOMP_OF = "container.seccomp.security.alpha.kubernetes.io/"
 
 def forbidden_capabilities(pod: Obj, allowed: frozenset[str]) -> tuple[list[str], list[str]]:
     """Return (the containers that add capabilities other than `allowed`, those capabilities)."""
-    names: list[str] = []
-    forbidden: set[str] = set()
-    for container in containers(pod):
-        capabilities = {
-            c for c in (security_context(container).get("capabilities") or {}).get("add") or () if c not in allowed
-        }
-        if capabilities:
-            names.append(container.get("name", ""))
-            forbidden |= capabilities
-    return names, sorted(forbidden)
+    return offenders(
+        containers(pod), lambda c: set(field_at(c, "securityContext", "capabilities").get("add") or ()) - allowed
+    )
 
 
 def capabilities_message(names: list[str], capabilities: list[str]) -> str:
@@ -151,9 +152,7 @@ def _capabilities(pod: Obj, version: int) -> Violation | None:
 
 
 def _app_armor(pod: Obj, _: int) -> Violation | None:
-    in_pod, names, values = forbidden_profiles(
-        pod, "appArmorProfile", lambda kind: kind in ("RuntimeDefault", "Localhost")
-    )
+    in_pod, names, values = forbidden_profiles(pod, "appArmorProfile")
     subject = [subjects(in_pod, names)] if in_pod or names else []
     annotations = annotations_of(pod)
     bad_annotations = sorted(
@@ -170,13 +169,13 @@ def _app_armor(pod: Obj, _: int) -> Violation | None:
     return Violation(reason, f"{' and '.join(subject)} must not set AppArmor profile type to {quote_names(values)}")
 
 
-def forbidden_profiles(pod: Obj, field: str, allowed: Callable[[str], bool]) -> tuple[bool, list[str], list[str]]:
+def forbidden_profiles(pod: Obj, field: str) -> tuple[bool, list[str], list[str]]:
     """Return (whether the pod has a forbidden profile, the containers that have one, the forbidden types)."""
     values: set[str] = set()
 
     def is_forbidden(owner: Obj) -> bool:
         profile = security_context(owner).get(field)
-        if profile is None or allowed(profile.get("type", "")):
+        if profile is None or profile.get("type") in _PROFILES:
             return False
         values.add(profile.get("type", ""))
         return True
@@ -198,37 +197,24 @@ def _host_paths(pod: Obj, _: int) -> Violation | None:
 
 
 def _ports(pod: Obj, _: int) -> Violation | None:
-    ports: set[str] = set()
-    names: list[str] = []
-    for container in containers(pod):
-        host_ports = [str(p["hostPort"]) for p in container.get("ports") or () if p.get("hostPort")]
-        if host_ports:
-            names.append(container.get("name", ""))
-            ports.update(host_ports)
-    if not names:
-        return None
-    verb = "uses" if len(names) == 1 else "use"
-    noun = "hostPort" if len(ports) == 1 else "hostPorts"
-    return Violation("hostPort", f"{noun_with_names('container', names)} {verb} {noun} {', '.join(sorted(ports))}")
+    names, ports = offenders(
+        containers(pod), lambda c: (str(p["hostPort"]) for p in c.get("ports") or () if p.get("hostPort"))
+    )
+    return Violation("hostPort", f"{uses('container', names, 'hostPort', ports)} {', '.join(ports)}") if names else None
 
 
 def _handler_hosts(pod: Obj, _: int) -> Violation | None:
-    hosts: set[str] = set()
-    names: set[str] = set()
-    for container in containers(pod):
-        for path in _HANDLERS:
-            handler = container
-            for field in path:
-                handler = handler.get(field) or {}
-            found = {host for kind in ("httpGet", "tcpSocket") if (host := (handler.get(kind) or {}).get("host"))}
-            if found:
-                names.add(container.get("name", ""))
-                hosts |= found
-    if not names:
-        return None
-    verb, plural = "uses" if len(names) == 1 else "use", "" if len(hosts) == 1 else "s"
-    detail = f"{noun_with_names('container', sorted(names))} {verb} probe or lifecycle host{plural} {quote_names(sorted(hosts))}"
-    return Violation("probe or lifecycle host", detail)
+    def hosts_of(container: Obj) -> Iterable[str]:
+        actions = (field_at(container, *path, kind) for path in _HANDLERS for kind in ("httpGet", "tcpSocket"))
+        return (action["host"] for action in actions if action.get("host"))
+
+    names, hosts = offenders(containers(pod), hosts_of)
+    reason = "probe or lifecycle host"
+    return (
+        Violation(reason, f"{uses('container', sorted(set(names)), reason, hosts)} {quote_names(hosts)}")
+        if names
+        else None
+    )
 
 
 def _privileged(pod: Obj, _: int) -> Violation | None:
@@ -242,17 +228,9 @@ def _proc_mount(pod: Obj, version: int) -> Violation | None:
 
 
 def proc_mount(pod: Obj) -> Violation | None:
-    kinds: set[str] = set()
-    names: list[str] = []
-    for container in containers(pod):
-        kind = security_context(container).get("procMount")
-        if kind is not None and kind != "Default":
-            names.append(container.get("name", ""))
-            kinds.add(kind)
-    if not names:
-        return None
-    subject = noun_with_names("container", names)
-    return Violation("procMount", f"{subject} must not set securityContext.procMount to {quote_names(sorted(kinds))}")
+    names, kinds = offenders(containers(pod), lambda c: {security_context(c).get("procMount")} - {None, "Default"})
+    detail = f"{noun_with_names('container', names)} must not set securityContext.procMount to {quote_names(kinds)}"
+    return Violation("procMount", detail) if names else None
 
 
 def _selinux(pod: Obj, version: int) -> Violation | None:
@@ -279,14 +257,10 @@ def _selinux(pod: Obj, version: int) -> Violation | None:
     return Violation("seLinuxOptions", f"{subject} set forbidden securityContext.seLinuxOptions: {'; '.join(problems)}")
 
 
-def valid_seccomp(kind: str) -> bool:
-    return kind in ("RuntimeDefault", "Localhost")
-
-
 def seccomp(pod: Obj, version: int) -> Violation | None:
     if version < 19:
         return _seccomp_annotations(pod)
-    in_pod, names, values = forbidden_profiles(pod, "seccompProfile", valid_seccomp)
+    in_pod, names, values = forbidden_profiles(pod, "seccompProfile")
     if not in_pod and not names:
         return None
     detail = f"must not set securityContext.seccompProfile.type to {quote_names(values)}"
@@ -375,7 +349,7 @@ _SETS_PROFILE = 'must set securityContext.seccompProfile.type to "RuntimeDefault
 
 def _not_linux(pod: Obj, version: int) -> bool:
     """Whether Linux-only checks are skipped, because the pod is for Windows (since 1.25)."""
-    return version >= 25 and on_windows(pod)
+    return version >= 25 and field_at(pod, "spec", "os").get("name") == "windows"
 
 
 def _escalation(pod: Obj, version: int) -> Violation | None:
@@ -405,18 +379,10 @@ def _restricted_capabilities(pod: Obj, version: int) -> Violation | None:
 
 
 def _volumes(pod: Obj, _: int) -> Violation | None:
-    names: list[str] = []
-    kinds: set[str] = set()
-    for volume in spec_of(pod).get("volumes") or ():
-        if any(volume.get(kind) is not None for kind in _VOLUMES):
-            continue
-        names.append(volume.get("name", ""))
-        kinds.add(next((kind for kind in _KNOWN if volume.get(kind) is not None), "unknown"))
-    if not names:
-        return None
-    verb, plural = "uses" if len(names) == 1 else "use", "" if len(kinds) == 1 else "s"
-    detail = f"{noun_with_names('volume', names)} {verb} restricted volume type{plural} {quote_names(sorted(kinds))}"
-    return Violation("restricted volume types", detail)
+    volumes = [v for v in spec_of(pod).get("volumes") or () if all(v.get(kind) is None for kind in _VOLUMES)]
+    names, kinds = offenders(volumes, lambda v: [next((kind for kind in _KNOWN if v.get(kind) is not None), "unknown")])
+    detail = f"{uses('volume', names, 'restricted volume type', kinds)} {quote_names(kinds)}"
+    return Violation("restricted volume types", detail) if names else None
 
 
 def _missing_in(pod: Obj, set_by_pod: bool, is_set: Callable[[Obj], bool]) -> list[str]:
@@ -453,22 +419,17 @@ def _seccomp(pod: Obj, version: int) -> Violation | None:
     violation = seccomp(pod, version)
     if violation is not None:
         return violation
-    pod_setting = pod_security_context(pod).get("seccompProfile")
-    set_by_pod = pod_setting is not None and valid_seccomp(pod_setting.get("type", ""))
+    set_by_pod = field_at(pod_security_context(pod), "seccompProfile").get("type") in _PROFILES
     names = _missing_in(pod, set_by_pod, lambda c: security_context(c).get("seccompProfile") is not None)
     return (
         Violation("seccompProfile", f"pod or {noun_with_names('container', names)} {_SETS_PROFILE}") if names else None
     )
 
 
-def _restricted_proc_mount(pod: Obj, _: int) -> Violation | None:
-    return proc_mount(pod) if any(security_context(c).get("procMount") for c in containers(pod)) else None
-
-
 RESTRICTED_CHECKS = (
     Check("allowPrivilegeEscalation", 8, _escalation),
     Check("capabilities_restricted", 22, _restricted_capabilities, replaces="capabilities_baseline"),
-    Check("procMount_restricted", 35, _restricted_proc_mount, replaces="procMount"),
+    Check("procMount_restricted", 35, lambda pod, _: proc_mount(pod), replaces="procMount"),
     Check("restrictedVolumes", 0, _volumes, replaces="hostPathVolumes"),
     Check("runAsNonRoot", 0, _not_root),
     Check("runAsUser", 23, _user),
