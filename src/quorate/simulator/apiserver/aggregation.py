@@ -34,7 +34,7 @@ def _version_order(spec: Obj) -> tuple[int, tuple[int, int, int, str]]:
     return -spec["versionPriority"], version_rank(spec["version"])
 
 
-def serve(groups: dict[str, Versions], path: str) -> HttpResponse | None:
+def serve_aggregated(groups: dict[str, Versions], path: str) -> HttpResponse | None:
     """Answer a request below /apis/GROUP as a proxy to its server; None if no APIService has the group or version."""
     parts = path.strip("/").split("/")
     versions = groups.get(parts[1]) if len(parts) > 1 and parts[0] == "apis" else None

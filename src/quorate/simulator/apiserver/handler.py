@@ -19,7 +19,7 @@ Verb = Callable[[ApiServer, HttpRequest, Route], HttpResponse | WatchRequest]
 
 _OBJECT_VERBS: dict[str, tuple[str, Verb]] = {
     "GET": ("get", reading.get),
-    "PUT": ("update", writing.replace),
+    "PUT": ("update", writing.update),
     "PATCH": ("patch", writing.patch),
     "DELETE": ("delete", writing.delete),
 }

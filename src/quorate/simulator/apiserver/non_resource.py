@@ -43,7 +43,7 @@ def serve(server: ApiServer, request: HttpRequest, ready: bool) -> HttpResponse:
     if path in ("/", "/version"):
         return _document(request, VERSION if path == "/version" else {"paths": [*_roots(server)]})
     groups = aggregation.aggregated_groups(server.store.objects, server.rest_mapper) if path.startswith("/apis") else {}
-    aggregated = aggregation.serve(groups, path)
+    aggregated = aggregation.serve_aggregated(groups, path)
     if aggregated is not None:
         return aggregated
     if path.startswith(("/api", "/openapi")):

@@ -41,7 +41,7 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     return respond.write_object(server, kind, result.obj, media_type, result.code, request.query, result.warnings)
 
 
-def replace(server: ApiServer, request: HttpRequest, route: Route, subresource: str = "") -> HttpResponse:
+def update(server: ApiServer, request: HttpRequest, route: Route, subresource: str = "") -> HttpResponse:
     """Replace an object or its subresource. Raises StatusError."""
     kind, media_type = route.resource, _media_type(request, route)
     options = write_options(request, "UpdateOptions")

@@ -26,7 +26,7 @@ def new_scale(obj: Obj, replicas: int | None, current: int, selector: str | None
     }
 
 
-def scale_of(resource: APIResource, obj: Obj) -> Obj:
+def _custom_scale(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale of an object, with replicas UNSET if it has none. Raises StatusError (500)."""
     paths: Obj = resource.custom.scale
 
@@ -42,9 +42,9 @@ def scale_of(resource: APIResource, obj: Obj) -> Obj:
     return new_scale(obj, UNSET if replicas is None else replicas, current, selector)
 
 
-def get_scale(resource: APIResource, obj: Obj) -> Obj:
+def _existing_custom_scale(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale for a GET. Raises StatusError (500) if the object has no replicas."""
-    scale = scale_of(resource, obj)
+    scale = _custom_scale(resource, obj)
     if scale["spec"].get("replicas") == UNSET:
         detail = f'the spec replicas field "{resource.custom.scale["specReplicasPath"]}" does not exist'
         raise internal_error(detail)

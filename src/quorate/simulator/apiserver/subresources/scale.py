@@ -25,7 +25,7 @@ SCALE = APIResource("autoscaling", "v1", "Scale", "scales", "scale", True, "io.k
 def scale_of(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale of a workload."""
     if resource.custom is not None:
-        return custom.scale_of(resource, obj)
+        return custom._custom_scale(resource, obj)
     selector = obj["spec"].get("selector")
     selector_text = (
         of_labels(selector).text() if resource.group_resource == "replicationcontrollers" else text(selector)
@@ -39,7 +39,7 @@ def get_scale(server: ApiServer, resource: APIResource, namespace: str, name: st
     `to_change`: for a patch, which is allowed even if a custom object has no replicas yet.
     """
     obj = _workload(server, resource, namespace, name, "" if to_change else _NAMED.get(resource.group_resource, ""))
-    return scale_of(resource, obj) if resource.custom is None or to_change else custom.get_scale(resource, obj)
+    return scale_of(resource, obj) if resource.custom is None or to_change else custom._existing_custom_scale(resource, obj)
 
 
 def put_scale(

@@ -53,7 +53,7 @@ def _part(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse
         case "GET" if route.subresource != "finalize":
             return reading.get(server, request, replace(route, subresource=""))
         case "PUT":
-            return writing.replace(server, request, route, route.subresource)
+            return writing.update(server, request, route, route.subresource)
         case "PATCH" if route.subresource != "finalize":
             return writing.patch(server, request, route, route.subresource)
     raise not_allowed()

@@ -185,7 +185,7 @@ def validate(
 def mutate(
     client: WebhookClient, webhook: Webhook, attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader
 ) -> AdmissionAttributes | None:
-    """Return the request as a mutating webhook changes it; None if it does not match or fails and is ignored. Raises StatusError."""
+    """Return the request as the webhook changes it; None if it does not match or its failure is ignored. Raises StatusError."""
     kind = matches(webhook, attributes, mapper, reader, mutating=True)
     if kind is None:
         return None
