@@ -13,7 +13,7 @@ from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.objects import name_of
 from quorate.model.wording import short_duration
-from quorate.simulator.apiserver.table import printer_of
+from quorate.simulator.apiserver.respond import printer_of
 
 # The story of a drill: what happened when, in sentences. It is made of the drill's timeline.
 

@@ -7,8 +7,8 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.times import parse_time
+from quorate.simulator.apiserver.respond import printer_of, table
 from quorate.simulator.apiserver.subresources.scale import SCALE
-from quorate.simulator.apiserver.table import printer_of, table
 
 Obj = dict[str, Any]
 BORN = "2026-01-01T00:00:00Z"

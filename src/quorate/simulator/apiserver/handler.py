@@ -4,13 +4,12 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from quorate.kube.errors import StatusError, not_found
-from quorate.simulator.apiserver import non_resource, reading, respond, writing
+from quorate.simulator.apiserver import non_resource, respond, verbs
 from quorate.simulator.apiserver.custom.strategy import check_version
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route, not_allowed, parse_route, warning_headers
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.subresources import serve
-from quorate.simulator.apiserver.subresources.connect import ReadPage
-from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog
+from quorate.simulator.apiserver.subresources.streams import LogRequest, ReadLog, ReadPage
 from quorate.simulator.apiserver.warnings import DEPRECATION_WARNINGS
 from quorate.simulator.apiserver.watching import Watcher, WatchRequest
 
@@ -18,15 +17,15 @@ Response = HttpResponse | WatchRequest | LogRequest
 Verb = Callable[[ApiServer, HttpRequest, Route], HttpResponse | WatchRequest]
 
 _OBJECT_VERBS: dict[str, tuple[str, Verb]] = {
-    "GET": ("get", reading.get),
-    "PUT": ("update", writing.update),
-    "PATCH": ("patch", writing.patch),
-    "DELETE": ("delete", writing.delete),
+    "GET": ("get", verbs.get),
+    "PUT": ("update", verbs.update),
+    "PATCH": ("patch", verbs.patch),
+    "DELETE": ("delete", verbs.delete),
 }
 _COLLECTION_VERBS: dict[str, tuple[str, Verb]] = {
-    "GET": ("list", reading.read_many),
-    "POST": ("create", writing.create),
-    "DELETE": ("deletecollection", writing.delete_many),
+    "GET": ("list", verbs.read_many),
+    "POST": ("create", verbs.create),
+    "DELETE": ("deletecollection", verbs.delete_many),
 }
 
 
@@ -71,7 +70,7 @@ class RequestHandler:
                 raise not_found(resource.plural, resource.group, route.name)
             return serve.serve_subresource(self.server, self.logs, self.pages, request, route)
         if route.watch and request.method == "GET":
-            return reading.read_many(self.server, request, route)
+            return verbs.read_many(self.server, request, route)
         verb, handle = (_OBJECT_VERBS if route.name else _COLLECTION_VERBS).get(request.method, ("", None))
         if handle is None or verb not in resource.verbs or route.watch:
             raise not_allowed()

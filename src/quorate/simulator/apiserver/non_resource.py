@@ -6,7 +6,7 @@ from hashlib import sha512
 import orjson
 
 from quorate import __version__
-from quorate.simulator.apiserver import aggregation, discovery, openapi
+from quorate.simulator.apiserver import discovery, openapi
 from quorate.simulator.apiserver.custom.strategy import schema_of
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed, not_served, plain_text
 from quorate.simulator.apiserver.negotiate import negotiate_media_type
@@ -42,8 +42,8 @@ def serve(server: ApiServer, request: HttpRequest, ready: bool) -> HttpResponse:
         return _health(request, path, ready)
     if path in ("/", "/version"):
         return _document(request, VERSION if path == "/version" else {"paths": [*_roots(server)]})
-    groups = aggregation.aggregated_groups(server.store.objects, server.rest_mapper) if path.startswith("/apis") else {}
-    aggregated = aggregation.serve_aggregated(groups, path)
+    groups = discovery.aggregated_groups(server.store.objects, server.rest_mapper) if path.startswith("/apis") else {}
+    aggregated = discovery.serve_aggregated(groups, path)
     if aggregated is not None:
         return aggregated
     if path.startswith(("/api", "/openapi")):
@@ -81,7 +81,7 @@ def _health(request: HttpRequest, path: str, ready: bool) -> HttpResponse:
 
 
 def _discovery(
-    server: ApiServer, request: HttpRequest, path: str, aggregated: dict[str, aggregation.Versions]
+    server: ApiServer, request: HttpRequest, path: str, aggregated: dict[str, discovery.Versions]
 ) -> HttpResponse | None:
     accept = request.headers.get("accept", "")
     for serve in (discovery.serve, partial(openapi.get_document, schema_of=schema_of)):
@@ -92,7 +92,7 @@ def _discovery(
             raise not_allowed()
         body, content_type = document
         if aggregated and path == "/apis":
-            body = aggregation.add_groups(body, aggregated)
+            body = discovery.add_groups(body, aggregated)
         if isinstance(body, bytes):
             return _with_etag(request, body, content_type)
         if content_type == "application/json":

@@ -29,7 +29,7 @@ from quorate.simulator.apiserver.admission.dynamic.phases import DynamicAdmissio
 from quorate.simulator.apiserver.admission.simulated_webhooks import WebhookRule
 from quorate.simulator.apiserver.admission.webhook_client import WebhookFunctions
 from quorate.simulator.apiserver.conversion import is_converted, stored_kind, to_served
-from quorate.simulator.apiserver.custom.registry import CustomResources, Registry
+from quorate.simulator.apiserver.custom.version import CustomResources, Registry
 from quorate.simulator.apiserver.decoding import convert_to_stored, decode_body, decode_patched, duplicate_warnings
 from quorate.simulator.apiserver.event_ttl import EventTTL
 from quorate.simulator.apiserver.listing import Compaction

@@ -13,8 +13,7 @@ from quorate.simulator.apiserver.access.user import ADMIN
 from quorate.simulator.apiserver.admission import MUTATING, VALIDATING
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain
-from quorate.simulator.apiserver.admission.pod_security.policy import Standard, policy_of
-from quorate.simulator.apiserver.admission.pod_security.standards import violations
+from quorate.simulator.apiserver.admission.pod_security import Standard, policy_of, violations
 from quorate.simulator.loop import RandomStreams
 
 Obj = dict[str, Any]

@@ -5,7 +5,7 @@ import pytest
 from quorate.kube import api_resources
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time
-from quorate.simulator.apiserver.table import table
+from quorate.simulator.apiserver.respond import table
 
 Obj = dict[str, Any]
 CREATED = "2026-01-01T00:00:00Z"

@@ -7,7 +7,7 @@ from tests.simulator.apiserver.conftest import ApiClient
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
-from quorate.simulator.apiserver.subresources.log import POLL_INTERVAL
+from quorate.simulator.apiserver.subresources.streams import POLL_INTERVAL
 
 PODS = "/api/v1/namespaces/default/pods"
 BORN = "2026-01-01T00:00:00Z"

@@ -7,7 +7,7 @@ import pytest
 
 from quorate.kube.clock import SECOND
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.apiserver.subresources.log import LogRequest
+from quorate.simulator.apiserver.subresources.streams import LogRequest
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 

@@ -7,7 +7,8 @@ from collections.abc import Callable
 from functools import partial
 
 from quorate.kube import Obj
-from quorate.simulator.apiserver.defaults import core, pod, workloads
+from quorate.simulator.apiserver.defaults import core, pod
+from quorate.simulator.apiserver.defaults import core as workloads
 from quorate.simulator.apiserver.defaults.copy_on_write import POINTER, ZERO, defaulter
 from quorate.simulator.apiserver.defaults.pod import default_claim_spec, default_template
 

@@ -2,5 +2,5 @@
 
 strategy.py    the base, which serves kinds with nothing of their own
 registry.py    the strategy of each resource: what is a plain fact about a kind stands in its table
-core.py, workloads.py, pod.py    rules, as methods of classes; custom resources: ../custom/strategy.py
+built_in.py    rules, as methods of classes; custom resources: ../custom/strategy.py
 """

@@ -7,17 +7,19 @@ from quorate.simulator.apiserver import warnings
 from quorate.simulator.apiserver.custom.crd_strategy import CustomResourceDefinitionStrategy
 from quorate.simulator.apiserver.custom.strategy import CustomResourceStrategy
 from quorate.simulator.apiserver.custom.value_validation import format_warnings
-from quorate.simulator.apiserver.strategies.core import EndpointSliceStrategy, NamespaceStrategy, ServiceStrategy
-from quorate.simulator.apiserver.strategies.pod import PodStrategy
-from quorate.simulator.apiserver.strategies.signing_request import SigningRequestStrategy
-from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.apiserver.strategies.workloads import (
+from quorate.simulator.apiserver.strategies.built_in import (
     DaemonSetStrategy,
     DeploymentStrategy,
+    EndpointSliceStrategy,
     JobStrategy,
+    NamespaceStrategy,
+    PodStrategy,
+    ServiceStrategy,
+    SigningRequestStrategy,
     StatefulSetStrategy,
     WorkloadStrategy,
 )
+from quorate.simulator.apiserver.strategies.strategy import Strategy
 
 ALL_METADATA = ("labels", "annotations", "finalizers", "ownerReferences")
 _PENDING = {"phase": "Pending"}

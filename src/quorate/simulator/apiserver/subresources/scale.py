@@ -1,8 +1,10 @@
-"""The scale subresource: the replicas of any workload as an autoscaling/v1 Scale."""
+"""The scale subresource."""
+
+from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
-from quorate.kube.errors import bad_request, conflict, not_found
+from quorate.kube.errors import StatusError, bad_request, conflict, not_found
 from quorate.kube.objects import metadata_of, spec_of, status_of, uid_of
 from quorate.kube.patch import PatchError
 from quorate.kube.patch.apply import apply
@@ -10,12 +12,74 @@ from quorate.kube.patch.fieldset import EMPTY, Path
 from quorate.kube.patch.managed import to_scale, to_workload, with_managed_fields
 from quorate.kube.selectors import of_labels, text
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver.custom import scale as custom
+from quorate.simulator.apiserver.custom.object_validation import nested_field, nested_int
+from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.prepare import check_name, check_namespace, uid_conflict
 from quorate.simulator.apiserver.request import Options, WriteResult
 from quorate.simulator.apiserver.server import ApiServer, patch_status_error
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation.errors import invalid, status_error
+
+# The scale subresource of custom objects: replicas at the paths that the CustomResourceDefinition gives.
+#
+# (Kubernetes: apiextensions-apiserver's registry/customresource/etcd.go.)
+
+UNSET = -(2**31)
+"""Replicas of a Scale whose object has none; only used within a write of the scale."""
+_SCALE_METADATA = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
+
+
+def new_scale(obj: Obj, replicas: int | None, current: int, selector: str | None) -> Obj:
+    return {
+        "kind": "Scale",
+        "apiVersion": "autoscaling/v1",
+        "metadata": {field: obj["metadata"][field] for field in _SCALE_METADATA if field in obj["metadata"]},
+        "spec": {"replicas": replicas} if replicas else {},
+        "status": {"replicas": current, "selector": selector} if selector else {"replicas": current},
+    }
+
+
+def _custom_scale(resource: APIResource, obj: Obj) -> Obj:
+    """Return the Scale of an object, with replicas UNSET if it has none. Raises StatusError (500)."""
+    paths: Obj = resource.custom.scale
+
+    try:
+        replicas = nested_int(obj, paths["specReplicasPath"])
+        current = nested_int(obj, paths["statusReplicasPath"]) or 0
+        path = paths.get("labelSelectorPath")
+        selector: Any = nested_field(obj, path) if path else None
+        if selector is not None and not isinstance(selector, str):
+            raise ValueError(f"{path} accessor error: {selector} is of the wrong type, expected string")
+    except ValueError as error:
+        raise StatusError("", str(error), code=500) from None
+    return new_scale(obj, UNSET if replicas is None else replicas, current, selector)
+
+
+def _existing_custom_scale(resource: APIResource, obj: Obj) -> Obj:
+    """Return the Scale for a GET. Raises StatusError (500) if the object has no replicas."""
+    scale = _custom_scale(resource, obj)
+    if scale["spec"].get("replicas") == UNSET:
+        detail = f'the spec replicas field "{resource.custom.scale["specReplicasPath"]}" does not exist'
+        raise internal_error(detail)
+    return scale
+
+
+def with_replicas(resource: APIResource, obj: Obj, replicas: int) -> Obj:
+    """Return the object with this many replicas. Raises StatusError (400) if they are UNSET."""
+    path = resource.custom.scale["specReplicasPath"]
+    if replicas == UNSET:
+        raise bad_request(f'the spec replicas field "{path}" cannot be empty')
+    return _with(obj, path.removeprefix(".").split("."), replicas)
+
+
+def _with(obj: Obj, path: list[str], value: int) -> Obj:
+    if len(path) == 1:
+        return {**obj, path[0]: value}
+    inner = obj.get(path[0])
+    return {**obj, path[0]: _with(inner if isinstance(inner, dict) else {}, path[1:], value)}
+
+
+# The scale subresource: the replicas of any workload as an autoscaling/v1 Scale.
 
 _NAMED = dict.fromkeys(("deployments.apps", "replicasets.apps", "replicationcontrollers"), "/scale")
 """Kinds whose 404 names the subresource when a Scale is read. For StatefulSets it names the object, as it does for writes."""
@@ -25,12 +89,12 @@ SCALE = APIResource("autoscaling", "v1", "Scale", "scales", "scale", True, "io.k
 def scale_of(resource: APIResource, obj: Obj) -> Obj:
     """Return the Scale of a workload."""
     if resource.custom is not None:
-        return custom._custom_scale(resource, obj)
+        return _custom_scale(resource, obj)
     selector = obj["spec"].get("selector")
     selector_text = (
         of_labels(selector).text() if resource.group_resource == "replicationcontrollers" else text(selector)
     )
-    return custom.new_scale(obj, obj["spec"].get("replicas"), status_of(obj).get("replicas", 0), selector_text)
+    return new_scale(obj, obj["spec"].get("replicas"), status_of(obj).get("replicas", 0), selector_text)
 
 
 def get_scale(server: ApiServer, resource: APIResource, namespace: str, name: str, *, to_change: bool = False) -> Obj:
@@ -39,7 +103,7 @@ def get_scale(server: ApiServer, resource: APIResource, namespace: str, name: st
     `to_change`: for a patch, which is allowed even if a custom object has no replicas yet.
     """
     obj = _workload(server, resource, namespace, name, "" if to_change else _NAMED.get(resource.group_resource, ""))
-    return scale_of(resource, obj) if resource.custom is None or to_change else custom._existing_custom_scale(resource, obj)
+    return scale_of(resource, obj) if resource.custom is None or to_change else _existing_custom_scale(resource, obj)
 
 
 def put_scale(
@@ -118,7 +182,7 @@ def _write(
             raise conflict(*_error_resource(resource, "/scale"), name, message)
     changed = owned or obj
     if resource.custom is not None:
-        changed = custom.with_replicas(resource, changed, replicas)
+        changed = with_replicas(resource, changed, replicas)
     else:
         changed = {**changed, "spec": {**changed["spec"], "replicas": replicas}}
     if meta.get("resourceVersion"):

@@ -6,25 +6,24 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.objects import metadata_of
 from quorate.kube.patch import PatchError, apply_plain_patch
-from quorate.simulator.apiserver import reading, respond, writing
+from quorate.simulator.apiserver import respond, verbs
 from quorate.simulator.apiserver.decoding import decode_body, decode_patched
 from quorate.simulator.apiserver.http import SUCCESS, HttpRequest, HttpResponse, Route, not_allowed
 from quorate.simulator.apiserver.negotiate import negotiate_media_type, patch_body
 from quorate.simulator.apiserver.options import write_options
 from quorate.simulator.apiserver.prepare import check_namespace
 from quorate.simulator.apiserver.server import ApiServer, patch_status_error
-from quorate.simulator.apiserver.subresources import binding, connect, eviction, scale, token
-from quorate.simulator.apiserver.subresources.connect import ReadPage
+from quorate.simulator.apiserver.subresources import binding, eviction, reviews, scale, streams
 from quorate.simulator.apiserver.subresources.eviction import EVICTION
-from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog, read_log
 from quorate.simulator.apiserver.subresources.reviews import reviewed
+from quorate.simulator.apiserver.subresources.streams import LogRequest, ReadLog, ReadPage, read_log
 from quorate.simulator.apiserver.watching import WatchRequest
 
 OBJECT_SUBRESOURCES = frozenset({"status", "finalize", "ephemeralcontainers", "resize", "approval"})
 """Subresources that are read and written as the object itself."""
 
 
-POSTED_KINDS = {"eviction": EVICTION, "binding": binding.BINDING, "token": token.REQUEST}
+POSTED_KINDS = {"eviction": EVICTION, "binding": binding.BINDING, "token": reviews.REQUEST}
 
 
 def serve_subresource(
@@ -42,20 +41,20 @@ def serve_subresource(
         case "eviction" | "binding" | "token" if method == "POST":
             return post(server, request, route)
         case "exec" | "attach" | "portforward" if method in ("GET", "POST"):
-            raise connect.unsupported_error(server, route)
+            raise streams.unsupported_error(server, route)
         case "proxy":
-            return connect.serve_proxy(server, pages, request, route)
+            return streams.serve_proxy(server, pages, request, route)
     raise not_allowed()
 
 
 def _part(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
     match request.method:
         case "GET" if route.subresource != "finalize":
-            return reading.get(server, request, replace(route, subresource=""))
+            return verbs.get(server, request, replace(route, subresource=""))
         case "PUT":
-            return writing.update(server, request, route, route.subresource)
+            return verbs.update(server, request, route, route.subresource)
         case "PATCH" if route.subresource != "finalize":
-            return writing.patch(server, request, route, route.subresource)
+            return verbs.patch(server, request, route, route.subresource)
     raise not_allowed()
 
 
@@ -71,10 +70,10 @@ def _scale(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
             return respond.write_other(200, scale_object, media_type)
         case "PUT":
             options = write_options(request, "UpdateOptions")
-            body = writing.body_of(request, scale.SCALE, options)
+            body = verbs.body_of(request, scale.SCALE, options)
             obj, warnings = decode_body(server.rest_mapper, scale.SCALE, body, options.field_validation)
         case "PATCH":
-            type: Any = writing.patch_type(request, resource)
+            type: Any = verbs.patch_type(request, resource)
             options = write_options(request, "PatchOptions", type)
             patch = patch_body(request.body, type, options.field_validation)
             if type == "apply":
@@ -101,7 +100,7 @@ def post(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
         raise not_allowed()
     media_type = negotiate_media_type(request.headers, request.query)
     options = write_options(request, "CreateOptions")
-    body = writing.body_of(request, kind, options)
+    body = verbs.body_of(request, kind, options)
     if kind is EVICTION and isinstance(body.tree, dict) and body.tree.get("apiVersion") == eviction.OLD_API_VERSION:
         body = replace(body, tree={**body.tree, "apiVersion": EVICTION.api_version})
     obj, warnings = decode_body(server.rest_mapper, kind, body, options.field_validation)
@@ -111,7 +110,7 @@ def post(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
     elif kind.kind == "Binding":
         binding.post(server, namespace, route.name or metadata_of(obj).get("name") or "", obj, options)
     elif route.subresource == "token":
-        response = token.create_token(server, route, obj, options)
+        response = reviews.create_token(server, route, obj, options)
     else:
         check_namespace(kind, namespace, obj)
         response = reviewed(server, kind, obj, options, namespace)

@@ -10,7 +10,7 @@ from quorate.kube import Obj
 from quorate.kube.cel.types import BOOL, NULL, STRING, Type
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.kube.regexes import lazy_regex
-from quorate.simulator.apiserver.admission.dynamic.expressions import (
+from quorate.simulator.apiserver.admission.dynamic.matching import (
     APPLY_RESULT,
     PATCH_RESULT,
     checked,
@@ -18,7 +18,7 @@ from quorate.simulator.apiserver.admission.dynamic.expressions import (
     of_webhooks,
     without_authorizer,
 )
-from quorate.simulator.apiserver.admission.dynamic.validating_policy import compile_variables
+from quorate.simulator.apiserver.admission.dynamic.policies import compile_variables
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.fields import Fields, Rules, TextRule
 from quorate.simulator.apiserver.validation.formats import (

@@ -12,7 +12,7 @@ from quorate.simulator.apiserver.store import Change
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something
     from quorate.simulator.apiserver.admission.dynamic.matching import Expression
-    from quorate.simulator.apiserver.admission.dynamic.validating_policy import Policy
+    from quorate.simulator.apiserver.admission.dynamic.policies import Policy
 
 T = TypeVar("T")
 MUTATING_WEBHOOKS = "mutatingwebhookconfigurations.admissionregistration.k8s.io"
@@ -89,7 +89,7 @@ class AdmissionConfigurations:
             bindings.setdefault(binding["spec"].get("policyName", ""), []).append(binding)
         if not bindings:
             return ()
-        from quorate.simulator.apiserver.admission.dynamic.validating_policy import compile_policy
+        from quorate.simulator.apiserver.admission.dynamic.policies import compile_policy
 
         mutating = binding_resource == MUTATING_BINDINGS
         return tuple(compile_policy(p, bindings[name_of(p)], mutating) for p in policies if name_of(p) in bindings)
@@ -107,8 +107,7 @@ RESOURCES = frozenset({*PLUGIN_OF, VALIDATING_BINDINGS, MUTATING_BINDINGS})
 def _compile_webhooks(configurations: list[Obj]) -> tuple[Webhook, ...]:
     if not configurations:
         return ()
-    from quorate.simulator.apiserver.admission.dynamic.expressions import of_webhooks
-    from quorate.simulator.apiserver.admission.dynamic.matching import compile_conditions
+    from quorate.simulator.apiserver.admission.dynamic.matching import compile_conditions, of_webhooks
 
     known = of_webhooks()
     return tuple(

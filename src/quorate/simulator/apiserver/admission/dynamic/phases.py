@@ -80,10 +80,10 @@ class MutatingPhase:
         bound, hooks = dynamic.configurations.mutating_policies, dynamic.configurations.mutating_webhooks
         if not (bound or hooks):
             return attributes
-        from quorate.simulator.apiserver.admission.dynamic import mutating_policy, webhooks
+        from quorate.simulator.apiserver.admission.dynamic import policies, webhooks
 
         attributes = attributes.with_authorizer(dynamic.authorizer)
-        for_policies = _Dispatcher(bound, mutating_policy.mutate, dynamic.rest_mapper)
+        for_policies = _Dispatcher(bound, policies.mutate, dynamic.rest_mapper)
         for_webhooks = _Dispatcher(hooks, partial(webhooks.mutate, dynamic.webhook_client), dynamic.rest_mapper)
         attributes = for_webhooks.run(for_policies.run(attributes, reader), reader)
         if not (for_policies.changed or for_webhooks.changed):

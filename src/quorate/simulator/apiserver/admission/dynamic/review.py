@@ -1,4 +1,4 @@
-"""Builds the AdmissionRequest (admission.k8s.io/v1) that webhooks and policies receive."""
+"""What webhooks and policies receive (admission.k8s.io/v1), and what becomes of their answers."""
 
 import base64
 from dataclasses import dataclass
@@ -7,14 +7,20 @@ from typing import Any
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.api_resources import APIResource
+from quorate.kube.api_resources import APIResource, RESTMapper
+from quorate.kube.decode import DecodeError
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import metadata_of
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.simulated_webhooks import denied
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError
 from quorate.simulator.apiserver.conversion import is_converted, to_served
+from quorate.simulator.apiserver.decoding import convert_to_stored
 from quorate.simulator.apiserver.http import internal_error
-from quorate.simulator.apiserver.prepare import has_generated_name
+from quorate.simulator.apiserver.prepare import PREPARE, has_generated_name
+from quorate.simulator.apiserver.strategies.registry import strategy_of
+
+# Builds the AdmissionRequest (admission.k8s.io/v1) that webhooks and policies receive.
 
 API_VERSION = "admission.k8s.io/v1"
 
@@ -186,3 +192,35 @@ def denial_error(webhook: str, status: Any) -> StatusError:
     message = denied(webhook, status_object.get("message") or status_object.get("reason") or "")
     details = status_object.get("details")
     return StatusError(status_object.get("reason") or "", message, details, code if code >= 400 else 400)
+
+
+# Takes an object that a webhook or policy has changed back into the write path: decode it, restore system fields, default it.
+
+SERVER_METADATA = ("uid", "creationTimestamp", "generation", "managedFields", "namespace", "resourceVersion")
+"""Metadata that the server has set before admission. Webhooks cannot change it."""
+
+
+def with_mutated_object(
+    attributes: AdmissionAttributes, matched: APIResource, obj: Obj, mapper: RESTMapper
+) -> AdmissionAttributes:
+    """Return the request with the changed object, which is of the kind `matched`. Raises StatusError (500) if it is invalid."""
+    assert attributes.obj is not None
+    try:
+        new = strategy_of(matched).decode(matched, obj).obj
+    except DecodeError as error:
+        raise internal_error(str(error)) from None
+    new = convert_to_stored(mapper, matched, new)
+    resource, submitted = attributes.resource, attributes.obj
+    if new.get("apiVersion") != resource.api_version:
+        new = {**new, "apiVersion": resource.api_version}
+    meta, server_meta = dict(metadata_of(new)), submitted["metadata"]
+    for field in SERVER_METADATA:
+        if field in server_meta:
+            meta[field] = server_meta[field]
+        else:
+            meta.pop(field, None)
+    meta["name"] = server_meta["name"]
+    new = {**new, "metadata": meta}
+    for step in PREPARE:
+        new = step(attributes, new)
+    return attributes.with_obj(new)

@@ -16,16 +16,19 @@ from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.dynamic import review
 from quorate.simulator.apiserver.admission.dynamic.configurations import Webhook
-from quorate.simulator.apiserver.admission.dynamic.expressions import request_variables
 from quorate.simulator.apiserver.admission.dynamic.matching import (
     MatchConditionError,
     all_true,
     is_exempt,
     is_selected,
     matching_kind,
+    request_variables,
 )
-from quorate.simulator.apiserver.admission.dynamic.mutated_object import with_mutated_object
-from quorate.simulator.apiserver.admission.dynamic.review import WebhookFailedError, verify_response
+from quorate.simulator.apiserver.admission.dynamic.review import (
+    WebhookFailedError,
+    verify_response,
+    with_mutated_object,
+)
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookClient
 from quorate.simulator.apiserver.http import internal_error
