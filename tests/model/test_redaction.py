@@ -92,6 +92,23 @@ rejected eyJhbGciOiJIUzI1NiJ9.MARK.c2lnbmF0dXJl
 ghp_0123456789abcdefMARK
 https://hooks.slack.com/services/T00000000/B00000000/MARK
 https://0123456789abcdefMARK@sentry.example.com/1
+{"password": ["MARK"]}
+PGPASSWORD_SUPERUSER=MARK
+AUTH_SALT=MARK
+["mysqladmin","ping","-pMARK"]
+["redis-cli","-a","MARK","ping"]
+['mongosh', '-p', 'MARK']
+user default on >MARK ~* +@all
+sqlcmd -S localhost -U sa -P MARK -Q x
+rabbitmqctl add_user shop MARK
+ldapsearch -D cn=a -w MARK
+sqlplus sys/MARK@db
+db:5432:*:postgres:MARK
+https://api.telegram.org/bot123456:0123456789MARK/send
+https://example.com/ping?key=MARK
+<property name="password" value="MARK"/>
+{"name":"REDISCLI_AUTH","value":"MARK"}
+{"name":"Authorization","value":"Basic MARK"}
 """.strip().splitlines()
 
 HARMLESS = r"""
@@ -127,6 +144,15 @@ shop:1.2@sha256:0123456789abcdef
 0@kafka-0:9093,1@kafka-1:9093
 --member serviceAccount:shop@project.iam.gserviceaccount.com
 http://[::1]:8080/healthz
+kubectl patch sts db -p '{"volumes":[{"name":"tls","secret":{"secretName":"db-tls"}}]}'
+kubectl patch statefulset/mongodb -n shop -p '{"spec":{"replicas":3}}'
+kubectl patch service mysql -n shop -p '{"spec":{"clusterIP":"None"}}'
+kubectl set image statefulset/auth auth=registry/auth:1.2 -n shop
+kubectl label pod a example.com/auth=enabled
+dial tcp auth:8080: connect: connection refused
+auth: 0/3 ready
+kubectl exec mongo-0 -- mkdir -p /data/db
+wrong password for user shop: permission denied
 """.strip().splitlines()
 
 
@@ -135,6 +161,22 @@ def test_secrets_are_masked(form: str) -> None:
     for secret in ("madeup-1", "Madeup_Value9"):
         masked = redact(form.replace("MARK", secret))
         assert "adeup" not in masked and "***" in masked and redact(masked) == masked
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "machine a login b password MARK",
+        "A temporary password is generated for root@localhost: MARK",
+        "Unseal Key 1: MARK",
+        "HELLO 3 AUTH default MARK",
+        "password: |\n  MARK",
+        "Command:\n  redis-server\n  --requirepass\n  MARK",
+        "- redis-cli\n- -a\n- MARK",
+    ],
+)
+def test_secrets_in_sentences_and_on_the_next_line(form: str) -> None:
+    assert redact(form.replace("MARK", "madeup19")) == form.replace("MARK", "***")
 
 
 @pytest.mark.parametrize("text", HARMLESS)
@@ -189,6 +231,7 @@ def test_the_argument_after_a_flag() -> None:
         "--token=***",
         "c",
     ]
+    assert sanitize_data({"command": ["redis-cli", "-a", "a", "ping"]})["command"] == ["redis-cli", "-a", "***", "ping"]
     assert redact("args:\n- --password\n- a\n- b") == "args:\n- --password\n- ***\n- b"
 
 

@@ -32,17 +32,18 @@ _CONTROL = lazy_regex(
 
 _NAME = lazy_regex(
     r"""(?<![\w.-])(?P<name>[\w.-]++)
-    (?:(?P<separator>\\*+["']?\]?[ \t]{0,9}(?:=>|:=|==?|:|%3[Dd])[ \t]*+)|(?:\\*+["']?,|\n\ *+-\ )?[ \t]*+(?<![\w.-]))""",
+    (?:(?P<separator>\\*+["']?\]?[ \t]{0,9}(?:=>|:=|==?|:|%3[Dd])[ \t]*+)|(?:\\*+["']?,|\n\ *+-\ |\n\ )?[ \t]*+(?<![\w.-]))""",
     re.X,
 )
-"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a `, `"--a", `, or a list of YAML."""
+"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a `, `"--a", `, or the next line of a list."""
 _PASSWORD = lazy_regex(
-    r"""(?i:pass(?:word|wd|phrase)s?(?:[_.-]?(?:\d+|hash|old|new|plain|value|confirmation|prod|admin|root))?
+    r"""(?i:pass(?:word|wd|phrase)s?(?:[_.-]?(?:\d+|hash|old|new|plain|value|confirmation|prod|admin|root
+    |db|app|primary|master|standby|replica(?:tion)?|(?:super)?user))?|passcode
     |(?:[_.-]|db|pg|require|store|key|root|admin|user)(?<!proxy_)(?:pass|pwd|pw)|masterauth)$|[a-z](?:Pass|Pwd)$""",
     re.X,
 )
 _CREDENTIAL = lazy_regex(
-    r"""(?i:(?:^(?:pass|pwd?|sig|auth)|secret|token|credentials?|[_.]auth|cookie|-signature|session_?id|key[_-](?:base|data)
+    r"""(?i:(?:^(?:pass|pwd?|sig|auth)|secret(?:_value)?|_salt|token|credentials?|[_.]auth|cookie|-signature|session_?id|key[_-](?:base|data)
     |(?:api|access|secret|private|account|encryption|master|signing|license|auth|app|unseal|shared)[_.-]?key))$|[A-Z]_KEY$""",
     re.X,
 )
@@ -53,14 +54,14 @@ _SECRET_NAME = lazy_regex(
 """Settings that hold the name of a Secret, and flags without a value."""
 _SUSPECT = lazy_regex(r"(?i)passw|pwd|secret|token(?![a-z])|credential|private|key(?![a-z])")
 _VALUE = lazy_regex(
-    r"""b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?:''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
+    r"""\[?b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?:''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
     |(?P<bare>(?:[^\s"'`,;&\\]|["'`](?=\w)|\\(?![\\"'n])|[,;&](?![\s"']|$|[\w. -]{1,40}[=:]))++)""",
     re.X,
 )
 _NO_SECRET = lazy_regex(
     r"""-?\$[({]|-?\$[A-Z_][A-Z\d_]*\b|\$[a-z_]+$|\.spec\.|<[\w -]+>|\{\{|[*.…|>\[{(=-]*$|\[?(?:\*\*\*|REDACTED|FILTERED)[\]*]*$
     |/(?:etc|var|run|home|mnt|opt)/
-    |(?:[A-Z]+_)*(?:PASSWORD|TOKEN|SECRET|KEY|VALUE|NEW)$|(?i:true|false|yes|no|on|off|none|null|nil|required|missing|invalid)$""",
+    |(?:[A-Z]+_)*(?:PASSWORD|TOKEN|SECRET|KEY|VALUE|NEW)$|(?i:true|false|yes|no|on|off|(?:en|dis)abled|none|null|nil|required|missing|invalid)$""",
     re.X,
 )
 """References, placeholders and switches."""
@@ -73,11 +74,19 @@ _PROSE = lazy_regex(
     re.X | re.I,
 )
 """How a message goes on after "...password: "."""
+_NO_VALUE = lazy_regex(r"""\{\\*["'}]|(?<=:)\d{2,5}(?![\w@!#%+=-])|\d+/\d+ """)
+"""What follows a host, a workload or a field that is called "auth" or "secret": a map of JSON, a port, "0/3 ready"."""
 _SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
 
 # -- secrets in a fixed place, and of a known shape
 
 _ARGUMENT = r"""(?:\\?["'](?P<quoted>[^\n"']+)|(?P<bare>[^\s"'-][^\s"']*))"""
+_NEXT = r"""(?:\\?["'], ?|\n *+- | +)"""
+"""Between two arguments: on a command line, or in a list of JSON or YAML."""
+_OPTION = r"""(?:[^\n|;]|\n {0,40}+- ){0,200}?(?<=[ "'])"""
+"""From a program to one of its options."""
+_NO_WORD = r"""(?=[^\s"']{0,40}\d)(?P<bare>[A-Za-z\d][^\s"'/.:=-]{5,})(?![^\s"'])"""
+"""Where a sentence could go on as well, only what has a digit and is no name or path counts."""
 _FORMS = (
     # URLs, also those that were cut off, and the connection strings of Go and Oracle.
     ("://", r"""://[^\s:/"']{0,128}:(?!\d+[/,?])(?P<bare>[^\s"]{1,256}?)@(?![^\s"@?,=]{0,64}@)"""),
@@ -92,6 +101,8 @@ _FORMS = (
         "hook",
         r"(?:hooks\.slack\.com/\w+|discord(?:app)?\.com/api/webhooks|webhook\.office\.com/\w+)/(?P<bare>[\w/@-]{16,})",
     ),
+    ("telegram", r"/bot\d+:(?P<bare>[\w-]{16,})"),
+    ("key=", r"[?&]key=(?P<bare>[\w-]{8,})"),
     # HTTP headers
     (
         "authorization",
@@ -118,17 +129,30 @@ _FORMS = (
         rf"(?i)\b(?:requirepass|sentinel-pass|auth-pass [\w.-]+)(?:[\"'],?)? +(?!(?:is|in|and|or|of|to)\b){_ARGUMENT}",
     ),
     ("auth", rf"\b(?:masterauth|AUTH(?= \S+$|[\"'] ))(?:[\"'],?)? +(?!(?:is|in|and|or|of|to|failed)\b){_ARGUMENT}"),
-    ("setuser", r"""(?i)\bsetuser [^\n>]{1,200} >(?P<bare>[^\s"']+)"""),
+    ("auth", rf"""\bAUTH"? "?[\w-]+"? "?{_NO_WORD}"""),
+    ("", rf"(?i)(?:password|bindpw|(?<!revision )identified by|unseal key \d+:)[ \t]+{_NO_WORD}"),
+    ("password", rf"(?i)password (?:is generated )?for [^\n:]{{1,60}}?(?: is:?|:) {_NO_WORD}"),
+    ("password", r"(?i)password: [|>]-?\n +(?P<bare>\S+)"),
+    (":5432:", r"(?m):5432:[\w*-]+:[\w*-]+:(?P<bare>\S+)$"),
+    (" >", r"""(?i)\b(?:setuser|user \S+ on)\b[^\n>]{0,200} >(?P<bare>[^\s"']+)"""),
     ("</", r"(?i)<[\w.:-]{0,40}(?:password|secret|token|api_?key)>(?P<quoted>[^<\n]+)</"),
     # Variables of a container, as JSON, YAML and Go write them
     (
         "value",
-        rf"""(?:PASS(?:WORD|WD)?|PWD|SECRET|TOKEN|_KEY)\\?["']?,?[\s+-]{{0,40}}\\?["']?[Vv]alue\\?["']?: ?(?!,){_ARGUMENT}""",
+        r"(?:PASS|PWD|SECRET|TOKEN|_KEY|_AUTH|(?i:passw(?:or)?d|authorization|api-key))"
+        rf"""\\?["']?,?[\s+-]{{0,40}}\\?["']?[Vv]alue\\?["']?[:=] ?(?!,)(?:Basic |Bearer )?{_ARGUMENT}""",
     ),
     # Short options
-    (" -p", rf"\b(?:mysql|mariadb)[\w-]{{0,12}} [^\n|;]{{0,200}}?(?<= )-p{_ARGUMENT}"),
-    (" -p", rf"\b(?:sshpass|mongo\w{{0,8}}|login|cqlsh)\b[^\n|;]{{0,200}}? -p ?{_ARGUMENT}"),
-    (" -a ", rf"\b(?:redis|valkey|keydb)-cli\b[^\n|;]{{0,200}}? -a +{_ARGUMENT}"),
+    ("-p", rf"""\b(?:mysql|mariadb)[\w-]{{0,12}}(?=[\s"']){_OPTION}-p(?!\\?["'],){_ARGUMENT}"""),
+    (
+        "-p",
+        rf"\b(?:sshpass|mongo\w{{0,8}}|login|cqlsh|cypher-shell)\b{_OPTION}-p{_NEXT}?(?!\\?[\"']?[{{\[/]){_ARGUMENT}",
+    ),
+    ("-a", rf"\b(?:redis|valkey|keydb)-cli\b{_OPTION}-a{_NEXT}{_ARGUMENT}"),
+    ("sqlcmd", rf"\bsqlcmd\b{_OPTION}-P{_NEXT}?{_ARGUMENT}"),
+    ("ldap", rf"\bldap(?:search|whoami|add|modify)\b{_OPTION}-w{_NEXT}{_ARGUMENT}"),
+    ("rabbitmqctl", rf"\b(?:add_user|change_password|authenticate_user) \S+ {_ARGUMENT}"),
+    ("sqlplus", r"\bsqlplus (?:-\w+ )?\w+/(?P<bare>[^\s@]+)"),
     (" -", r"""\b(?:curl|etcdctl)\b[^\n|;]{0,200}? (?:-u ?|--user[ =])["']?[^\s:"']{1,64}:(?P<bare>[^\s"']+)"""),
     # Private keys: whole, cut off, or a line of one
     (
@@ -150,7 +174,7 @@ _FORMS = (
 )
 _PATTERNS = tuple((hint, lazy_regex(pattern)) for hint, pattern in _FORMS)
 """(what the text in lower case must contain, expression). Most text needs none of them compiled."""
-_NAME_HINT = lazy_regex("pass|pw|secret|token|key|auth|credential|cookie|sig|session")
+_NAME_HINT = lazy_regex("pass|pw|secret|token|key|auth|credential|cookie|sig|session|salt")
 
 
 def sanitize(text: str) -> str:
@@ -191,6 +215,8 @@ def sanitize_data(value: Any, name: str = "") -> Any:
             for key, item in value.items()
         }
     if isinstance(value, list | tuple):
+        if name in ("command", "args") and all(isinstance(item, str) and "\n" not in item for item in value):
+            value = redact("\n- ".join(value)).split("\n- ") if value else ()  # ["redis-cli", "-a", "a"]
         flags = (
             item if isinstance(item, str) and _is_flag(item) else name for item in (name, *value)
         )  # ["--password", "a"]
@@ -200,7 +226,7 @@ def sanitize_data(value: Any, name: str = "") -> Any:
 
 def is_secret(name: str, value: str) -> bool:
     """Whether a variable or field of this name holds a secret, and not a reference to one."""
-    return _is_secret_name(name) and not _NO_SECRET.match(value)
+    return (_is_secret_name(name) or name.lower() == "authorization") and not _NO_SECRET.match(value)
 
 
 def may_be_secret(name: str, *values: str) -> bool:
@@ -252,9 +278,13 @@ def _has_value(name: re.Match[str]) -> bool:
     text, separator, end = name.string, name["separator"], name.end()
     if separator is None:
         return _is_flag(name["name"]) and not text.startswith("-", end)
+    if not _PASSWORD.search(name["name"][-40:]) and _NO_VALUE.match(text, end):
+        return False
+    if separator == "=" and "kubectl" in text and " set image " in text[max(0, end - 200) : end]:
+        return False  # CONTAINER=IMAGE
     if separator.strip() == ":" and text[name.start() - 1 : name.start()] == "/":
         return False  # StatefulSet/vault-token: ...
-    if separator.endswith(" ") and not text.startswith(("'", '"'), end):
+    if separator.endswith(" ") and not text.startswith(("'", '"', "['", '["'), end):
         if name["name"] == "credentials":
             return False  # many errors begin so; the credentials themselves are not one word
         return not (
