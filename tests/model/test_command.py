@@ -1,5 +1,7 @@
 """Whatever an argument holds, a shell passes it on as one argument."""
 
+import json
+import shlex
 import subprocess
 
 import pytest
@@ -12,9 +14,11 @@ from quorate.model.command import (
     command,
     get,
     grep,
+    has_placeholder,
     kubectl,
     logs,
     placeholder,
+    without_placeholders,
 )
 
 HOSTILE = ("a;b", "$(id)", "`id`", "it's", 'a"b', "a\nb", "\x1b[2J", "a\\'\n", "<x> y", "|", "&&", "\u202e7", "*", "#")
@@ -68,3 +72,14 @@ def test_a_template_is_split_before_it_is_filled_in() -> None:
 )
 def test_each_program_that_reads_a_cluster_gets_the_context(given: Command, expected: str) -> None:
     assert str(given.for_cluster(KubeconfigOptions("prod"))) == expected
+
+
+def test_a_log_cannot_forge_a_placeholder() -> None:
+    """Placeholders are printed outside of quotes."""
+    forged = placeholder("$(id)")
+    assert "<" not in str(Command(("echo", forged)))
+    assert not has_placeholder(json.loads(without_placeholders(json.dumps(placeholder("name")))))
+
+
+def test_a_shell_without_dollar_quotes_sees_one_argument() -> None:
+    assert len(shlex.split(str(Command(("echo", "a\n' b '"))))) == 2

@@ -13,9 +13,10 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
 _OPEN, _CLOSE = "\ud800", "\ud801"
-"""Enclose the name of a placeholder. Lone surrogates: no text that was decoded from UTF-8, JSON or YAML has them."""
-_PLACEHOLDER = re.compile(f"{_OPEN}([^{_CLOSE}]*){_CLOSE}")
-_ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\'"}
+"""Enclose the name of a placeholder. Lone surrogates: UTF-8, YAML and orjson refuse them. For `json` see `without_placeholders`."""
+_PLACEHOLDER = re.compile(rf"{_OPEN}(\w[\w :@.-]*){_CLOSE}")
+_ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
+"""Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
 
 _CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
 _READ_A_CLUSTER = ("audit", "checklist", "claims", "diagnose", "drill", "metrics", "resize", "rollout", "watch")
@@ -36,6 +37,11 @@ def placeholder(name: str) -> str:
 def has_placeholder(text: str) -> bool:
     """Whether a person has to fill in a part of the text."""
     return _OPEN in text
+
+
+def without_placeholders(json_text: str) -> str:
+    """Return untrusted JSON without the escapes that the module `json` would decode to the marks of a placeholder."""
+    return re.sub(r"\\u[dD]80[01]", r"\\ufffd", json_text)
 
 
 def with_brackets(text: str) -> str:

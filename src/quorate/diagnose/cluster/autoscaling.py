@@ -18,6 +18,7 @@ from quorate.kube.objects import (
     status_of,
 )
 from quorate.kube.regexes import lazy_regex
+from quorate.model.command import without_placeholders
 from quorate.model.events import created_at, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
@@ -63,7 +64,7 @@ def failing(case: Case, kind: str, *reasons: str) -> tuple[str, str, Instant | N
 def _conditions(autoscaler: Obj) -> list[Obj]:
     """Return the conditions. autoscaling/v1 has them in an annotation, as JSON."""
     text = annotations_of(autoscaler).get("autoscaling.alpha.kubernetes.io/conditions")
-    return status_of(autoscaler).get("conditions") or (json.loads(text) if text else [])
+    return status_of(autoscaler).get("conditions") or (json.loads(without_placeholders(text)) if text else [])
 
 
 def made_by_keda(autoscaler: Obj) -> bool:

@@ -19,7 +19,7 @@ from quorate.kube.objects import containers_in, controller_of, has_condition, na
 from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
-from quorate.model.command import command, get, kubectl, logs
+from quorate.model.command import command, get, kubectl, logs, without_placeholders
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Delete, Manual, ObjectRef, Patch, Step, scale, set_annotations
@@ -312,7 +312,7 @@ def flags_of_faults(evidence: Evidence) -> Iterator[Experiment]:
 
 def _flags(text: str) -> dict[str, Any]:
     try:
-        flags = json.loads(text).get("flags")
+        flags = json.loads(without_placeholders(text)).get("flags")
     except (ValueError, AttributeError):
         return {}
     return flags if isinstance(flags, dict) else {}

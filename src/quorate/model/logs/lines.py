@@ -12,6 +12,7 @@ from typing import Any, Literal, NamedTuple
 from quorate.kube.clock import Instant
 from quorate.kube.names import strings_in
 from quorate.kube.regexes import lazy_regex
+from quorate.model.command import without_placeholders
 from quorate.model.events import instant
 from quorate.model.logs.times import named_time
 from quorate.model.redaction import redact
@@ -210,7 +211,7 @@ def _messages(text: str) -> Iterator[LogLine]:
 
 def _json(text: str) -> Any:
     try:
-        return json.loads(text)
+        return json.loads(without_placeholders(text))
     except (ValueError, RecursionError):
         return None
 

@@ -14,6 +14,7 @@ import orjson
 from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.regexes import lazy_regex
+from quorate.model.command import without_placeholders
 from quorate.model.unseen import LINE_BREAK
 from quorate.sources.dump.files import Logs
 
@@ -48,7 +49,7 @@ def _parse_json(data: bytes, logs: Logs) -> Iterator[Any]:
         return
     except json.JSONDecodeError as error:
         first = error
-    text = data.decode("utf-8", "replace")
+    text = without_placeholders(data.decode("utf-8", "replace"))
     decoder, at, found = json.JSONDecoder(), 0, False
     while True:
         at = _next_document(text, at, logs)
