@@ -1,5 +1,6 @@
 """Read the catalogue entries of a user: the files ID.yaml in the folders of --software-dir."""
 
+import os
 import re
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
@@ -12,6 +13,9 @@ from quorate.kube.config import Field, document
 from quorate.software import entry
 from quorate.software.entry import Entry, Software
 from quorate.software.recognition import SettingError, number_of
+
+MAX_NUMBER = 10**9
+"""Of seconds, settings and factors. More is a mistake, and overflows the simulated clock."""
 
 
 def read(folders: Iterable[Path]) -> tuple[Software, ...]:
@@ -43,7 +47,7 @@ def _software(file: Path, ids: Collection[str]) -> Software:
         _check(field, kind, found.settings, ids)
     script = ""
     if name := found.failover.switchover_hook.script:
-        paths = [path for folder in (file.with_name("hooks"), entry.HOOKS) if (path := folder / name).is_file()]
+        paths = [path for folder in (file.with_name("hooks"), entry.HOOKS) if os.path.isfile(path := folder / name)]
         if not paths or Path(name).name != name:
             raise top["failover"]["switchover-hook"]["script"].error(
                 f"no such file in {file.with_name('hooks')}: {name}"
@@ -71,10 +75,16 @@ def _fields(field: Field, kind: Any) -> Iterator[tuple[Field, Any]]:
 
 def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[str]) -> None:
     """Raise ConfigError for what a type cannot tell."""
+    # Only what is added may be negative.
+    least = -MAX_NUMBER if field.path[-1:] in (("add",), ("plus",)) else 0
+    if kind is not int and any(
+        isinstance(n.value, int | float) and not least <= n.value <= MAX_NUMBER for n in field.each()
+    ):
+        raise field.error(f"write a number from {least} to {MAX_NUMBER}")
     if kind in (entry.Pattern, entry.Capture):
         try:
             groups = re.compile(field.value).groups
-        except (re.error, OverflowError, RecursionError) as error:
+        except (re.error, ValueError, OverflowError, RecursionError) as error:
             raise field.error(f"is not a regular expression: {error}") from None
         if kind == entry.Capture and not groups:
             raise field.error(r"needs a group around the value, as in timeout=(\d+)")
@@ -86,8 +96,12 @@ def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[s
         raise field.error("matches all software: write images, text or ports")
     elif kind is entry.Setting:
         try:
-            number_of(field.value["default"], field.value.get("unit", ""), "default")
+            number = number_of(field.value["default"], field.value.get("unit", ""), "default")
         except SettingError as error:
             raise field["default"].error(str(error)) from None
+        if number > MAX_NUMBER:
+            raise field["default"].error(f"write at most {MAX_NUMBER}")
+    elif kind is entry.Save and not (field.value["run"] and field.value["check"]):
+        raise field.error("write a program in run and in check")
     elif tuple[float, float] in get_args(kind) and isinstance(field.value, list) and field.value[0] > field.value[1]:
         raise field.error("write the lower number first")
