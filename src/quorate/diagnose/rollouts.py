@@ -16,11 +16,12 @@ from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.objects import containers_in, spec_of, uid_of
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.times import human_duration
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
 from quorate.model.events import created_at
-from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
+from quorate.model.fix import RESTARTED_AT, Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
 from quorate.model.managed_fields import managed_fields_of
 from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
@@ -149,9 +150,17 @@ def revision_before_trouble(case: Case) -> Revision | None:
     if preparing_job(case.evidence, case.obj, since) is not None:
         return None  # The older program may not know the data that the Job has changed by half.
     try:
-        return choose_revision(case, "")
+        to = choose_revision(case, "")
     except RemedyError:
         return None
+    # A restart has only brought out what changed elsewhere, as in a ConfigMap: a pod of the old revision would read that, too.
+    old = template_of(case.kind, to)
+    is_restart = newest_revision is not None and _unstamped(old) == _unstamped(template_of(case.kind, newest_revision))
+    return None if is_restart and case.kind == "StatefulSet" else to
+
+
+def _unstamped(template: Obj) -> Obj:
+    return apply_merge_patch(template, {"metadata": {"annotations": {RESTARTED_AT: None}}})
 
 
 def rollback_remedy(case: Case) -> Remedy:

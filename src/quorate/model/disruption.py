@@ -76,7 +76,11 @@ def _decisions(evidence: Evidence, disruption: Disruption, groups: Iterable[Sequ
                 "(persistentVolumeClaimRetentionPolicy.whenScaled is Delete): their data would be lost",
             )
         if _replicas(obj) > 1 and not evidence.was_read("pods", ref.namespace):
-            yield Decision(disruption.is_rolling, f"the pods of {ref.label} were not read: its quorum is not known")
+            # Under Parallel a rolling update does not wait for members that are down.
+            ready = value_at(obj, ("status", "readyReplicas")) or 0
+            waits = obj["spec"].get("podManagementPolicy") != "Parallel" or ready >= _replicas(obj)
+            reason = f"the pods of {ref.label} were not read: its quorum is not known"
+            yield Decision(disruption.is_rolling and waits, reason)
             return
     # Controllers do not ask PodDisruptionBudgets.
     rules = {"evict": isinstance(action, Evict), "budgets": ref.kind == "Pod"}

@@ -229,3 +229,17 @@ def test_a_fix_that_costs_the_quorum_is_withheld_as_a_whole(cluster: ScenarioClu
     assert safe(cluster.evidence(), Fix("Delete it", (look, deletions[0]))).steps == (look, deletions[0])
     advice = safe(cluster.evidence(), Fix("Delete them", (look, *deletions)))
     assert advice.withheld and advice.steps == (look,) and "its majority is 2" in advice.title
+
+
+@pytest.mark.parametrize(
+    ("recording", "namespace", "advised", "harmful"),
+    [
+        ("redis-directive", "wallet", "ConfigMap", "rollout undo"),  # the old revision reads the same ConfigMap
+        ("pg-dir-mode", "billing", "close-to-others", "kube-api-access"),  # the template has no such volume
+    ],
+)
+def test_advice_that_fails_on_a_real_cluster(recording: str, namespace: str, advised: str, harmful: str) -> None:
+    words = ["diagnose", "-n", namespace, "--dump", str(Path(__file__).parent / f"{recording}.tar.xz"), "-o", "json"]
+    diagnoses = json.loads(CliRunner().invoke(app, words).stdout)["diagnoses"]
+    advice = json.dumps([finding["remedy"] for diagnosis in diagnoses for finding in diagnosis["findings"]])
+    assert advised in advice and harmful not in advice

@@ -216,7 +216,9 @@ def _close(case: Case, problem: LoggedProblem, file: str, group: int | None) -> 
         "image": problem.spec.get("image"),
         "command": ["chmod", "go-rwx", file],
     }
-    container["volumeMounts"] = problem.spec.get("volumeMounts") or []
+    # The pod has the volume of its service account's token, but the template does not.
+    mounts = problem.spec.get("volumeMounts") or ()
+    container["volumeMounts"] = [mount for mount in mounts if not mount["name"].startswith("kube-api-access-")]
     if security := problem.spec.get("securityContext"):
         container["securityContext"] = security
     spec = {**({"securityContext": {"fsGroup": None}} if is_new else {}), "initContainers": [container]}
