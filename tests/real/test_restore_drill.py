@@ -10,7 +10,7 @@ from tests.change.cluster import statefulset
 from tests.real.control_plane import SNAPSHOTS, ApiServer, control_plane, is_installed
 
 from quorate.cli.main import main
-from quorate.simulator.nodes.csi.snapshot_crds import volume_snapshot_crds
+from quorate.simulator.nodes.csi.snapshotter import volume_snapshot_crds
 
 pytestmark = pytest.mark.skipif(not is_installed(), reason="tools/kubernetes.sh has not been run")
 CLUSTER_WIDE = ("/api/v1/persistentvolumes", "/api/v1/namespaces", f"{SNAPSHOTS}/volumesnapshotcontents")

@@ -20,6 +20,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import Indexer
+from quorate.kube.names import SLICES
 from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, uid_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
@@ -29,7 +30,7 @@ from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spe
 from quorate.model.manifests import Manifest
 from quorate.model.wording import short_duration
 from quorate.model.workload import RESOURCES, SETTINGS, as_rehearsed, is_rehearsed, named_claims, namespace_of, title_of
-from quorate.simulator.dns.answer import BY_SERVICE, ENDPOINT_SLICES, INDEXES, SERVICES, ZONE, answer, endpoints
+from quorate.simulator.dns.answer import BY_SERVICE, INDEXES, SERVICES, ZONE, answer, endpoints
 from quorate.simulator.nodes.simulated.containers import name_error
 from quorate.simulator.world import World
 
@@ -410,7 +411,7 @@ class NewCluster:
 
     def endpoints(self, service: str) -> int:
         """Return how many of the members are ready endpoints of the Service."""
-        slices = self._services().indexed(ENDPOINT_SLICES, BY_SERVICE.name, f"{self.namespace}/{service}")
+        slices = self._services().indexed(SLICES, BY_SERVICE.name, f"{self.namespace}/{service}")
         return len({e.address for e in endpoints(slices)} & self.addresses)
 
     @property
@@ -422,7 +423,7 @@ class NewCluster:
         objects = Indexer()
         for index in INDEXES:
             objects.add_index(index.resource, index.name, index.values)
-        for resource in (SERVICES, ENDPOINT_SLICES):
+        for resource in (SERVICES, SLICES):
             for obj in self.world.reader.list(resource, self.namespace):
                 if resource == SERVICES or not only_headless or HEADLESS in labels_of(obj):
                     objects.apply(resource, None, obj, 0)

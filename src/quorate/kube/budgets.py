@@ -82,7 +82,7 @@ class Budget:
     @property
     def pods(self) -> int:
         """How many pods it is about."""
-        return int(_status(self.obj).get("expectedPods") or self.replicas)
+        return int(status_of(self.obj).get("expectedPods") or self.replicas)
 
     @property
     def allowed_when_healthy(self) -> int:
@@ -97,7 +97,7 @@ class Budget:
     @property
     def allowed(self) -> int:
         """How many evictions it allows now: what its status says, as that decides them; without one, what it will say."""
-        reported = _status(self.obj).get("disruptionsAllowed")
+        reported = status_of(self.obj).get("disruptionsAllowed")
         return allowed_evictions(self.obj, self.pods, self.healthy) if reported is None else int(reported)
 
 
@@ -119,7 +119,7 @@ def is_healthy(pod: Obj) -> bool:
 
 def is_observed(budget: Obj) -> bool:
     """Whether the status belongs to the present spec. Until then the API server evicts no pod."""
-    return int(_status(budget).get("observedGeneration") or 0) >= int(budget["metadata"].get("generation") or 0)
+    return int(status_of(budget).get("observedGeneration") or 0) >= int(budget["metadata"].get("generation") or 0)
 
 
 def has_failed_sync(budget: Obj) -> bool:
@@ -131,7 +131,7 @@ def lets_unready_go(budget: Obj) -> bool:
     """Whether a pod that is not ready may be evicted even while no disruption is allowed (unhealthyPodEvictionPolicy)."""
     if spec_of(budget).get("unhealthyPodEvictionPolicy") == "AlwaysAllow":
         return True
-    status = _status(budget)
+    status = status_of(budget)
     return 0 < int(status.get("desiredHealthy") or 0) <= int(status.get("currentHealthy") or 0)
 
 
@@ -150,7 +150,7 @@ def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False)
         for budget in selecting:
             if not is_ready(pod) and (not evict or lets_unready_go(budget)):
                 continue
-            name, status = name_of(budget), _status(budget)
+            name, status = name_of(budget), status_of(budget)
             disruptions[name] = disruptions.get(name, 0) + 1
             allowed = int(status.get("disruptionsAllowed") or 0)
             if not is_observed(budget):
@@ -161,7 +161,3 @@ def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False)
                     f"{status.get('currentHealthy', 0)} of {status.get('desiredHealthy', 0)} required pods are healthy"
                 )
     return ""
-
-
-def _status(budget: Obj) -> Obj:
-    return status_of(budget)

@@ -1,6 +1,6 @@
 """Caches of results that are computed from objects which never change."""
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable
 from functools import wraps
 from typing import Any, Generic, ParamSpec, TypeVar
 
@@ -22,8 +22,6 @@ class IdentityCache(Generic[R]):
 
     Where a call is too much, `recent.get(id(obj))` gives (obj, result) of most entries, else None.
     """
-
-    __slots__ = ("_older", "_size", "recent")
 
     def __init__(self, size: int = SIZE) -> None:
         self._size = size
@@ -67,37 +65,6 @@ def by_identity(function: Callable[[T], R], size: int = SIZE) -> Callable[[T], R
     return remembered
 
 
-# A cache that is bounded by the size of its entries, not by their number.
-
-
-class SizedCache(Generic[R]):
-    """Holds the entries that were used last: about `size` bytes of them, at most twice as many.
-
-    Threads that use it at the same time may lose entries, but never get a wrong one.
-    """
-
-    def __init__(self, size: int) -> None:
-        self._size, self._used = size, 0
-        self._recent: dict[Hashable, tuple[R, int]] = {}
-        self._older: dict[Hashable, tuple[R, int]] = {}
-
-    def get(self, key: Hashable) -> R | None:
-        entry = self._recent.get(key)
-        if entry is not None:
-            return entry[0]
-        entry = self._older.get(key)
-        return None if entry is None else self.put(key, *entry)
-
-    def put(self, key: Hashable, value: R, size: int) -> R:
-        """Remember a value that keeps `size` bytes alive, unless that is more than the cache holds. Return it."""
-        if size <= self._size:
-            if self._used + size > self._size:
-                self._older, self._recent, self._used = self._recent, {}, 0
-            self._recent[key] = value, size
-            self._used += size
-        return value
-
-
 # JSON that is kept for long: in a cache, or as a key of one.
 
 
@@ -120,8 +87,6 @@ _PLAIN = orjson.OPT_PASSTHROUGH_SUBCLASS | orjson.OPT_PASSTHROUGH_DATETIME | orj
 
 class _Contents:
     """Entries by JSON text. A full cache is emptied."""
-
-    __slots__ = ("_bytes", "entries")
 
     def __init__(self) -> None:
         self.entries: dict[bytes, Any] = {}

@@ -1,14 +1,12 @@
 """The X.509 request inside a CertificateSigningRequest (Kubernetes: pkg/apis/certificates/helpers.go)."""
 
 from base64 import b64decode
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 
 
-@dataclass(frozen=True, slots=True)
-class CertificateRequest:
+class CertificateRequest(NamedTuple):
     """What the certificate shall say: a user (CN), its groups (Os), and which kinds of alternative names it has.
 
     `signed`: whether the requester has the private key.

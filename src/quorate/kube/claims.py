@@ -5,7 +5,21 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from quorate.kube import Obj
-from quorate.kube.objects import annotations_of, is_terminating, labels_of, name_of, spec_of, status_of
+from quorate.kube.objects import (
+    annotations_of,
+    created_at,
+    field_at,
+    is_terminating,
+    labels_of,
+    name_of,
+    namespace_of,
+    reference_to,
+    spec_of,
+    status_of,
+    with_metadata,
+)
+from quorate.kube.pod import claim_names
+from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import selector
@@ -36,10 +50,7 @@ _LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|
 
 
 def annotation(obj: Obj, name: str) -> str | None:
-    annotations = obj["metadata"].get("annotations")
-    if not annotations or name not in annotations:
-        return None
-    found = annotations[name]
+    found = annotations_of(obj).get(name)
     return None if found is None else str(found)
 
 
@@ -60,15 +71,7 @@ def is_default(storage_class: Obj) -> bool:
 
 def default_class(classes: Iterable[Obj]) -> Obj | None:
     """The default class. Of several, the newest; of several of the same age, the first by name."""
-    default: Obj | None = None
-    for storage_class in sorted((c for c in classes if is_default(c)), key=lambda c: name_of(c)):
-        if default is None or _created(storage_class) > _created(default):
-            default = storage_class
-    return default
-
-
-def _created(obj: Obj) -> str:
-    return obj["metadata"].get("creationTimestamp") or ""
+    return max(sorted(filter(is_default, classes), key=name_of), key=created_at, default=None)
 
 
 def waits_for_consumer(storage_class: Obj | None) -> bool:
@@ -86,7 +89,7 @@ def is_volume_bound_to(volume: Obj, claim: Obj) -> bool:
 
 def requested_storage(claim: Obj) -> str:
     """The storage that the claim requests, as a quantity."""
-    return str(((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage") or "0")
+    return str(field_at(claim["spec"], "resources", "requests").get("storage") or "0")
 
 
 def capacity(volume: Obj) -> str:
@@ -135,8 +138,7 @@ def is_fully_bound(claim: Obj) -> bool:
 
 
 def with_annotations(obj: Obj, new: dict[str, str]) -> Obj:
-    meta = obj["metadata"]
-    return {**obj, "metadata": {**meta, "annotations": {**(meta.get("annotations") or {}), **new}}}
+    return with_metadata(obj, annotations={**annotations_of(obj), **new})
 
 
 def with_claim_ref(volume: Obj, claim: Obj) -> Obj:
@@ -145,18 +147,17 @@ def with_claim_ref(volume: Obj, claim: Obj) -> Obj:
     is_reserved = is_volume_bound_to(volume, claim)
     updated = volume
     if not is_reserved or not ref or ref.get("uid") != meta["uid"]:
-        claim_ref = {
-            "kind": "PersistentVolumeClaim",
-            "namespace": meta["namespace"],
-            "name": meta["name"],
-            "uid": meta["uid"],
-            "apiVersion": "v1",
-            "resourceVersion": meta["resourceVersion"],
-        }
+        claim_ref = reference_to(claim, "v1", "PersistentVolumeClaim")
         updated = {**volume, "spec": {**volume["spec"], "claimRef": claim_ref}}
     if not is_reserved and annotation(volume, BOUND_BY_CONTROLLER) is None:
         updated = with_annotations(updated, {BOUND_BY_CONTROLLER: "yes"})
     return updated
+
+
+def claims_of(reader: Reader, pod: Obj) -> list[Obj]:
+    """Return those claims of a pod that exist."""
+    claims = (reader.get(CLAIMS, namespace_of(pod), name) for name in claim_names(pod))
+    return [claim for claim in claims if claim is not None]
 
 
 # Volumes that must be attached to a node before they can be mounted (Kubernetes: pkg/volume/csi).

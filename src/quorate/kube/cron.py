@@ -134,14 +134,7 @@ def parse(line: str, zone_name: str = "") -> Schedule | ConstantDelaySchedule:
     if every is not None:
         parts = re.findall(r"(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h)", every[1])
         return ConstantDelaySchedule(round(sum(float(n) * _UNITS[unit] for n, unit in parts)))
-    error = schedule_error(line)
-    if error:
-        raise ScheduleError(error)
-    fields = _DESCRIPTORS.get(line, line).split()
-    values = tuple(
-        frozenset(n for part in field.split(",") for n in _numbers(part, *bounds, names))
-        for field, bounds, names in zip(fields, _FIELDS, _NAMES, strict=True)
-    )
+    values, fields = _fields(line), _DESCRIPTORS.get(line, line).split()
     return Schedule(
         values, any(_is_star(part) for field in (fields[2], fields[4]) for part in field.split(",")), time_zone
     )
@@ -153,64 +146,55 @@ def _is_star(part: str) -> bool:
     return bounds.split("-")[0] in ("*", "?") and (not step or int(step) == 1)
 
 
-def _numbers(part: str, low: int, high: int, names: dict[str, int]) -> range:
-    bounds, _, step = part.partition("/")
-    ends = bounds.split("-")
-    if ends[0] in ("*", "?"):
-        first, last = low, high
-    else:
-        numbers = [names.get(end.lower(), -1) if end.lower() in names else int(end) for end in ends]
-        first = numbers[0]
-        last = numbers[1] if len(numbers) > 1 else high if step else first
-    return range(first, last + 1, int(step or 1))
-
-
 def schedule_error(line: str) -> str:
     """The error message for a schedule; "" if it is valid."""
-    if line.startswith("@"):
-        if line in _DESCRIPTORS or _EVERY.fullmatch(line):
-            return ""
-        return f"unrecognized descriptor: {line}"
     if line.startswith(("TZ=", "CRON_TZ=")):
         return schedule_error(line.partition(" ")[2].strip())
-    fields = line.split()
-    if len(fields) != len(_FIELDS):
-        return f"expected exactly 5 fields, found {len(fields)}: [{' '.join(fields)}]"
-    for field, (low, high), names in zip(fields, _FIELDS, _NAMES, strict=True):
-        for part in field.split(","):
-            error = _range_error(part, low, high, names)
-            if error:
-                return error
+    try:
+        if not _EVERY.fullmatch(line):
+            _fields(line)
+    except ScheduleError as error:
+        return str(error)
     return ""
 
 
-def _range_error(part: str, low: int, high: int, names: dict[str, int]) -> str:
+def _fields(line: str) -> tuple[frozenset[int], ...]:
+    """Return the numbers of each field. Raises ScheduleError."""
+    if line.startswith("@") and line not in _DESCRIPTORS:
+        raise ScheduleError(f"unrecognized descriptor: {line}")
+    fields = _DESCRIPTORS.get(line, line).split()
+    if len(fields) != len(_FIELDS):
+        raise ScheduleError(f"expected exactly 5 fields, found {len(fields)}: [{' '.join(fields)}]")
+    return tuple(
+        frozenset(n for part in field.split(",") for n in _numbers(part, *bounds, names))
+        for field, bounds, names in zip(fields, _FIELDS, _NAMES, strict=True)
+    )
+
+
+def _numbers(part: str, low: int, high: int, names: dict[str, int]) -> range:
     bounds, slash, step = part.partition("/")
     if "/" in step:
-        return f"too many slashes: {part}"
+        raise ScheduleError(f"too many slashes: {part}")
     ends = bounds.split("-")
     if len(ends) > 2:
-        return f"too many hyphens: {part}"
-    if bounds in ("*", "?"):
-        numbers = [low, high]
-    else:
-        numbers = []
-        for text in ends:
-            if text.lower() in names:
-                numbers.append(names[text.lower()])
-            elif text.isascii() and text.isdigit():
-                numbers.append(int(text))
-            else:
-                return f'failed to parse int from {text}: strconv.Atoi: parsing "{text}": invalid syntax'
-        if len(numbers) == 1:
-            numbers.append(high if slash else numbers[0])
-    start, end = numbers
-    if slash and not (step.isascii() and step.isdigit()):
-        return f'failed to parse int from {step}: strconv.Atoi: parsing "{step}": invalid syntax'
+        raise ScheduleError(f"too many hyphens: {part}")
+    numbers = [low, high] if bounds in ("*", "?") else [_number(end, names) for end in ends]
+    start, end = numbers[0], high if slash and len(numbers) == 1 else numbers[-1]
+    every = _number(step, {}) if slash else 1
     if start < low:
-        return f"beginning of range ({start}) below minimum ({low}): {part}"
+        raise ScheduleError(f"beginning of range ({start}) below minimum ({low}): {part}")
     if end > high:
-        return f"end of range ({end}) above maximum ({high}): {part}"
+        raise ScheduleError(f"end of range ({end}) above maximum ({high}): {part}")
     if start > end:
-        return f"beginning of range ({start}) beyond end of range ({end}): {part}"
-    return f"step of range should be a positive number: {part}" if slash and int(step) == 0 else ""
+        raise ScheduleError(f"beginning of range ({start}) beyond end of range ({end}): {part}")
+    if every == 0:
+        raise ScheduleError(f"step of range should be a positive number: {part}")
+    return range(start, end + 1, every)
+
+
+def _number(text: str, names: dict[str, int]) -> int:
+    if text.lower() in names:
+        return names[text.lower()]
+    if not (text.isascii() and text.isdigit()):
+        raise ScheduleError(f'failed to parse int from {text}: strconv.Atoi: parsing "{text}": invalid syntax')
+    return int(text)

@@ -7,8 +7,8 @@ Unknown fields are dropped and reported. Null counts as absent. Zero values are 
 (`hostNetwork: false`) and added where Go always writes them (`resources: {}`). Quantities and times get their canonical
 form. Parts that do not change are returned as the same Python objects.
 
-The functions of `decode_steps` handle only valid bodies without unknown fields. For any other body they raise FastPathError,
-and `decode_errors` finds the place and the reason.
+The steps handle only valid bodies without unknown fields. For any other body they raise FastPathError,
+and `check` finds the place and the reason.
 
 An update mostly consists of parts of the committed object (`old`), the same Python objects. They need no second decoding.
 """
@@ -16,7 +16,7 @@ An update mostly consists of parts of the committed object (`old`), the same Pyt
 import json
 import re
 from collections.abc import Callable, Iterator
-from functools import cache
+from functools import cache, lru_cache
 from operator import is_
 from typing import Any, NamedTuple
 
@@ -31,15 +31,9 @@ from quorate.kube.times import micro_time_text, parse_time, time_text
 
 _TIME = lazy_regex(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
 _MICRO_TIME = lazy_regex(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}(Z|[+-]\d\d:\d\d)", re.ASCII)
-_FRACTION = lazy_regex(r"\.[0-9]{6}Z")
 _BASE64 = lazy_regex(r"(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?")
 
 MAX_INT32 = 0x7FFFFFFF
-MAX_TEXTS = 2048
-CANONICAL_TIMES: set[str] = set()
-"""Recent texts of a metav1.Time that need no change."""
-CANONICAL_QUANTITIES: set[str] = set()
-"""Recent texts of a Quantity that need no change."""
 
 
 class FastPathError(Exception):
@@ -65,16 +59,13 @@ def _double(value: Any) -> Any:
 
 
 def _quantity(value: Any) -> Any:
-    if type(value) is not str and type(value) is not int and type(value) is not float:
+    if type(value) not in (str, int, float):
         raise FastPathError
     try:
         new = quantity.canonical(value)
     except ValueError:
         raise FastPathError from None
-    if new != value:
-        return new
-    _remember(CANONICAL_QUANTITIES, new)
-    return value
+    return value if new == value else new
 
 
 def _int_or_string(value: Any) -> Any:
@@ -87,39 +78,24 @@ def _int_or_string(value: Any) -> Any:
 
 def _time(text: str) -> str:
     """metav1.Time: in UTC, to the second."""
-    if text in CANONICAL_TIMES:
-        return text
-    new = _rewritten(text, _TIME, time_text)
-    if new != text:
-        return new
-    _remember(CANONICAL_TIMES, text)
-    return text
+    return _rewritten(text, _TIME, time_text) or text
 
 
 def _micro_time(text: str) -> str:
     """metav1.MicroTime: in UTC, with exactly six digits of a second."""
-    if f"{text[:19]}Z" in CANONICAL_TIMES and _FRACTION.fullmatch(text, 19):
-        return text
-    new = _rewritten(text, _MICRO_TIME, micro_time_text)
-    if new != text:
-        return new
-    _remember(CANONICAL_TIMES, f"{text[:19]}Z")
-    return text
+    return _rewritten(text, _MICRO_TIME, micro_time_text) or text
 
 
-def _remember(texts: set[str], text: str) -> None:
-    if len(texts) >= MAX_TEXTS:
-        texts.clear()
-    texts.add(text)
-
-
+@lru_cache(maxsize=2048)
 def _rewritten(text: str, layout: re.Pattern[str], write: Callable[[int], str]) -> str:
+    """Return the canonical form of a time; "" if the text has it already."""
     if not layout.fullmatch(text):
         raise FastPathError
     try:
-        return write(parse_time(text))
+        new = write(parse_time(text))
     except ValueError:
         raise FastPathError from None
+    return "" if new == text else new
 
 
 def _bytes(value: str) -> str:
@@ -407,67 +383,58 @@ _OMITTED: Any = object()
 
 
 class _Struct:
-    """The fields of a struct that bodies had so far, sorted by what has to be done with their values.
+    """Decodes the dicts of one struct.
 
-    texts, flags, counts, times   fields of these scalars
-    structs, lists, maps          the steps of fields of these kinds
-    nils                          fields that Go writes as null if they are not set
-    zeros                         the values of fields that Go always writes
+    zeros   the values of fields that Go always writes
+    nils    those of these fields that it writes as null if they are not set
     """
-
-    __slots__ = ("_rules", "_type", "counts", "flags", "lists", "maps", "nils", "structs", "texts", "times", "zeros")
 
     def __init__(self, struct: Type) -> None:
         self._type = struct
-        self._rules: dict[str, tuple[Any, bool, Step | None]] = {}
-        self.texts: set[str] = set()
-        self.flags: set[str] = set()
-        self.counts: set[str] = set()
-        self.times: set[str] = set()
-        self.structs: dict[str, Step] = {}
-        self.lists: dict[str, Step] = {}
-        self.maps: dict[str, Step] = {}
+        self._rules: dict[str, tuple[Any, bool, bool, Step | None]] = {}
         self.zeros = {field.name: _zero_of(field.type) for field in struct.always_written()}
         self.nils = frozenset(name for name, zero in self.zeros.items() if zero is None)
 
-    def decode_field(self, name: str, item: Any, old: Any) -> Any:
-        """Return the decoded value of any field, or _OMITTED. `old`: its value in the committed object."""
-        python, drop, step = self._rules.get(name) or self._prepare(name)
-        if type(item) is python:
-            if drop and not item:
-                return None if name in self.nils else _OMITTED
-            if step is None:
-                return item
-            return step(item, old) if name in self.structs or name in self.lists else step(item)
-        if item is None:
-            # Null counts as absent. Fields that Go always writes get their zero afterwards.
-            return None if name in self.nils else _OMITTED
-        if python is not None or step is None:
+    def decode(self, value: Any, old: Any = None) -> Any:
+        if type(value) is not dict:
             raise FastPathError
-        return step(item)
+        out, rules = value, self._rules
+        for name, item in value.items():
+            if old and old.get(name) is item and item is not None:
+                continue
+            python, drops_zero, takes_old, step = rules.get(name) or self._prepare(name)
+            if type(item) is python and (item or not drops_zero):
+                if step is None:
+                    continue
+                new = step(item, old and old.get(name)) if takes_old else step(item)
+            elif type(item) is python or item is None:
+                # Null counts as absent. Fields that Go always writes get their zero afterwards.
+                new = None if name in self.nils else _OMITTED
+            elif python is None and step is not None:
+                new = step(item)
+            else:
+                raise FastPathError
+            if new is not item:
+                out = value.copy() if out is value else out
+                if new is _OMITTED:
+                    del out[name]
+                else:
+                    out[name] = new
+        for name, zero in self.zeros.items():
+            if name not in value or (value[name] is None and zero is not None):
+                out = value.copy() if out is value else out
+                out[name] = zero
+        return out
 
-    def _prepare(self, name: str) -> tuple[Any, bool, Step | None]:
-        """Return (Python type, whether a zero value is dropped, step) of a field."""
+    def _prepare(self, name: str) -> tuple[Any, bool, bool, Step | None]:
+        """Return (Python type, whether a zero value is dropped, whether the step takes the old value, step) of a field."""
         field = self._type.field(name)
         if field is None:
             raise FastPathError
-        kind, scalar = field.type.kind, field.type.scalar
         python, step = _step(field.type)
-        if step is not None and kind in ("object", "list"):
-            if name in SHARED_BY_PODS.get(self._type.name, ()):
-                step = _shared_step(step)
-            (self.structs if kind == "object" else self.lists)[name] = step
-        elif step is not None and kind == "map":
-            self.maps[name] = step
-        elif scalar == "string":
-            self.texts.add(name)
-        elif scalar == "bool":
-            self.flags.add(name)
-        elif scalar in ("int32", "int64"):
-            self.counts.add(name)
-        elif scalar == "time":
-            self.times.add(name)
-        rule = self._rules[name] = python, self._drops_zero(field), step
+        if step is not None and name in SHARED_BY_PODS.get(self._type.name, ()):
+            step = _shared_step(step)
+        rule = self._rules[name] = python, self._drops_zero(field), field.type.kind in ("object", "list"), step
         return rule
 
     def _drops_zero(self, field: Field) -> bool:
@@ -481,53 +448,7 @@ class _Struct:
 @cache
 def object_step(struct: Type) -> Step:
     """Return the function that decodes a dict as this struct."""
-    fields = _Struct(struct)
-    texts, flags, counts, times = fields.texts, fields.flags, fields.counts, fields.times
-    structs, lists, maps = fields.structs, fields.lists, fields.maps
-    nils, zeros, decode_field = fields.nils, fields.zeros, fields.decode_field
-    always = zeros.keys()
-
-    def run(value: Any, old: Any = None) -> Any:
-        if type(value) is not dict:
-            raise FastPathError
-        out = value
-        for name, item in value.items():
-            if old and old.get(name) is item and item is not None:
-                continue
-            # The usual values are handled here, which takes less time than a call of `decode_field`.
-            kind = type(item)
-            if kind is str:
-                if (name in texts and item) or (name in times and item in CANONICAL_TIMES):
-                    continue
-                new = decode_field(name, item, None)
-            elif kind is dict and name in structs:
-                new = structs[name](item, old and old.get(name))
-            elif kind is int and name in counts and 0 < item <= MAX_INT32:
-                continue
-            elif kind is dict and name in maps and item:
-                new = maps[name](item)
-            elif kind is list and name in lists and item:
-                new = lists[name](item, old and old.get(name))
-            elif (item is True and name in flags) or (item is None and name in nils):
-                continue
-            else:
-                new = decode_field(name, item, old and old.get(name))
-            if new is not item:
-                if out is value:
-                    out = value.copy()
-                if new is _OMITTED:
-                    del out[name]
-                else:
-                    out[name] = new
-        if zeros and not (out is value and always <= value.keys()):
-            for name in zeros:
-                if name not in value or (value[name] is None and name not in nils):
-                    if out is value:
-                        out = value.copy()
-                    out[name] = zeros[name]
-        return out
-
-    return run
+    return _Struct(struct).decode
 
 
 def _shared_step(step: Step) -> Step:
@@ -572,9 +493,9 @@ def _step(type: Type) -> tuple[Any, Step | None]:
         case "object":
             return dict, object_step(type)
         case "list":
-            return list, _list_step(type)
+            return list, _items_step(_element(type))
         case "map":
-            return dict, _map_step(type)
+            return dict, _items_step(_element(type))
         case "any":
             return None, _unchanged
         case _:
@@ -586,79 +507,30 @@ def _unchanged(value: Any) -> Any:
 
 
 @cache
-def _list_step(items: Type) -> Step:
-    assert items.element is not None
-    element = items.element
+def _items_step(element: Type) -> Step:
+    """Return the function that decodes a list or a map of such elements."""
     python, step = _step(element)
 
-    def run(value: list[Any], old: Any = None) -> list[Any]:
+    def run(value: Any, old: Any = None) -> Any:
         out = value
-        for i, item in enumerate(value):
-            if old and i < len(old) and old[i] is item and item is not None:
+        for at, item in enumerate(value) if type(value) is list else value.items():
+            if old and at < len(old) and old[at] is item and item is not None:
                 continue
-            if type(item) is python:
-                if step is None:
-                    continue
-                new = step(item)
-            elif item is None:
+            if item is None:
                 new = _null_item(element)
-            elif step is not None and python is None:
-                new = step(item)
-            else:
+            elif type(item) is not python and python is not None:
                 raise FastPathError
+            else:
+                new = item if step is None else step(item)
             if new is not item:
-                if out is value:
-                    out = value.copy()
-                out[i] = new
+                out = value.copy() if out is value else out
+                out[at] = new
         return out
 
     return run
 
 
-@cache
-def _map_step(entries: Type) -> Step:
-    assert entries.element is not None
-    element = entries.element
-    python, step = _step(element)
-
-    def run_texts(value: Obj) -> Obj:
-        for item in value.values():
-            if type(item) is not str:
-                return run(value)
-        return value
-
-    def run_quantities(value: Obj) -> Obj:
-        for item in value.values():
-            if type(item) is not str or item not in CANONICAL_QUANTITIES:
-                return run(value)
-        return value
-
-    def run(value: Obj) -> Obj:
-        out = value
-        for name, item in value.items():
-            if type(item) is python:
-                if step is None:
-                    continue
-                new = step(item)
-            elif item is None:
-                new = _null_item(element)
-            elif step is not None and python is None:
-                new = step(item)
-            else:
-                raise FastPathError
-            if new is not item:
-                if out is value:
-                    out = value.copy()
-                out[name] = new
-        return out
-
-    return run_texts if element.scalar == "string" else run_quantities if element.scalar == "quantity" else run
-
-
 __all__ = ["DecodeError", "Decoded", "decode", "decode_type", "zero_value"]
-
-_STEPS: dict[str, Step] = {}
-"""The steps of the resources that were decoded so far, by the name of their type."""
 
 
 class Decoded(NamedTuple):
@@ -674,20 +546,12 @@ def decode(resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
     `old`: the committed object that an update changes; None for others.
     The body of a custom resource is returned unchanged: its CustomResourceDefinition has the schema.
     """
-    step = _STEPS.get(resource.type)
-    if step is None:
-        if not resource.type:
-            return _custom(resource, body)
-        step = _STEPS[resource.type] = object_step(type_named(resource.type))
-    unknown: tuple[str, ...] = ()
+    if not resource.type:
+        return _custom(resource, body)
     try:
-        obj = step(body, old)
-    except FastPathError:
-        try:
-            known, unknown = check(type_named(resource.type), body)
-        except DecodeError as error:
-            raise DecodeError(_prefix(resource) + str(error), error.restoring) from None
-        obj = step(known)
+        obj, unknown = decode_type(type_named(resource.type), body, old)
+    except DecodeError as error:
+        raise DecodeError(_prefix(resource) + str(error), error.restoring) from None
     if obj.get("kind") != resource.kind or obj.get("apiVersion") != resource.api_version:
         obj = {**obj, "apiVersion": resource.api_version, "kind": resource.kind}
     return Decoded(obj, unknown)
@@ -726,9 +590,10 @@ def zero_value(type_name: str) -> Obj:
 
 def json_duplicates(raw: bytes) -> tuple[str, ...]:
     """Errors in document order: 'duplicate field "data.a"'. () if the body is not JSON."""
-    if not _has_duplicates(raw):
+    try:
+        tree = json.loads(raw, object_pairs_hook=_Pairs)
+    except ValueError:
         return ()
-    tree = json.loads(raw, object_pairs_hook=_Pairs)
     return tuple(f'duplicate field "{path}"' for path in _repeated(tree, ""))
 
 
@@ -746,20 +611,6 @@ def yaml_duplicates(raw: bytes) -> tuple[str, ...]:
 
 class _Pairs(list[tuple[str, Any]]):
     """A JSON object as a list of pairs, which keeps duplicate keys."""
-
-
-def _has_duplicates(raw: bytes) -> bool:
-    found = False
-
-    def check(pairs: list[tuple[str, Any]]) -> None:
-        nonlocal found
-        found = found or len({key for key, _ in pairs}) != len(pairs)
-
-    try:
-        json.loads(raw, object_pairs_hook=check)
-    except ValueError:
-        return False
-    return found
 
 
 def _repeated(value: Any, path: str) -> Iterator[str]:

@@ -3,6 +3,7 @@
 StatusError    carries a metav1.Status: code, reason, message, details
 """
 
+from collections.abc import Sequence
 from typing import Any
 
 from quorate.kube import Obj
@@ -100,3 +101,8 @@ def forbidden(plural: str, group: str, name: str, cause: str) -> StatusError:
 
 def bad_request(message: str) -> StatusError:
     return StatusError("BadRequest", message)
+
+
+def aggregate(errors: Sequence[str]) -> str:
+    """Return several errors as one, as Go's utilerrors.Aggregate writes them; "" for none."""
+    return f"[{', '.join(errors)}]" if len(errors) > 1 else "".join(errors)

@@ -10,23 +10,22 @@ from copy import deepcopy
 from typing import Any, Protocol
 
 from quorate.kube import Obj
+from quorate.kube.objects import key_of as key_of
 from quorate.kube.pod import claim_names
 
 IndexFunc = Callable[[Obj], Iterable[str]]
 
 
 class View(Protocol):
-    """A summary of some resources that is updated with every change (see contract.controller.View)."""
+    """Data derived from the cache and updated with it, e.g. sums per node. The class takes no arguments and is picklable.
+
+    `apply` is called for every change of its `resources` (`old` is None for a created object, `new` is None for a deleted
+    one), in cache order, before the change enqueues any key.
+    """
 
     resources: tuple[str, ...]
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None: ...
-
-
-def key_of(obj: Obj) -> tuple[str, str]:
-    """(namespace, name); the namespace of a cluster-scoped object is ""."""
-    meta = obj["metadata"]
-    return meta.get("namespace", ""), meta["name"]
 
 
 def controller_uids(obj: Obj) -> Iterable[str]:
@@ -78,8 +77,6 @@ _NONE: dict[str, Any] = {}
 class _Index:
     """The entries under each value, in order."""
 
-    __slots__ = ("entries", "values")
-
     def __init__(self, values: IndexFunc) -> None:
         self.values = values
         self.entries: dict[str, list[Entry]] = {}
@@ -121,8 +118,6 @@ class _Table:
     order     the sorted names of a namespace, until an object is added or removed
     lists     the sorted objects of a namespace (None: of all), until one changes
     """
-
-    __slots__ = ("indexes", "lists", "order", "spaces", "views")
 
     def __init__(self, indexes: list[_Index], views: list[View]) -> None:
         self.spaces: dict[str, Names] = {}

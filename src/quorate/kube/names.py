@@ -3,6 +3,7 @@
 Each function returns the errors, and () for a valid text.
 """
 
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any
@@ -77,44 +78,24 @@ def qualified_name_errors(text: str) -> tuple[str, ...]:
 
 @lru_cache(maxsize=2048)
 def label_value_errors(text: str) -> tuple[str, ...]:
-    if len(text) <= 63 and _NAME.fullmatch(text):
-        return ()
-    errors = [] if _is_within(text, 63) else [_max_length_error(63)]
-    if text and not _NAME.fullmatch(text):
-        errors.append(_LABEL_VALUE_MESSAGE)
-    return tuple(errors)
+    return _format_errors(text, 63, _NAME, _LABEL_VALUE_MESSAGE) if text else ()
 
 
 @lru_cache(maxsize=2048)
 def dns1123_label_errors(text: str) -> tuple[str, ...]:
-    if len(text) <= 63 and _DNS1123_LABEL.fullmatch(text):
-        return ()
-    errors = [] if _is_within(text, 63) else [_max_length_error(63)]
-    if not _DNS1123_LABEL.fullmatch(text):
-        # Only the dots are wrong if the text is a valid subdomain, and the API's message says so.
-        if _DNS1123_SUBDOMAIN.fullmatch(text):
-            errors.append("must not contain dots")
-        else:
-            errors.append(_DNS1123_LABEL_MESSAGE)
-    return tuple(errors)
+    # Only the dots are wrong if the text is a valid subdomain, and the API's message says so.
+    message = "must not contain dots" if _DNS1123_SUBDOMAIN.fullmatch(text) else _DNS1123_LABEL_MESSAGE
+    return _format_errors(text, 63, _DNS1123_LABEL, message)
 
 
 @lru_cache(maxsize=2048)
 def dns1123_subdomain_errors(text: str) -> tuple[str, ...]:
-    if len(text) <= 253 and _DNS1123_SUBDOMAIN.fullmatch(text):
-        return ()
-    errors = [] if _is_within(text, 253) else [_max_length_error(253)]
-    if not _DNS1123_SUBDOMAIN.fullmatch(text):
-        errors.append(_DNS1123_SUBDOMAIN_MESSAGE)
-    return tuple(errors)
+    return _format_errors(text, 253, _DNS1123_SUBDOMAIN, _DNS1123_SUBDOMAIN_MESSAGE)
 
 
 @lru_cache(maxsize=2048)
 def dns1035_label_errors(text: str) -> tuple[str, ...]:
-    errors = [] if _is_within(text, 63) else [_max_length_error(63)]
-    if not _DNS1035_LABEL.fullmatch(text):
-        errors.append(_DNS1035_LABEL_MESSAGE)
-    return tuple(errors)
+    return _format_errors(text, 63, _DNS1035_LABEL, _DNS1035_LABEL_MESSAGE)
 
 
 def whole_number(text: str) -> int | None:
@@ -164,6 +145,18 @@ def registry_host(image: str) -> str:
 
 HOSTNAME = "kubernetes.io/hostname"
 ZONE, REGION = "topology.kubernetes.io/zone", "topology.kubernetes.io/region"
+
+
+SLICES, SERVICE_NAME = "endpointslices.discovery.k8s.io", "kubernetes.io/service-name"
+"""The resource of EndpointSlices, and their label that names the Service."""
+
+
+LEASES = "leases.coordination.k8s.io"
+
+
+def _format_errors(text: str, limit: int, pattern: re.Pattern[str], message: str) -> tuple[str, ...]:
+    too_long = () if _is_within(text, limit) else (_max_length_error(limit),)
+    return too_long if pattern.fullmatch(text) else (*too_long, message)
 
 
 # Fields that the API server sets.

@@ -10,6 +10,7 @@ from typing import Literal
 
 from quorate.kube import Obj
 from quorate.kube.objects import labels_of, namespace_of, status_of
+from quorate.kube.pod import sidecars_of
 from quorate.kube.selectors import Selector, SelectorIndex, matches, selector
 
 NamespaceLabels = Callable[[str], Mapping[str, str] | None]
@@ -117,6 +118,6 @@ def _port_allowed(ports: list[Obj] | None, target: Obj, port: int | None, protoc
 def _numbers(number: int | str, end: int | None, target: Obj, protocol: str) -> Iterable[int]:
     if isinstance(number, int):
         return range(number, (end or number) + 1)
-    sidecars = [c for c in target["spec"].get("initContainers") or () if c.get("restartPolicy") == "Always"]
+    sidecars = sidecars_of(target["spec"])
     declared = (p for c in (*sidecars, *(target["spec"].get("containers") or ())) for p in c.get("ports") or ())
     return [p["containerPort"] for p in declared if (p.get("name"), p.get("protocol") or "TCP") == (number, protocol)]

@@ -26,6 +26,26 @@ def namespace_of(obj: Obj) -> str:
     return obj["metadata"].get("namespace") or ""
 
 
+def key_of(obj: Obj) -> tuple[str, str]:
+    """(namespace, name); the namespace of a cluster-scoped object is ""."""
+    meta = obj["metadata"]
+    return meta.get("namespace", ""), meta["name"]
+
+
+def key_text(obj: Obj) -> str:
+    """Return "namespace/name"."""
+    return f"{namespace_of(obj)}/{name_of(obj)}"
+
+
+def created_at(obj: Obj) -> str:
+    """Return creationTimestamp; such texts sort like their times."""
+    return obj["metadata"].get("creationTimestamp") or ""
+
+
+def generation_of(obj: Obj) -> int:
+    return obj["metadata"].get("generation") or 0
+
+
 def uid_of(obj: Obj) -> str:
     uid: str = obj["metadata"]["uid"]
     return uid
@@ -74,7 +94,7 @@ def conditions_of(obj: Obj) -> list[Obj]:
 
 def condition_of(obj: Obj, type: str) -> Obj | None:
     """Return the condition of this type in the object's status."""
-    for condition in conditions_of(obj):
+    for condition in status_of(obj).get("conditions") or ():
         if condition.get("type") == type:
             return condition
     return None
@@ -90,6 +110,31 @@ def field_at(obj: Obj | None, *path: str) -> Obj:
     for key in path:
         obj = obj.get(key) if obj else None
     return obj or {}
+
+
+def without(mapping: Obj, *keys: str) -> Obj:
+    return {key: value for key, value in mapping.items() if key not in keys}
+
+
+def non_empty(**fields: Any) -> Obj:
+    """Return the fields that Go's `omitempty` writes."""
+    return {name: value for name, value in fields.items() if value}
+
+
+def with_metadata(obj: Obj, **fields: Any) -> Obj:
+    return {**obj, "metadata": {**obj["metadata"], **fields}}
+
+
+def unconditional(obj: Obj) -> Obj:
+    """Return the object without its resourceVersion, for an update that follows another one."""
+    return {**obj, "metadata": without(obj["metadata"], "resourceVersion")}
+
+
+def reference_to(obj: Obj, api_version: str, kind: str) -> Obj:
+    """Return the ObjectReference to an object in a namespace."""
+    meta = obj["metadata"]
+    identity = {"kind": kind, "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]}
+    return {**identity, "apiVersion": api_version, "resourceVersion": meta["resourceVersion"]}
 
 
 # Owner references, as garbage collection and adoption use them.

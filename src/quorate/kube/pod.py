@@ -6,7 +6,8 @@ from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import name_of
+from quorate.kube.objects import is_terminating as is_terminating
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.quantity import add, compare, milli, value
 from quorate.kube.times import parse_time
 
@@ -33,14 +34,32 @@ def is_ready(obj: Obj) -> bool:
     return found is not None and found["status"] == "True"
 
 
-def is_terminating(pod: Obj) -> bool:
-    meta = pod["metadata"]
-    return "deletionTimestamp" in meta and bool(meta["deletionTimestamp"])
-
-
 def is_finished(pod: Obj) -> bool:
     status = pod.get("status")
     return status is not None and status.get("phase") in ("Succeeded", "Failed")
+
+
+def is_active(pod: Obj) -> bool:
+    return not is_finished(pod) and not is_terminating(pod)
+
+
+def node_name_of(pod: Obj) -> str:
+    """Return the pod's node; "" while it has none."""
+    return pod["spec"].get("nodeName") or ""
+
+
+def container_statuses(pod: Obj) -> list[Obj]:
+    return status_of(pod).get("containerStatuses") or []
+
+
+def sidecars_of(spec: Obj) -> list[Obj]:
+    """Return the init containers that keep running."""
+    return [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
+
+
+def sidecar_statuses(pod: Obj) -> list[Obj]:
+    names = {container["name"] for container in sidecars_of(pod["spec"])}
+    return [c for c in status_of(pod).get("initContainerStatuses") or () if c["name"] in names]
 
 
 def available_at(pod: Obj, min_ready_seconds: int) -> Instant | None:
@@ -206,9 +225,7 @@ def scoring_requests(spec: Obj) -> tuple[int, int]:
 
 def host_ports(spec: Obj) -> Iterable[tuple[str, str, int]]:
     """Return (address, protocol, port) of each host port that the pod uses."""
-    containers = list(spec.get("containers") or ())
-    containers += [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
-    for container in containers:
+    for container in (*(spec.get("containers") or ()), *sidecars_of(spec)):
         for port in container.get("ports") or ():
             if port.get("hostPort"):
                 yield port.get("hostIP") or "0.0.0.0", port.get("protocol") or "TCP", port["hostPort"]

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import spec_of, status_of, uid_of
+from quorate.kube.objects import field_at, spec_of, status_of, uid_of
 from quorate.kube.pod import ResourceList, is_finished, totals
 from quorate.kube.quantity import add, compare, from_value, subtract
 from quorate.kube.selectors import Requirement
@@ -185,7 +185,7 @@ def _claim_usage(claim: Obj) -> ResourceList:
     of_class = storage_class_name(claim)
     if of_class:
         out[f"{of_class}{_CLASS_INFIX}persistentvolumeclaims"] = "1"
-    requested = ((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage")
+    requested = field_at(claim["spec"], "resources", "requests").get("storage")
     allocated = (status_of(claim).get("allocatedResources") or {}).get("storage")
     if requested is not None:
         if allocated is not None and compare(allocated, requested) > 0:

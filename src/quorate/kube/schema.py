@@ -39,21 +39,6 @@ Zero = Literal["pointer", "omitted", "always"]
 class Type:
     """One type, with the attributes that the module describes. Types are shared and immutable."""
 
-    __slots__ = (
-        "_fields",
-        "_rows",
-        "element",
-        "keys",
-        "kind",
-        "list_type",
-        "map_type",
-        "merge_key",
-        "name",
-        "open",
-        "patch_strategy",
-        "scalar",
-    )
-
     def __init__(
         self,
         kind: TypeKind,

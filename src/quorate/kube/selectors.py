@@ -8,7 +8,8 @@ from functools import lru_cache
 from operator import itemgetter
 
 from quorate.kube import Obj, names
-from quorate.kube.objects import labels_of
+from quorate.kube.errors import aggregate
+from quorate.kube.objects import field_at, labels_of
 
 # The grammar of labelSelector texts (apimachinery/pkg/labels): `a=b, c!=d, e in (f,g), h notin (i), !k, l>1`.
 
@@ -178,7 +179,7 @@ def _checked(key: str, operator: str, values: Iterable[str]) -> tuple[str, ...]:
             quoted = json.dumps(value, ensure_ascii=False)
             errors.append(f"values[{i}][{key}]: Invalid value: {quoted}: {'; '.join(value_errors)}")
     if errors:
-        raise ValueError(errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]")
+        raise ValueError(aggregate(errors))
     return ordered
 
 
@@ -266,6 +267,12 @@ EVERYTHING = Selector(())
 NOTHING = Selector((), nothing=True)
 
 _OPERATORS = {"In": "in", "NotIn": "notin", "Exists": "exists", "DoesNotExist": "!", "Gt": "gt", "Lt": "lt"}
+
+
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 
 @lru_cache(maxsize=4096)
@@ -454,10 +461,14 @@ def matches_selector(pod: Obj, node: Obj) -> bool:
 
 def required_affinity(pod: Obj) -> Obj | None:
     """Return the node selector of its required node affinity."""
-    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
-    found = affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
+    found = field_at(pod, "spec", "affinity", "nodeAffinity").get(REQUIRED)
     return found if isinstance(found, dict) else None
 
 
 def matches_affinity(pod: Obj, node: Obj) -> bool:
     return node_selector_matches(required_affinity(pod), node)
+
+
+def fits_node(pod: Obj, node: Obj) -> bool:
+    """Whether a node matches both the nodeSelector and the required node affinity of a pod."""
+    return matches_selector(pod, node) and matches_affinity(pod, node)

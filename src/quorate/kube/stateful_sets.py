@@ -4,7 +4,8 @@ import re
 from functools import lru_cache
 
 from quorate.kube import Obj
-from quorate.kube.objects import status_of
+from quorate.kube.claims import CLAIMS as CLAIMS
+from quorate.kube.objects import field_at, status_of
 
 # What the spec of a StatefulSet says about its pods.
 
@@ -24,7 +25,7 @@ def is_on_delete(obj: Obj) -> bool:
 
 
 def partition_of(obj: Obj) -> int:
-    return int(((obj["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}).get("partition") or 0)
+    return int(field_at(obj["spec"], "updateStrategy", "rollingUpdate").get("partition") or 0)
 
 
 def is_unobserved(obj: Obj) -> bool:
@@ -34,7 +35,7 @@ def is_unobserved(obj: Obj) -> bool:
 
 # The names of a StatefulSet's pods and claims. Only this module builds or parses them.
 
-STATEFULSETS, PODS, CLAIMS = "statefulsets.apps", "pods", "persistentvolumeclaims"
+STATEFULSETS, PODS = "statefulsets.apps", "pods"
 REVISIONS = "controllerrevisions.apps"
 RECORD_PREFIX, RECORD_LABEL = "quorate-change-", "quorate.dev/change"
 """The ConfigMap in which Quorate records a running change: its name before that of the set, and its label with the kind."""

@@ -58,6 +58,22 @@ def parse_duration(text: str) -> Duration:
     return sum(round(float(n) * _UNITS[u]) for n, u in parts)
 
 
+def optional_duration(text: str | None) -> Duration | None:
+    """Return None for a text that is missing or invalid."""
+    try:
+        return parse_duration(text) if text else None
+    except ValueError:
+        return None
+
+
+def optional_time(text: str | None) -> Instant | None:
+    """Return None for a text that is missing or invalid."""
+    try:
+        return parse_time(text) if text else None
+    except ValueError:
+        return None
+
+
 def duration_text(duration: Duration) -> str:
     """Go's notation: "1m30s", "5m0s", "300ms", "0s"."""
     if duration == 0:

@@ -1,11 +1,10 @@
 """Names, annotations and references of VolumeSnapshots, their contents and classes (external-snapshotter: pkg/utils)."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.claims import annotation
-from quorate.kube.objects import finalizers_of, name_of, uid_of
+from quorate.kube.objects import status_of, uid_of
 
 GROUP = "snapshot.storage.k8s.io"
 SNAPSHOTS, CONTENTS, CLASSES = (
@@ -24,14 +23,6 @@ MODE_CHANGE = f"{_DOMAIN}/allow-volume-mode-change"
 
 OF_CLAIM, RESTORING, HANDLE = "snapshots-of-claim", "restoring", "volume-handle"
 """Indexes: snapshots by their source claim, claims by the snapshot that they restore, volumes by handle."""
-
-
-def key_text(obj: Obj) -> str:
-    return f"{obj['metadata']['namespace']}/{name_of(obj)}"
-
-
-def status_of(obj: Obj) -> dict[str, Any]:
-    return obj.get("status") or {}
 
 
 def is_ready(snapshot: Obj) -> bool:
@@ -64,10 +55,6 @@ def refers_to(content: Obj, snapshot: Obj) -> bool:
     """Whether the content is bound to this snapshot, by uid."""
     ref, meta = content_ref(content), snapshot["metadata"]
     return (ref.get("namespace"), ref.get("name"), ref.get("uid")) == (meta["namespace"], meta["name"], meta["uid"])
-
-
-def finalizers(obj: Obj) -> list[str]:
-    return finalizers_of(obj)
 
 
 def data_source(claim: Obj) -> Obj | None:

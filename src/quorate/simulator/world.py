@@ -80,7 +80,7 @@ class World:
         return RequestHandler(self.server, self.read_log, pod_response)
 
     def _writer_for(self, controller: Controller) -> LocalClient:
-        user = controller.user or f"system:serviceaccount:kube-system:{controller.name}"
+        user = controller.user or f"system:serviceaccount:kube-system:{controller.account or controller.name}"
         return LocalClient(self.server, user, controller.field_manager)
 
     @property

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube.cel import literals
 from quorate.kube.cel.parser import (
+    RESERVED,
     Call,
     CompileError,
     Const,
@@ -53,8 +53,7 @@ Scope = dict[str, Any]
 Run = Callable[[Scope], Any]
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedExpr:
+class CheckedExpr(NamedTuple):
     """A checked expression: its type, and a function that evaluates it."""
 
     type: Type
@@ -313,29 +312,12 @@ def _optional_macro(compiler: Compiler, expr: Macro, target: CheckedExpr) -> Che
 
 # Fields of objects and maps, and the names under which expressions know them.
 
-KEYWORDS = frozenset(
-    {
-        "true",
-        "false",
-        "null",
-        "in",
-        "as",
-        "break",
-        "const",
-        "continue",
-        "else",
-        "for",
-        "function",
-        "if",
-        "import",
-        "let",
-        "loop",
-        "package",
-        "namespace",
-        "return",
-    }
-)
 _NAMEABLE = lazy_regex(r"[a-zA-Z_./-][a-zA-Z0-9_./-]*")
+
+
+KEYWORDS = RESERVED - {"var", "void", "while"} | {"true", "false", "null", "in"}
+
+
 _WORDS = {"underscores": "__", "dot": ".", "dash": "-", "slash": "/"}
 _ESCAPED = lazy_regex(r"__(underscores|dot|dash|slash)__")
 

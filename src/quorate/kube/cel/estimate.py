@@ -6,6 +6,7 @@ Sizes are known for literals and for fields below the root, whose types have a `
 import math
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from quorate.kube.cel.extensions import ACCUMULATOR, Comprehension, expand_macro
 from quorate.kube.cel.parser import Call, Const, Expr, Ident, ListLiteral, Macro, MapLiteral, MessageLiteral, Select
@@ -22,8 +23,7 @@ LIST, MAP, MESSAGE = 10, 30, 40
 """The cost of creating one."""
 
 
-@dataclass(frozen=True, slots=True)
-class Range:
+class Range(NamedTuple):
     """The minimum and maximum of a number of characters, bytes, items, or units of cost."""
 
     min: int
@@ -111,8 +111,7 @@ _NOMINAL = frozenset(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Argument:
+class Argument(NamedTuple):
     """An argument of a call: its type, its size, the size of its items if it is a list, and its value if it is a literal."""
 
     type: Type
@@ -121,50 +120,59 @@ class Argument:
     literal: object = None
 
 
-@dataclass(frozen=True, slots=True)
-class CallCost:
+class CallCost(NamedTuple):
     """The cost of a call without its arguments. `size` is the size of its result, None if the rule does not set it."""
 
     cost: Range
     size: Range | None = None
 
 
-Rule = Callable[[Argument | None, Sequence[Argument], Overload], CallCost | None]
+class CallSite(NamedTuple):
+    target: Argument | None
+    args: Sequence[Argument]
+    overload: Overload
+
+
+Rule = Callable[[CallSite], CallCost | None]
 
 
 def call_cost(function: str, overload: Overload, target: Argument | None, args: Sequence[Argument]) -> CallCost:
     if function in _NOMINAL:
         return CallCost(ONE)
     rule = _RULES.get(function)
-    found = rule(target, args, overload) if rule is not None else None
+    found = rule(CallSite(target, args, overload)) if rule is not None else None
     return CallCost(ONE) if found is None else found
 
 
-def _list_call(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
+def _list_call(call: CallSite) -> CallCost | None:
     """sum, min, indexOf, ... of a list or a string."""
-    if target is None:
+    if call.target is None:
         return None
-    if target.type.kind != "list":
-        return CallCost(target.size.scale(TRAVERSAL))
+    if call.target.type.kind != "list":
+        return CallCost(call.target.size.scale(TRAVERSAL))
     each = ONE
-    if target.type.params[0].kind in ("string", "bytes"):
-        each = each.add(target.items.scale(TRAVERSAL))
-    return CallCost(target.size.multiply(each))
+    if call.target.type.params[0].kind in ("string", "bytes"):
+        each = each.add(call.target.items.scale(TRAVERSAL))
+    return CallCost(call.target.size.multiply(each))
 
 
-def _parse_call(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
+def _parse_call(call: CallSite) -> CallCost | None:
     """url(text) and similar functions."""
-    return CallCost(args[0].size.scale(TRAVERSAL), args[0].size) if target is None and len(args) == 1 else None
+    return (
+        CallCost(call.args[0].size.scale(TRAVERSAL), call.args[0].size)
+        if call.target is None and len(call.args) == 1
+        else None
+    )
 
 
-def _same_size(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    return None if target is None else CallCost(target.size.scale(TRAVERSAL), target.size)
+def _same_size(call: CallSite) -> CallCost | None:
+    return None if call.target is None else CallCost(call.target.size.scale(TRAVERSAL), call.target.size)
 
 
-def _replace(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if target is None:
+def _replace(call: CallSite) -> CallCost | None:
+    if call.target is None:
         return None
-    text, old, new = target.size, args[0].size, args[1].size
+    text, old, new = call.target.size, call.args[0].size, call.args[1].size
     longest = _replaced_size(text.max, old.min, new.max, new.max <= old.min)
     shortest = _replaced_size(text.min, old.max, new.min, old.max <= new.min)
     return CallCost(text.scale(2 * TRAVERSAL), Range(min(shortest, MAX_UINT64), min(longest, MAX_UINT64)))
@@ -176,123 +184,125 @@ def _replaced_size(text: int, old: int, new: int, kept: bool) -> int:
     return text if kept else math.ceil(float(text) / float(old)) * new
 
 
-def _split(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if target is None:
+def _split(call: CallSite) -> CallCost | None:
+    if call.target is None:
         return None
-    max_parts = target.size.max
-    if len(args) > 1 and isinstance(args[1].literal, int):
-        max_parts = args[1].literal % 2**64
-    return CallCost(target.size.scale(2 * TRAVERSAL), Range(0, max_parts))
+    max_parts = call.target.size.max
+    if len(call.args) > 1 and isinstance(call.args[1].literal, int):
+        max_parts = call.args[1].literal % 2**64
+    return CallCost(call.target.size.scale(2 * TRAVERSAL), Range(0, max_parts))
 
 
-def _join(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if target is None:
+def _join(call: CallSite) -> CallCost | None:
+    if call.target is None:
         return None
-    size = target.size.multiply(target.items)
-    if args:
-        size = size.add(args[0].size.multiply(Range(max(target.size.min - 1, 0), max(target.size.max - 1, 0))))
+    size = call.target.size.multiply(call.target.items)
+    if call.args:
+        size = size.add(
+            call.args[0].size.multiply(Range(max(call.target.size.min - 1, 0), max(call.target.size.max - 1, 0)))
+        )
     return CallCost(size.scale(TRAVERSAL), size)
 
 
-def _matches(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
+def _matches(call: CallSite) -> CallCost | None:
     """text.matches(pattern)."""
-    if target is None:
+    if call.target is None:
         return None
-    return CallCost(target.size.add(ONE).scale(TRAVERSAL).multiply(args[0].size.scale(PATTERN)))
+    return CallCost(call.target.size.add(ONE).scale(TRAVERSAL).multiply(call.args[0].size.scale(PATTERN)))
 
 
-def _find(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    matched = _matches(target, args, overload)
-    return None if matched is None or target is None else CallCost(matched.cost, Range(0, target.size.max))
+def _find(call: CallSite) -> CallCost | None:
+    matched = _matches(call)
+    return None if matched is None or call.target is None else CallCost(matched.cost, Range(0, call.target.size.max))
 
 
-def _contains_network(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
+def _contains_network(call: CallSite) -> CallCost | None:
     """containsIP and containsCIDR compare four to sixteen bytes on each side."""
     size = Range(4, 16)
     cost = size.add(size).scale(TRAVERSAL)
-    if overload.function == "containsCIDR":
+    if call.overload.function == "containsCIDR":
         cost = cost.add(size.scale(TRAVERSAL)).add(ONE)
-    if overload.arguments[-1].kind == "string":
-        cost = cost.add(args[0].size.scale(TRAVERSAL))
+    if call.overload.arguments[-1].kind == "string":
+        cost = cost.add(call.args[0].size.scale(TRAVERSAL))
     return CallCost(cost)
 
 
-def _validate(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    return CallCost(args[0].size.scale(TRAVERSAL).scale(NAMED_FORMAT_LENGTH * PATTERN))
+def _validate(call: CallSite) -> CallCost | None:
+    return CallCost(call.args[0].size.scale(TRAVERSAL).scale(NAMED_FORMAT_LENGTH * PATTERN))
 
 
-def _selector(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    size = args[0].size
+def _selector(call: CallSite) -> CallCost | None:
+    size = call.args[0].size
     return CallCost(Range(LIST, LIST).add(size.scale(TRAVERSAL)).add(size.scale(0.5).scale(_PER_REQUIREMENT)))
 
 
 def _set_call(factor: int) -> Rule:
-    def cost(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-        return CallCost(args[0].size.multiply(args[1].size).multiply(Range(factor, factor)).add(ONE))
+    def cost(call: CallSite) -> CallCost | None:
+        return CallCost(call.args[0].size.multiply(call.args[1].size).multiply(Range(factor, factor)).add(ONE))
 
     return cost
 
 
-def _format(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    return None if target is None else CallCost(target.size.scale(TRAVERSAL))
+def _format(call: CallSite) -> CallCost | None:
+    return None if call.target is None else CallCost(call.target.size.scale(TRAVERSAL))
 
 
-def _bytes(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if overload.arguments[0].kind != "string":
+def _bytes(call: CallSite) -> CallCost | None:
+    if call.overload.arguments[0].kind != "string":
         return None
-    size = args[0].size
+    size = call.args[0].size
     return CallCost(size.scale(TRAVERSAL), Range(size.min, size.max * 4 % 2**64))
 
 
-def _string(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if overload.arguments[0].kind != "bytes":
+def _string(call: CallSite) -> CallCost | None:
+    if call.overload.arguments[0].kind != "bytes":
         return None
-    return CallCost(args[0].size.scale(TRAVERSAL), Range(args[0].size.min // 4, args[0].size.max))
+    return CallCost(call.args[0].size.scale(TRAVERSAL), Range(call.args[0].size.min // 4, call.args[0].size.max))
 
 
-def _quote(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    size = args[0].size
+def _quote(call: CallSite) -> CallCost | None:
+    size = call.args[0].size
     return CallCost(size.scale(TRAVERSAL), Range(size.min + 2, (size.max * 2 + 2) % 2**64))
 
 
-def _starts_with(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    return CallCost(args[0].size.scale(TRAVERSAL))
+def _starts_with(call: CallSite) -> CallCost | None:
+    return CallCost(call.args[0].size.scale(TRAVERSAL))
 
 
-def _contains(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if target is None or target.type.kind not in ("string", "dyn"):
+def _contains(call: CallSite) -> CallCost | None:
+    if call.target is None or call.target.type.kind not in ("string", "dyn"):
         return None
-    return CallCost(target.size.scale(TRAVERSAL).multiply(args[0].size.scale(TRAVERSAL)))
+    return CallCost(call.target.size.scale(TRAVERSAL).multiply(call.args[0].size.scale(TRAVERSAL)))
 
 
-def _in(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    return CallCost(args[1].size.scale(1)) if overload.arguments[1].kind == "list" else None
+def _in(call: CallSite) -> CallCost | None:
+    return CallCost(call.args[1].size.scale(1)) if call.overload.arguments[1].kind == "list" else None
 
 
-def _add(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    kind = overload.arguments[0].kind
+def _add(call: CallSite) -> CallCost | None:
+    kind = call.overload.arguments[0].kind
     if kind not in ("string", "bytes", "list"):
         return None
-    size = args[0].size.add(args[1].size)
+    size = call.args[0].size.add(call.args[1].size)
     return CallCost(ONE if kind == "list" else size.scale(TRAVERSAL), size)
 
 
-def _compare(target: Argument | None, args: Sequence[Argument], overload: Overload) -> CallCost | None:
-    if overload.arguments[0].kind not in ("string", "bytes", "param"):
+def _compare(call: CallSite) -> CallCost | None:
+    if call.overload.arguments[0].kind not in ("string", "bytes", "param"):
         return None
-    same = args[0].type if args[0].type == args[1].type and overload.function == "_==_" else None
+    same = call.args[0].type if call.args[0].type == call.args[1].type and call.overload.function == "_==_" else None
     if same is not None and same.kind == "opaque":
         if same.name == "kubernetes.NamedFormat":
             return CallCost(Range(1, 64).scale(TRAVERSAL))
         if same.name == "kubernetes.URL":
-            return CallCost(Range(1, args[1].size.max).scale(TRAVERSAL))
+            return CallCost(Range(1, call.args[1].size.max).scale(TRAVERSAL))
         return CallCost(ONE)
-    smaller = min(args[0].size.max, args[1].size.max)
+    smaller = min(call.args[0].size.max, call.args[1].size.max)
     return CallCost(Range(1 if smaller > 0 else 0, smaller).scale(TRAVERSAL))
 
 
 _RULES: dict[str, Rule] = {
-    "check": lambda target, args, overload: CallCost(CHECK),
+    "check": lambda _: CallCost(CHECK),
     "fieldSelector": _selector,
     "labelSelector": _selector,
     **dict.fromkeys(("isSorted", "sum", "max", "min", "indexOf", "lastIndexOf"), _list_call),
@@ -337,8 +347,7 @@ class CheckedAst:
     calls: dict[int, tuple[str, Sequence[Overload]]] = field(default_factory=dict)
 
 
-@dataclass(frozen=True, slots=True)
-class _ElementSizes:
+class _ElementSizes(NamedTuple):
     """The sizes of a container's keys and values."""
 
     kind: str
@@ -346,8 +355,7 @@ class _ElementSizes:
     value: Range
 
 
-@dataclass(frozen=True, slots=True)
-class _Variable:
+class _Variable(NamedTuple):
     path: Path
     size: Range | None
     elements: _ElementSizes | None = None

@@ -3,8 +3,9 @@
 import itertools
 import math
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from quorate.kube.cel.parser import Call, Const, Expr, Ident, ListLiteral, Macro, MapLiteral
@@ -310,16 +311,10 @@ def _sum(items: list[Any], zero: Any) -> Any:
     return total
 
 
-def _min(items: list[Any]) -> Any:
+def _extreme(choose: Callable[[list[Any]], Any], items: list[Any]) -> Any:
     if not items:
-        raise CelError("min called on empty list")
-    return min(items)
-
-
-def _max(items: list[Any]) -> Any:
-    if not items:
-        raise CelError("max called on empty list")
-    return max(items)
+        raise CelError(f"{choose.__name__} called on empty list")
+    return choose(items)
 
 
 def _list_index_of(items: list[Any], value: Any) -> int:
@@ -349,9 +344,9 @@ def list_library() -> Library:
     return declare(
         [
             *((f"list({kind})|isSorted()", "bool", _is_sorted) for kind in _ORDERED),
-            *((f"list({kind})|sum()", kind, _summing(_ZEROS[kind])) for kind in _SUMMED),
-            *((f"list({kind})|min()", kind, _min) for kind in _ORDERED),
-            *((f"list({kind})|max()", kind, _max) for kind in _ORDERED),
+            *((f"list({kind})|sum()", kind, partial(_sum, zero=_ZEROS[kind])) for kind in _SUMMED),
+            *((f"list({kind})|min()", kind, partial(_extreme, min)) for kind in _ORDERED),
+            *((f"list({kind})|max()", kind, partial(_extreme, max)) for kind in _ORDERED),
             ("list(A)|indexOf(A)", "int", _list_index_of),
             ("list(A)|lastIndexOf(A)", "int", _list_last_index_of),
             ("sets.contains(list(A), list(A))", "bool", _contains),
@@ -359,10 +354,6 @@ def list_library() -> Library:
             ("sets.intersects(list(A), list(A))", "bool", _intersects),
         ]
     )
-
-
-def _summing(zero: Any) -> Any:
-    return lambda items: _sum(items, zero)
 
 
 # Expands macros to comprehensions (cel-go: parser/macro.go, ext/comprehensions.go).

@@ -218,10 +218,6 @@ _ADDRESSES: tuple[Row, ...] = (
 )
 
 
-def address_library() -> Library:
-    return declare([*_ADDRESSES])
-
-
 # Semantic versions in expressions (Kubernetes: the semver library).
 
 SEMVER = "kubernetes.Semver"
@@ -415,14 +411,6 @@ def _amount(value: Any) -> Fraction:
     return value.value if isinstance(value, Opaque) else Fraction(value)
 
 
-def _plus(a: Opaque, b: Any) -> Opaque:
-    return Opaque(QUANTITY, a.value + _amount(b))
-
-
-def _minus(a: Opaque, b: Any) -> Opaque:
-    return Opaque(QUANTITY, a.value - _amount(b))
-
-
 _QUANTITIES: tuple[Row, ...] = (
     ("quantity(string)", QUANTITY, _quantity),
     ("isQuantity(string)", "bool", string_formats.is_quantity),
@@ -433,10 +421,10 @@ _QUANTITIES: tuple[Row, ...] = (
     (f"{QUANTITY}|isLessThan({QUANTITY})", "bool", lambda a, b: a.value < b.value),
     (f"{QUANTITY}|isGreaterThan({QUANTITY})", "bool", lambda a, b: a.value > b.value),
     (f"{QUANTITY}|compareTo({QUANTITY})", "int", lambda a, b: _sign(a.value - b.value)),
-    (f"{QUANTITY}|add({QUANTITY})", QUANTITY, _plus),
-    (f"{QUANTITY}|add(int)", QUANTITY, _plus),
-    (f"{QUANTITY}|sub({QUANTITY})", QUANTITY, _minus),
-    (f"{QUANTITY}|sub(int)", QUANTITY, _minus),
+    (f"{QUANTITY}|add({QUANTITY})", QUANTITY, lambda a, b: Opaque(QUANTITY, a.value + _amount(b))),
+    (f"{QUANTITY}|add(int)", QUANTITY, lambda a, b: Opaque(QUANTITY, a.value + _amount(b))),
+    (f"{QUANTITY}|sub({QUANTITY})", QUANTITY, lambda a, b: Opaque(QUANTITY, a.value - _amount(b))),
+    (f"{QUANTITY}|sub(int)", QUANTITY, lambda a, b: Opaque(QUANTITY, a.value - _amount(b))),
 )
 
 
@@ -494,7 +482,7 @@ _REGEX: tuple[Row, ...] = (
 
 
 def library() -> Library:
-    return merged(declare([*_REGEX, *_URLS, *_QUANTITIES, *_NAMED]), address_library(), semver_library())
+    return merged(declare([*_REGEX, *_URLS, *_QUANTITIES, *_NAMED, *_ADDRESSES]), semver_library())
 
 
 # The authorizer in expressions (Kubernetes: apiserver/pkg/cel/library/authz.go).
@@ -544,10 +532,6 @@ def _path(target: Opaque, path: str) -> Opaque:
     return Opaque(PATH, replace(target.value, path=path))
 
 
-def _group(target: Opaque, group: str) -> Opaque:
-    return Opaque(GROUP, replace(target.value, group=group))
-
-
 def _account(target: Opaque, namespace: str, name: str) -> Opaque:
     if dns1123_subdomain_errors(name):
         raise CelError("Invalid service account name")
@@ -562,16 +546,8 @@ def _resource(target: Opaque, resource: str) -> Opaque:
     return Opaque(RESOURCE, replace(target.value, resource=resource))
 
 
-def _subresource(target: Opaque, subresource: str) -> Opaque:
-    return Opaque(RESOURCE, replace(target.value, subresource=subresource))
-
-
-def _namespace(target: Opaque, namespace: str) -> Opaque:
-    return Opaque(RESOURCE, replace(target.value, namespace=namespace))
-
-
-def _name(target: Opaque, name: str) -> Opaque:
-    return Opaque(RESOURCE, replace(target.value, name=name))
+def _setting(field: str, kind: str = RESOURCE) -> Callable[[Opaque, str], Opaque]:
+    return lambda target, value: Opaque(kind, replace(target.value, **{field: value}))
 
 
 def _ignore_selector(target: Opaque, selector: str) -> Opaque:
@@ -587,12 +563,12 @@ def authorizer_library() -> Library:
     return declare(
         [
             (f"{AUTHORIZER}|path(string)", PATH, _path),
-            (f"{AUTHORIZER}|group(string)", GROUP, _group),
+            (f"{AUTHORIZER}|group(string)", GROUP, _setting("group", GROUP)),
             (f"{AUTHORIZER}|serviceAccount(string, string)", AUTHORIZER, _account),
             (f"{GROUP}|resource(string)", RESOURCE, _resource),
-            (f"{RESOURCE}|subresource(string)", RESOURCE, _subresource),
-            (f"{RESOURCE}|namespace(string)", RESOURCE, _namespace),
-            (f"{RESOURCE}|name(string)", RESOURCE, _name),
+            (f"{RESOURCE}|subresource(string)", RESOURCE, _setting("subresource")),
+            (f"{RESOURCE}|namespace(string)", RESOURCE, _setting("namespace")),
+            (f"{RESOURCE}|name(string)", RESOURCE, _setting("name")),
             (f"{RESOURCE}|fieldSelector(string)", RESOURCE, _ignore_selector),
             (f"{RESOURCE}|labelSelector(string)", RESOURCE, _ignore_selector),
             (f"{PATH}|check(string)", DECISION, _check),

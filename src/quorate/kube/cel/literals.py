@@ -4,16 +4,10 @@ from collections.abc import Callable, Mapping
 
 from quorate.kube.cel.extensions import ACCEPTED_TYPES, parse_format, type_mismatch
 from quorate.kube.cel.parser import Call, Const, Expr, ListLiteral, MapLiteral
-from quorate.kube.cel.types import Library, Type
+from quorate.kube.cel.types import TYPE_NAMES, Library, Type
 from quorate.kube.cel.values import CelError
 
 Report = Callable[[int, str], object]
-_NAMES = {
-    "null": "null_type",
-    "timestamp": "google.protobuf.Timestamp",
-    "duration": "google.protobuf.Duration",
-    "optional": "optional_type",
-}
 
 
 def check(name: str, expr: Call, types: Mapping[int, Type], library: Library, report: Report) -> None:
@@ -72,4 +66,4 @@ def _find_mismatch(expr: Expr, types: Mapping[int, Type], accepted: tuple[str, .
 
 
 def _name(type: Type) -> str:
-    return type.name if type.kind in ("object", "opaque") else _NAMES.get(type.kind, type.kind)
+    return type.name if type.kind in ("object", "opaque") else TYPE_NAMES.get(type.kind, type.kind)

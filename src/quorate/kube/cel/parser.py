@@ -232,7 +232,7 @@ def _escape(source: str, i: int) -> tuple[int, bool, int]:
     raise LocatedError(i, f"Syntax error: token recognition error at: '{source[i : i + 2]}'")
 
 
-_RESERVED = frozenset(
+RESERVED = frozenset(
     {
         "as",
         "break",
@@ -439,7 +439,7 @@ class _Parser:
         words = {"true": True, "false": False, "null": None}
         if token.text in words:
             return Const(words[token.text], token.at)
-        if token.text in _RESERVED:
+        if token.text in RESERVED:
             raise LocatedError(token.at, f"reserved identifier: {token.text}")
         if token.text == "in":
             raise LocatedError(token.at, f"Syntax error: mismatched input 'in' expecting {_EXPRESSION_START}")

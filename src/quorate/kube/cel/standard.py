@@ -1,8 +1,10 @@
 """CEL's own operators and functions (cel-spec: the standard definitions), with cel-go's errors."""
 
 import math
-from collections.abc import Callable
+import operator
+from collections.abc import Callable, Iterable
 from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -30,18 +32,6 @@ from quorate.kube.cel.values import (
     timestamp_text,
 )
 from quorate.kube.regexes import compile_regexp
-
-
-def _add(a: int, b: int) -> int:
-    return checked_int(a + b)
-
-
-def _subtract(a: int, b: int) -> int:
-    return checked_int(a - b)
-
-
-def _multiply(a: int, b: int) -> int:
-    return checked_int(a * b)
 
 
 def _divide(a: int, b: int) -> int:
@@ -110,45 +100,17 @@ def _optional_map_of(found: Optional, key: Any) -> Optional:
     return _optional_map(found.value, key) if found.present else NONE
 
 
-def _in_list(value: Any, items: list[Any]) -> bool:
+def _is_in(value: Any, items: Iterable[Any]) -> bool:
     return any(equal(value, item) for item in items)
-
-
-def _in_map(value: Any, entries: dict[Any, Any]) -> bool:
-    return any(equal(value, key) for key in entries)
-
-
-def _not_equal(a: Any, b: Any) -> bool:
-    return not equal(a, b)
-
-
-def _negate_bool(value: bool) -> bool:
-    return not value
-
-
-def _lt(a: Any, b: Any) -> bool:
-    return bool(a < b)
-
-
-def _le(a: Any, b: Any) -> bool:
-    return bool(a <= b)
-
-
-def _gt(a: Any, b: Any) -> bool:
-    return bool(a > b)
-
-
-def _ge(a: Any, b: Any) -> bool:
-    return bool(a >= b)
 
 
 def _comparisons() -> list[tuple[str, str, Callable[..., Any]]]:
     rows = []
     kinds = ("bool", "int", "uint", "double", "string", "bytes", "timestamp", "duration")
     mixed = [(a, b) for a in ("int", "uint", "double") for b in ("int", "uint", "double") if a != b]
-    for operator, run in (("_<_", _lt), ("_<=_", _le), ("_>_", _gt), ("_>=_", _ge)):
+    for name, run in (("_<_", operator.lt), ("_<=_", operator.le), ("_>_", operator.gt), ("_>=_", operator.ge)):
         pairs = [*((k, k) for k in kinds), *mixed]
-        rows += [(f"{operator}({a}, {b})", "bool", run) for a, b in pairs]
+        rows += [(f"{name}({a}, {b})", "bool", run) for a, b in pairs]
     return rows
 
 
@@ -184,13 +146,13 @@ def _sizes() -> list[tuple[str, str, Callable[..., Any]]]:
 def library() -> Library:
     return declare(
         [
-            ("!_(bool)", "bool", _negate_bool),
+            ("!_(bool)", "bool", operator.not_),
             ("_==_(A, A)", "bool", equal),
-            ("_!=_(A, A)", "bool", _not_equal),
-            ("@in(A, list(A))", "bool", _in_list),
-            ("@in(A, map(A, B))", "bool", _in_map),
+            ("_!=_(A, A)", "bool", lambda a, b: not equal(a, b)),
+            ("@in(A, list(A))", "bool", _is_in),
+            ("@in(A, map(A, B))", "bool", _is_in),
             *_comparisons(),
-            ("_+_(int, int)", "int", _add),
+            ("_+_(int, int)", "int", lambda a, b: checked_int(a + b)),
             ("_+_(uint, uint)", "uint", lambda a, b: checked_uint(int(a) + int(b))),
             ("_+_(double, double)", "double", lambda a, b: float(a) + float(b)),
             ("_+_(string, string)", "string", lambda a, b: a + b),
@@ -199,13 +161,13 @@ def library() -> Library:
             ("_+_(timestamp, duration)", "timestamp", lambda a, b: checked_timestamp(a.nanoseconds + b.nanoseconds)),
             ("_+_(duration, timestamp)", "timestamp", lambda a, b: checked_timestamp(a.nanoseconds + b.nanoseconds)),
             ("_+_(duration, duration)", "duration", lambda a, b: checked_duration(a.nanoseconds + b.nanoseconds)),
-            ("_-_(int, int)", "int", _subtract),
+            ("_-_(int, int)", "int", lambda a, b: checked_int(a - b)),
             ("_-_(uint, uint)", "uint", lambda a, b: checked_uint(int(a) - int(b))),
             ("_-_(double, double)", "double", lambda a, b: float(a) - float(b)),
             ("_-_(timestamp, timestamp)", "duration", lambda a, b: checked_duration(a.nanoseconds - b.nanoseconds)),
             ("_-_(timestamp, duration)", "timestamp", lambda a, b: checked_timestamp(a.nanoseconds - b.nanoseconds)),
             ("_-_(duration, duration)", "duration", lambda a, b: checked_duration(a.nanoseconds - b.nanoseconds)),
-            ("_*_(int, int)", "int", _multiply),
+            ("_*_(int, int)", "int", lambda a, b: checked_int(a * b)),
             ("_*_(uint, uint)", "uint", lambda a, b: checked_uint(int(a) * int(b))),
             ("_*_(double, double)", "double", lambda a, b: float(a) * float(b)),
             ("_/_(int, int)", "int", _divide),
@@ -329,10 +291,6 @@ def string_of(value: Any) -> str:
             return str(value)
 
 
-def _encode(text: str) -> bytes:
-    return text.encode()
-
-
 def _to_timestamp(text: str) -> Timestamp:
     found = parse_timestamp(text)
     if found is None:
@@ -347,16 +305,8 @@ def _to_duration(text: str) -> Duration:
     return checked_duration(found)
 
 
-def _type_of(value: Any) -> TypeValue:
-    return TypeValue(type_name(value))
-
-
 def _same(value: Any) -> Any:
     return value
-
-
-def _time_of(t: Timestamp) -> int:
-    return t.nanoseconds // SECOND
 
 
 KINDS = ("string", "bool", "int", "uint", "double", "bytes", "timestamp", "duration")
@@ -371,27 +321,27 @@ def conversion_library() -> Library:
             ("int(uint)", "int", lambda a: checked_int(int(a))),
             ("int(double)", "int", _int_of_double),
             ("int(string)", "int", _int_of_text),
-            ("int(timestamp)", "int", _time_of),
+            ("int(timestamp)", "int", lambda at: at.nanoseconds // SECOND),
             ("int(duration)", "int", lambda a: a.nanoseconds),
             ("uint(uint)", "uint", _same),
             ("uint(int)", "uint", checked_uint),
             ("uint(double)", "uint", _uint_of_double),
             ("uint(string)", "uint", _uint_of_text),
-            ("double(double)", "double", lambda a: float(a)),
-            ("double(int)", "double", lambda a: float(a)),
-            ("double(uint)", "double", lambda a: float(a)),
+            ("double(double)", "double", float),
+            ("double(int)", "double", float),
+            ("double(uint)", "double", float),
             ("double(string)", "double", _double_of_text),
             *((f"string({kind})", "string", string_of) for kind in KINDS),
             ("bytes(bytes)", "bytes", _same),
-            ("bytes(string)", "bytes", _encode),
+            ("bytes(string)", "bytes", lambda text: text.encode()),
             ("timestamp(timestamp)", "timestamp", _same),
             ("timestamp(string)", "timestamp", _to_timestamp),
             ("timestamp(int)", "timestamp", lambda a: checked_timestamp(a * SECOND)),
             ("duration(duration)", "duration", _same),
             ("duration(string)", "duration", _to_duration),
-            ("duration(int)", "duration", lambda a: checked_duration(a)),
+            ("duration(int)", "duration", checked_duration),
             ("dyn(A)", "dyn", _same),
-            ("type(A)", "type(A)", _type_of),
+            ("type(A)", "type(A)", lambda value: TypeValue(type_name(value))),
         ]
     )
 
@@ -418,84 +368,42 @@ def _at(timestamp: Timestamp, zone: str = "") -> datetime:
     return at.astimezone(_zone(zone)) if zone else at
 
 
-def _year(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).year
+_TIME_PARTS: dict[str, Callable[[datetime], int]] = {
+    "getFullYear": lambda at: at.year,
+    "getMonth": lambda at: at.month - 1,
+    "getDayOfMonth": lambda at: at.day - 1,
+    "getDate": lambda at: at.day,
+    "getDayOfYear": lambda at: at.timetuple().tm_yday - 1,
+    "getDayOfWeek": lambda at: at.isoweekday() % 7,
+    "getHours": lambda at: at.hour,
+    "getMinutes": lambda at: at.minute,
+    "getSeconds": lambda at: at.second,
+}
 
 
-def _month(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).month - 1
+_DURATION_UNITS = {
+    "getHours": 3600 * SECOND,
+    "getMinutes": 60 * SECOND,
+    "getSeconds": SECOND,
+    "getMilliseconds": 1_000_000,
+}
 
 
-def _day_of_month(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).day - 1
+def _part(of_time: Callable[[datetime], int], timestamp: Timestamp, zone: str = "") -> int:
+    return of_time(_at(timestamp, zone))
 
 
-def _date(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).day
-
-
-def _day_of_year(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).timetuple().tm_yday - 1
-
-
-def _day_of_week(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).isoweekday() % 7
-
-
-def _hours(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).hour
-
-
-def _minutes(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).minute
-
-
-def _seconds(t: Timestamp, zone: str = "") -> int:
-    return _at(t, zone).second
-
-
-def _milliseconds(t: Timestamp, zone: str = "") -> int:
-    return t.nanoseconds % SECOND // 1_000_000
-
-
-def _whole_units(nanoseconds: int, unit: int) -> int:
-    return nanoseconds // unit if nanoseconds >= 0 else -(-nanoseconds // unit)
-
-
-def _duration_hours(d: Duration) -> int:
-    return _whole_units(d.nanoseconds, 3600 * SECOND)
-
-
-def _duration_minutes(d: Duration) -> int:
-    return _whole_units(d.nanoseconds, 60 * SECOND)
-
-
-def _duration_seconds(d: Duration) -> int:
-    return _whole_units(d.nanoseconds, SECOND)
-
-
-def _duration_milliseconds(d: Duration) -> int:
-    return _whole_units(d.nanoseconds, 1_000_000)
-
-
-_TIMES: tuple[tuple[str, Callable[..., int], Callable[..., int] | None], ...] = (
-    ("getFullYear", _year, None),
-    ("getMonth", _month, None),
-    ("getDayOfMonth", _day_of_month, None),
-    ("getDate", _date, None),
-    ("getDayOfYear", _day_of_year, None),
-    ("getDayOfWeek", _day_of_week, None),
-    ("getHours", _hours, _duration_hours),
-    ("getMinutes", _minutes, _duration_minutes),
-    ("getSeconds", _seconds, _duration_seconds),
-    ("getMilliseconds", _milliseconds, _duration_milliseconds),
-)
+def _whole_units(unit: int, duration: Duration) -> int:
+    return duration.nanoseconds // unit if duration.nanoseconds >= 0 else -(-duration.nanoseconds // unit)
 
 
 def time_library() -> Library:
-    rows: list[tuple[str, str, Callable[..., Any]]] = []
-    for name, of_time, of_duration in _TIMES:
-        rows += [(f"timestamp|{name}()", "int", of_time), (f"timestamp|{name}(string)", "int", of_time)]
-        if of_duration is not None:
-            rows.append((f"duration|{name}()", "int", of_duration))
-    return declare(rows)
+    parts: dict[str, Callable[..., int]] = {name: partial(_part, of_time) for name, of_time in _TIME_PARTS.items()}
+    parts["getMilliseconds"] = lambda timestamp, zone="": timestamp.nanoseconds % SECOND // 1_000_000
+    of_times = [(f"timestamp|{name}({zone})", "int", run) for name, run in parts.items() for zone in ("", "string")]
+    return declare(
+        [
+            *of_times,
+            *((f"duration|{name}()", "int", partial(_whole_units, unit)) for name, unit in _DURATION_UNITS.items()),
+        ]
+    )

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
+from types import NoneType
 from typing import Any
 
 from quorate.kube.cel.values import Duration, Opaque, Optional, Timestamp, TypeValue, UInt
@@ -165,62 +166,51 @@ def has_dyn(type: Type) -> bool:
     return type.kind in ("dyn", "param", "!error!") or type.kind == "null"
 
 
+_CLASSES: dict[str, Any] = {
+    "bool": bool,
+    "uint": UInt,
+    "int": int,
+    "double": float,
+    "string": str,
+    "bytes": bytes,
+    "null": NoneType,
+    "timestamp": Timestamp,
+    "duration": Duration,
+    "list": list,
+    "map": dict,
+    "object": dict,
+    "optional": Optional,
+    "type": TypeValue,
+}
+"""The Python class of each kind; subclasses come before their bases."""
+
+
+TYPE_NAMES = {
+    "null": "null_type",
+    "timestamp": "google.protobuf.Timestamp",
+    "duration": "google.protobuf.Duration",
+    "optional": "optional_type",
+}
+"""The names of types that differ from their kinds."""
+
+
 def is_value_of(type: Type, value: Any) -> bool:
     """Whether a value is of this type. Checks only what distinguishes overloads."""
-    match type.kind:
-        case "dyn" | "param":
-            return True
-        case "bool":
-            return isinstance(value, bool)
-        case "int":
-            return value.__class__ is int
-        case "uint":
-            return isinstance(value, UInt)
-        case "double":
-            return isinstance(value, float)
-        case "string":
-            return isinstance(value, str)
-        case "bytes":
-            return isinstance(value, bytes)
-        case "null":
-            return value is None
-        case "timestamp":
-            return isinstance(value, Timestamp)
-        case "duration":
-            return isinstance(value, Duration)
-        case "list":
-            return isinstance(value, list)
-        case "map" | "object":
-            return isinstance(value, dict)
-        case "optional":
-            return isinstance(value, Optional)
-        case "type":
-            return isinstance(value, TypeValue)
-        case _:
-            return isinstance(value, Opaque) and value.kind == type.name
+    if type.kind in ("dyn", "param"):
+        return True
+    if type.kind == "int":
+        return value.__class__ is int
+    if type.kind in _CLASSES:
+        return isinstance(value, _CLASSES[type.kind])
+    return isinstance(value, Opaque) and value.kind == type.name
 
 
 def type_name(value: Any) -> str:
     """The name that type(value) has."""
-    if isinstance(value, bool):
-        return "bool"
-    names: list[tuple[Any, str]] = [
-        (UInt, "uint"),
-        (int, "int"),
-        (float, "double"),
-        (str, "string"),
-        (bytes, "bytes"),
-        (list, "list"),
-        (dict, "map"),
-        (Timestamp, "google.protobuf.Timestamp"),
-        (Duration, "google.protobuf.Duration"),
-        (Optional, "optional_type"),
-        (TypeValue, "type"),
-    ]
-    for kind, name in names:
-        if isinstance(value, kind):
-            return name
-    return value.kind if isinstance(value, Opaque) else "null_type"
+    if isinstance(value, Opaque):
+        return value.kind
+    kind = next((kind for kind, python in _CLASSES.items() if isinstance(value, python)), "null")
+    return TYPE_NAMES.get(kind, kind)
 
 
 # Functions that expressions can call, as overloads.

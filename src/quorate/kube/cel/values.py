@@ -152,7 +152,6 @@ def checked_duration(nanoseconds: int) -> Duration:
 
 # Timestamps and durations as CEL reads and writes them, in nanoseconds.
 
-_SECOND = 1_000_000_000
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _STAMP = lazy_regex(r"(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?\d*(Z|[+-]\d\d:\d\d)", re.ASCII)
 _UNITS = {
@@ -161,9 +160,9 @@ _UNITS = {
     "µs": 1_000,
     "μs": 1_000,
     "ms": 1_000_000,
-    "s": _SECOND,
-    "m": 60 * _SECOND,
-    "h": 3600 * _SECOND,
+    "s": SECOND,
+    "m": 60 * SECOND,
+    "h": 3600 * SECOND,
 }
 _PART = lazy_regex(r"(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)")
 
@@ -183,11 +182,11 @@ def parse_timestamp(text: str) -> int | None:
         hours, minutes = int(match[8][1:3]), int(match[8][4:6])
         offset = hours * 3600 + minutes * 60
         whole -= offset if match[8][0] == "+" else -offset
-    return whole * _SECOND + int((match[7] or "").ljust(9, "0"))
+    return whole * SECOND + int((match[7] or "").ljust(9, "0"))
 
 
 def timestamp_text(nanoseconds: int) -> str:
-    seconds, rest = divmod(nanoseconds, _SECOND)
+    seconds, rest = divmod(nanoseconds, SECOND)
     at = _EPOCH + timedelta(seconds=seconds)
     fraction = f".{rest:09d}".rstrip("0") if rest else ""
     return f"{at.year:04d}-{at:%m-%dT%H:%M:%S}{fraction}Z"
@@ -218,6 +217,6 @@ def parse_duration(text: str) -> int | None:
 def duration_text(nanoseconds: int) -> str:
     """Seconds, as CEL writes durations: "5400s", "0.5s"."""
     sign = "-" if nanoseconds < 0 else ""
-    seconds, rest = divmod(abs(nanoseconds), _SECOND)
+    seconds, rest = divmod(abs(nanoseconds), SECOND)
     fraction = f".{rest:09d}".rstrip("0") if rest else ""
     return f"{sign}{seconds}{fraction}s"

@@ -10,7 +10,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import annotations_of, metadata_of
+from quorate.kube.objects import annotations_of, metadata_of, without
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch import typed
 from quorate.kube.patch.fieldset import Node, Path, Shape, shape_of
@@ -64,11 +64,11 @@ def with_last_applied(obj: Obj, config: Obj) -> Obj:
         return obj
     meta = metadata_of(config)
     own = {k: v for k, v in (meta.get("annotations") or {}).items() if k != ANNOTATION}
-    meta = {**meta, "annotations": own} if own else {k: v for k, v in meta.items() if k != "annotations"}
+    meta = {**meta, "annotations": own} if own else without(meta, "annotations")
     text = escape_html(orjson.dumps({**config, "metadata": meta}, option=orjson.OPT_SORT_KEYS).decode()) + "\n"
     if text == annotations[ANNOTATION]:
         return obj
-    kept = {k: v for k, v in annotations.items() if k != ANNOTATION}
+    kept = without(annotations, ANNOTATION)
     if len(text) + sum(len(k) + len(v) for k, v in kept.items()) <= LIMIT:
         kept[ANNOTATION] = text
     return {**obj, "metadata": {**obj["metadata"], "annotations": kept}}
@@ -205,14 +205,10 @@ def _find_conflicts(owners: Owners, applier: ManagerId, changed: Node) -> list[t
     """The fields of other managers that would change."""
     return [
         (manager_id, path)
-        for manager_id, fields in sorted(owners.items(), key=_by_id)
+        for manager_id, fields in sorted(owners.items(), key=lambda owner: owner[0])
         if not _is_applier(manager_id, applier)
         for path in sets.paths(sets.intersection(fields, changed))
     ]
-
-
-def _by_id(owner: tuple[ManagerId, Node]) -> ManagerId:
-    return owner[0]
 
 
 def _check_conflicts(shape: Shape, current: Obj, manager: str, conflicts: list[tuple[ManagerId, Path]]) -> None:

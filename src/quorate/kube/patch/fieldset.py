@@ -52,22 +52,6 @@ class Shape:
     merge_key, merges, replaces     for the strategic merge patch
     """
 
-    __slots__ = (
-        "atomic",
-        "defaults",
-        "element",
-        "fields",
-        "keys",
-        "kind",
-        "merge_key",
-        "merges",
-        "name",
-        "names",
-        "replaces",
-        "scalar",
-        "zero",
-    )
-
     def __init__(
         self,
         kind: ShapeKind,
@@ -84,14 +68,8 @@ class Shape:
         scalar: str = "",
         zero: Any = ABSENT,
     ) -> None:
-        self.kind, self.name, self.element, self.atomic, self.scalar, self.zero = (
-            kind,
-            name,
-            element,
-            atomic,
-            scalar,
-            zero,
-        )
+        self.kind, self.name, self.element = kind, name, element
+        self.atomic, self.scalar, self.zero = atomic, scalar, zero
         self.fields = {} if fields is None else fields
         self.names: Container[str] = self.fields if names is None else names
         self.keys, self.defaults = tuple(sorted(keys)), defaults or {}
@@ -453,14 +431,12 @@ def item_key(shape: Shape, item: Any) -> str:
     if not isinstance(item, dict):
         what = "a null element" if item is None else "non-map elements"
         raise ValueError(f"associative list with keys may not have {what}")
-    names, values = [], []
-    for name in shape.keys:
-        if name in item:
-            names.append(name)
-            values.append(item[name])
-        elif name in shape.defaults:
-            names.append(name)
-            values.append(shape.defaults[name])
+    known = {
+        name: item[name] if name in item else shape.defaults[name]
+        for name in shape.keys
+        if name in item or name in shape.defaults
+    }
+    names, values = tuple(known), tuple(known.values())
     if not names:
         keys = " ".join(map(quoted, shape.keys))
         raise ValueError(
@@ -468,9 +444,9 @@ def item_key(shape: Shape, item: Any) -> str:
             "(and doesn't have default values for any key fields)"
         )
     try:
-        return _keyed(tuple(names), tuple(values))
+        return _keyed(names, values)
     except TypeError:  # a list or map instead of a scalar; validation refuses it later
-        return _keyed.__wrapped__(tuple(names), tuple(values))
+        return _keyed.__wrapped__(names, values)
 
 
 @lru_cache(maxsize=16384, typed=True)

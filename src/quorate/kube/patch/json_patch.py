@@ -190,9 +190,9 @@ def same(a: Any, b: Any) -> bool:
 def without_nulls(value: Any) -> Any:
     """Remove nulls from all maps in a new value, as evanphx/json-patch does, also from maps in lists."""
     if isinstance(value, dict):
-        return {k: v if isinstance(v, str) else without_nulls(v) for k, v in value.items() if v is not None}
+        return {k: without_nulls(v) for k, v in value.items() if v is not None}
     if isinstance(value, list):
-        return [v if isinstance(v, str) else without_nulls(v) for v in value]
+        return [without_nulls(v) for v in value]
     return value
 
 

@@ -14,7 +14,7 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.caches import IdentityCache
 from quorate.kube.clock import Instant
-from quorate.kube.objects import metadata_of
+from quorate.kube.objects import metadata_of, without
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch.fieldset import EMPTY, Node, Path, Shape, of_path, shape_of, union
 from quorate.kube.patch.typed import by_key, compare
@@ -81,8 +81,6 @@ MAX_TRANSFERS, MAX_RESULTS = 256, 16
 
 class Transfer:
     """`own`: the fields that the writer gets, ordered. `lost`: those that other managers lose."""
-
-    __slots__ = ("_of_others", "_of_writer", "_removed", "lost", "own", "reset")
 
     def __init__(self, changed: Node, removed: Node, reset: Node) -> None:
         changed, self._removed = sets.recursive_difference(changed, reset), sets.recursive_difference(removed, reset)
@@ -201,18 +199,15 @@ def track(
     shape = shape_of(type)
     if reset is None:
         reset = reset_fields(shape, subresource)
+    writer = ManagerId(manager or UNKNOWN, operation, api_version, subresource)
     entries = _entries(old, new, subresource)
     if old is None and not entries:
         own = fields_of_new(shape, new, reset)
         if own:
-            entries = [
-                {**_entry_without_fields(manager or UNKNOWN, operation, api_version, subresource, now), "fieldsV1": own}
-            ]
+            entries = [new_entry(writer, own, now)]
     elif entries:
         changed, removed = compare(shape, old or {}, new)
-        entries = _update_entries(
-            entries, changed, removed, reset, manager or UNKNOWN, operation, now, api_version, subresource
-        )
+        entries = _update_entries(entries, transfer_of(changed, removed, reset), writer, now)
     return with_managed_fields(new, entries)
 
 
@@ -231,7 +226,7 @@ def without_managed_fields(obj: Obj) -> Obj:
     meta = metadata_of(obj)
     if "managedFields" not in meta:
         return obj
-    return {**obj, "metadata": {k: v for k, v in meta.items() if k != "managedFields"}}
+    return {**obj, "metadata": without(meta, "managedFields")}
 
 
 def _entries(old: Obj | None, new: Obj, subresource: str) -> list[Obj]:
@@ -256,27 +251,16 @@ def _is_valid(entry: Any) -> bool:
     )
 
 
-def _update_entries(
-    entries: list[Obj],
-    changed: Node,
-    removed: Node,
-    reset: Node,
-    manager: str,
-    operation: str,
-    now: str | Instant,
-    api_version: str,
-    subresource: str,
-) -> list[Obj]:
-    transfer = transfer_of(changed, removed, reset)
+def _update_entries(entries: list[Obj], transfer: Transfer, writer: ManagerId, now: str | Instant) -> list[Obj]:
     if not transfer.lost:
         return entries
-    writer = (manager, operation, api_version, subresource)
+
     out, needs_entry = [], bool(transfer.own)
     for entry in entries:
         fields = entry.get("fieldsV1") or sets.EMPTY
-        if needs_entry and entry.get("manager", "") == manager and id_of(entry) == writer:
+        if needs_entry and id_of(entry) == writer:
             needs_entry = False
-            out.append({**_entry_without_fields(*writer, now), "fieldsV1": transfer.of_writer(fields)})
+            out.append(new_entry(writer, transfer.of_writer(fields), now))
             continue
         left = transfer.of_other(fields)
         if left is fields:
@@ -284,7 +268,7 @@ def _update_entries(
         elif left:
             out.append({**entry, "fieldsV1": left})
     if needs_entry:
-        out.append({**_entry_without_fields(*writer, now), "fieldsV1": transfer.own})
+        out.append(new_entry(writer, transfer.own, now))
     if len(out) == len(entries) and all(map(operator.is_, out, entries)):
         return entries
     return sort_entries(cap_updaters(out))
@@ -303,11 +287,6 @@ def new_entry(manager_id: ManagerId, fields: Node, now: str | Instant | None) ->
     if manager_id.subresource:
         entry["subresource"] = manager_id.subresource
     return entry
-
-
-@lru_cache(maxsize=256)
-def _entry_without_fields(manager: str, operation: str, api_version: str, subresource: str, now: str | Instant) -> Obj:
-    return new_entry(ManagerId(manager, operation, api_version, subresource), sets.EMPTY, now)
 
 
 def id_of(entry: Obj) -> ManagerId:
@@ -365,9 +344,7 @@ def with_managed_fields(obj: Obj, entries: list[Obj]) -> Obj:
     """The object with these entries; without managedFields if there are none."""
     meta = metadata_of(obj)
     if not entries:
-        if "managedFields" not in meta:
-            return obj
-        return {**obj, "metadata": {k: v for k, v in meta.items() if k != "managedFields"}}
+        return without_managed_fields(obj)
     if meta.get("managedFields") is entries:
         return obj
     return {**obj, "metadata": {**meta, "managedFields": entries}}
@@ -410,7 +387,7 @@ def to_workload(entries: list[Obj], scale_entries: list[Obj], replicas: Path, ap
         if left:
             out.append({**entry, "fieldsV1": left})
     for entry in owners.values():
-        timeless = {k: v for k, v in entry.items() if k != "time"}
+        timeless = without(entry, "time")
         out.append({**timeless, "apiVersion": api_version, "fieldsV1": sets.of_path(replicas)})
     return sort_entries(out)
 

@@ -97,8 +97,7 @@ def normalize_order(merged: list[Any], patch_order: list[Any], live: list[Any], 
                 raise bad_type({}, item)
             if not _has_key(item, key):
                 raise no_merge_key(item, key)
-    if key and len(merged) < 2:
-        return list(merged)
+
     patch_positions, live_positions = _positions(patch_order, key), _positions(live, key)
     named = sorted(
         (i for i in merged if _key_of(i, key) in patch_positions), key=lambda i: patch_positions[_key_of(i, key)]
@@ -194,22 +193,12 @@ def merge_map(shape: Shape, old: Obj, patch: Obj) -> Obj:
     if DIRECTIVE in patch:
         return _apply_directive(patch[DIRECTIVE], patch)
     new = dict(old)
-    for key in patch:
-        if key.startswith("$"):
-            _merge_with_directives(shape, new, patch)
-            break
-    else:
-        for key, value in patch.items():
-            _merge_field(shape, new, key, value)
-    if len(new) != len(old):
-        return new
-    for key, value in new.items():
-        if key not in old or old[key] is not value:
-            return new
-    return old
+    _merge_fields(shape, new, patch)
+    is_same = len(new) == len(old) and all(key in old and old[key] is value for key, value in new.items())
+    return old if is_same else new
 
 
-def _merge_with_directives(shape: Shape, new: Obj, patch: Obj) -> None:
+def _merge_fields(shape: Shape, new: Obj, patch: Obj) -> None:
     if RETAIN_KEYS in patch:
         _retain_keys(new, patch)
     done = {RETAIN_KEYS}
@@ -355,7 +344,7 @@ def without_directives(value: Any) -> tuple[Any, bool]:
             return None, False
         out: Obj = {}
         for key, item in value.items():
-            cleaned, keep = (item, True) if isinstance(item, str) else without_directives(item)
+            cleaned, keep = without_directives(item)
             if keep:
                 out[key] = cleaned
         return out, True

@@ -1,22 +1,18 @@
 """The status of ValidatingAdmissionPolicies. (Kubernetes: pkg/controller/validatingadmissionpolicystatus.)"""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, built_in_resources, by_kind
 from quorate.kube.clock import Instant
-from quorate.kube.objects import name_of, status_of
+from quorate.kube.objects import generation_of, status_of
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch
+from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch, existing
 
 # The snapshot of the controller: the policy itself.
 
 POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
-
-
-def policy_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return [("", name_of(new))] if new is not None else []
 
 
 def take_snapshot(reader: Reader, key: Key, _: Any) -> Obj | None:
@@ -49,20 +45,17 @@ def type_checking_warnings(policy: Obj) -> list[Obj]:
 def types_to_check(spec: Obj) -> list[APIResource]:
     """Return the kinds that the policy names without a wildcard, at most ten, sorted."""
     found: dict[tuple[str, str, str], APIResource] = {}
+    kinds = sorted(built_in_resources(), key=lambda kind: (kind.group, kind.version, kind.plural))
     for rule in (spec.get("matchConstraints") or {}).get("resourceRules") or ():
         groups, versions = rule.get("apiGroups") or (), rule.get("apiVersions") or ()
         if any("*" in text for text in (*groups, *versions)):
             continue
         plurals = {text for text in rule.get("resources") or () if "*" not in text and "/" not in text}
-        matching = [k for k in _sorted_kinds() if k.group in groups and k.version in versions and k.plural in plurals]
+        matching = [k for k in kinds if k.group in groups and k.version in versions and k.plural in plurals]
         found |= {(k.group, k.version, k.kind): k for k in matching[:MAX_KINDS]}
         if len(matching) >= MAX_KINDS:
             break
     return [found[key] for key in sorted(found)]
-
-
-def _sorted_kinds() -> Iterator[APIResource]:
-    return iter(sorted(built_in_resources(), key=lambda kind: (kind.group, kind.version, kind.plural)))
 
 
 def _type_error(text: str, spec: Obj, kind: APIResource) -> str:
@@ -113,7 +106,7 @@ def _variable_types(spec: Obj, kind: APIResource) -> "Mapping[str, Type]":
 
 
 def decide(policy: Obj, _: Instant) -> Plan:
-    generation = policy["metadata"].get("generation", 0)
+    generation = generation_of(policy)
     if generation <= status_of(policy).get("observedGeneration", 0):
         return NOTHING
     warnings = type_checking_warnings(policy)
@@ -126,10 +119,10 @@ NAME = "validatingadmissionpolicy-status"
 CONTROLLERS = (
     Controller(
         name=NAME,
-        watches=(Watch(POLICIES, policy_changed),),
+        watches=(Watch(POLICIES, existing()),),
         take_snapshot=take_snapshot,
         decide=decide,
-        user=f"system:serviceaccount:kube-system:{NAME}-controller",
+        account=f"{NAME}-controller",
         field_manager=NAME,
     ),
 )

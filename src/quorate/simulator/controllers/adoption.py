@@ -4,14 +4,23 @@ The uid in a patch makes it fail on another object of the same name.
 """
 
 from collections.abc import Callable, Collection, Iterable
+from functools import partial
 
 from quorate.kube import Obj
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, controller_reference, labels_of, name_of, uid_of
-from quorate.kube.pod import is_terminating
+from quorate.kube.objects import (
+    controller_of,
+    controller_reference,
+    is_terminating,
+    key_of,
+    labels_of,
+    name_of,
+    namespace_of,
+    spec_of,
+    uid_of,
+)
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import Requirement, Selector
-from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Action, Index, Key, Patch, Ref
+from quorate.kube.selectors import Requirement, Selector, selector
+from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Action, Index, Key, Keys, Patch, Ref
 
 
 def claim_objects(
@@ -30,12 +39,8 @@ def claim_objects(
     terminating = is_terminating(owner)
     actions: list[Action] = []
     owned = []
-    last_labels, selected = None, selector.matches(None)
     for obj in objects:
-        labels = obj["metadata"].get("labels")
-        if labels is not last_labels:  # The pods of a template share their labels.
-            last_labels, selected = labels, selector.matches(labels)
-        matches = selected and (belongs is None or belongs(obj))
+        matches = selector.matches(labels_of(obj)) and (belongs is None or belongs(obj))
         if controller_of(obj) is None:
             if matches and not terminating and not is_terminating(obj):
                 actions.append(adopt(owner, resource, obj, finalizer))
@@ -66,44 +71,52 @@ def owner_of(reader: Reader, obj: Obj, resource: str, kind: str) -> Obj | None:
     ref = controller_of(obj)
     if ref is None or ref["kind"] != kind:
         return None
-    owner = reader.get(resource, obj["metadata"]["namespace"], ref["name"])
+    owner = reader.get(resource, namespace_of(obj), ref["name"])
     return owner if owner is not None and uid_of(owner) == ref["uid"] else None
 
 
+Adopters = Callable[[Reader, Obj], Iterable[Key]]
+"""Returns the controllers that may adopt an orphan."""
+
+
+def owner_keys(resource: str, kind: str, adopters: Adopters | None = None) -> Keys:
+    """Return the watch of a controller on the objects that it owns."""
+    return partial(concerned_keys, resource, kind, adopters)
+
+
+def selector_of(owner: Obj) -> Selector:
+    return selector(spec_of(owner).get("selector"))
+
+
 def concerned_keys(
-    reader: Reader,
-    old: Obj | None,
-    new: Obj | None,
-    resource: str,
-    kind: str,
-    adopters: Callable[[Reader, Obj], Iterable[Key]] = lambda *_: (),
+    resource: str, kind: str, adopters: Adopters | None, reader: Reader, old: Obj | None, new: Obj | None
 ) -> list[Key]:
     """Return the controllers that own or owned a changed object. For an orphan that is new or has new labels also `adopters`."""
-    keys: list[Key] = []
     reference = controller_of(new) if new is not None else None
     old_reference = controller_of(old) if old is not None else None
-    if old is not None and old_reference is not None and old_reference is not reference:
-        keys += _owner_keys(reader, old, old_reference, resource, kind)
-    if new is None:
-        return keys
-    if reference is not None:
-        keys += _owner_keys(reader, new, reference, resource, kind)
-    elif old is None or old_reference is not None or old["metadata"].get("labels") != new["metadata"].get("labels"):
+    keys: list[Key] = []
+    for obj, ref in ((old, None if old_reference is reference else old_reference), (new, reference)):
+        if (
+            obj is not None
+            and ref is not None
+            and ref["kind"] == kind
+            and (owner := owner_of(reader, obj, resource, kind))
+        ):
+            keys.append(key_of(owner))
+    is_orphan = new is not None and reference is None
+    if (
+        adopters
+        and new
+        and is_orphan
+        and (old is None or old_reference is not None or old["metadata"].get("labels") != new["metadata"].get("labels"))
+    ):
         keys += adopters(reader, new)
-    return keys if len(keys) < 2 else list(dict.fromkeys(keys))
-
-
-def _owner_keys(reader: Reader, obj: Obj, reference: Obj, resource: str, kind: str) -> tuple[Key, ...]:
-    if reference["kind"] != kind:
-        return ()
-    namespace, name = obj["metadata"]["namespace"], reference["name"]
-    owner = reader.get(resource, namespace, name)
-    return ((namespace, name),) if owner is not None and uid_of(owner) == reference["uid"] else ()
+    return list(dict.fromkeys(keys))
 
 
 def orphan_namespace(obj: Obj) -> Iterable[str]:
     """Index values: the namespace of an object without a controller."""
-    return () if controller_of(obj) is not None else (obj["metadata"]["namespace"],)
+    return () if controller_of(obj) is not None else (namespace_of(obj),)
 
 
 def orphan_labels(pod: Obj) -> Iterable[str]:
@@ -129,8 +142,7 @@ ORPHAN_PODS = Index("pods", "orphans", orphan_labels)
 def orphan_pods(reader: Reader, namespace: str, selector: Selector) -> list[Obj]:
     """Return the pods without a controller that the selector matches, except terminating ones. Needs the index ORPHAN_PODS."""
     candidates = reader.indexed("pods", ORPHAN_PODS.name, index_value(namespace, selector))
-    if not candidates:
-        return []
+
     return [pod for pod in candidates if not is_terminating(pod) and selector.matches(labels_of(pod))]
 
 
@@ -156,8 +168,7 @@ class PodsByLabel:
         new_labels = labels_of(new) if new is not None else {}
         if old_labels is new_labels:
             return
-        obj = new if new is not None else old
-        assert obj is not None
+        obj = new or old or {}
         namespace, name = key_of(obj)
         for label in self._labels.get(namespace, ()):
             old_value, new_value = old_labels.get(label), new_labels.get(label)
@@ -173,8 +184,7 @@ class PodsByLabel:
         label, values = requirement.key, requirement.values
         if label not in self._labels.get(namespace, ()):
             self._add_label(namespace, label, reader.list("pods", namespace))
-        if len(values) == 1:
-            return self._names.get((namespace, label, values[0]), ())
+
         return {name for value in values for name in self._names.get((namespace, label, value), ())}
 
     def _add_label(self, namespace: str, label: str, pods: Iterable[Obj]) -> None:
@@ -206,15 +216,14 @@ def selected_pods(reader: Reader, namespace: str, selector: Selector) -> list[Ob
     if candidates is None:
         return [pod for pod in reader.list("pods", namespace) if selector.matches(labels_of(pod))]
     pods = [reader.get("pods", namespace, name) for name in sorted(candidates)]
-    if len(selector.requirements) == 1:
-        return [pod for pod in pods if pod is not None]
+
     return [pod for pod in pods if pod is not None and selector.matches(labels_of(pod))]
 
 
 class Selectors:
     """An index from labels to the objects that select them.
 
-    Subclasses define `resources` and `selector_of`, which reads only the spec. `count`: the selectors that can match.
+    Subclasses define `resources`, and maybe `selector_of`, which reads only the spec. `count`: the selectors that can match.
     """
 
     resources: tuple[str, ...] = ()
@@ -227,13 +236,12 @@ class Selectors:
         self._last_match: tuple[str, dict[str, str] | None, list[str]] | None = None
 
     def selector_of(self, obj: Obj) -> Selector:
-        raise NotImplementedError
+        return selector_of(obj)
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if old is not None and new is not None and old.get("spec") is new.get("spec"):
             return
-        obj = new if new is not None else old
-        assert obj is not None
+        obj = new or old or {}
         namespace, name = key_of(obj)
         old_selector = self._selectors.get((namespace, name))
         new_selector = self.selector_of(new) if new is not None else None
@@ -269,18 +277,14 @@ class Selectors:
         # An object is indexed by one label, of which `labels` has one value: no name is found twice.
         candidates = [*self._without_label.get(namespace, ())]
         for label, value in labels.items() if labels else ():
-            names = self._by_label.get((namespace, label, value))
-            if names is not None:
-                candidates += names
-        if not candidates:
-            return candidates
+            candidates += self._by_label.get((namespace, label, value), ())
         candidates.sort()
         return [name for name in candidates if self._selectors[namespace, name].matches(labels)]
 
 
 def selecting_keys(selectors: type[Selectors], reader: Reader, obj: Obj) -> list[Key]:
     """Return the keys of the objects that select `obj`, by a view of this class."""
-    namespace = obj["metadata"]["namespace"]
+    namespace = namespace_of(obj)
     return [(namespace, n) for n in reader.view(selectors).matching_names(namespace, obj["metadata"].get("labels"))]
 
 

@@ -1,25 +1,22 @@
 """Whether the servers behind aggregated APIs answer (kube-aggregator: pkg/controllers/status)."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import annotations_of, conditions_of, find_condition, name_of, set_condition
+from quorate.kube.names import SERVICE_NAME, SLICES
+from quorate.kube.objects import annotations_of, conditions_of, find_condition, key_of, name_of, set_condition
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Plan, Update, Watch, own_key
+from quorate.simulator.runtime.controller import Controller, Key, Plan, Watch, own_key, update_status
 
 # An APIService, its Service and the EndpointSlices of that.
 
 SERVICES = "services"
-SLICES = "endpointslices.discovery.k8s.io"
-SERVICE_NAME = "kubernetes.io/service-name"
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     api_service: Obj
     service: Obj | None
     slices: tuple[Obj, ...]
@@ -43,8 +40,7 @@ def _service_of(endpoint_slice: Obj) -> Key:
 
 
 def service_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    meta = (new or old or {})["metadata"]
-    return _behind(reader, (meta["namespace"], meta["name"]))
+    return _behind(reader, key_of(new or old or {}))
 
 
 def slice_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -74,9 +70,9 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     old = find_condition(conditions, "Available") or {}
     requeue_at = now + RESYNC if reason == "FailedDiscoveryCheck" else None
     if (old.get("status"), old.get("reason"), old.get("message")) == (value, reason, message):
-        return NOTHING if requeue_at is None else Plan(requeue_at=requeue_at)
+        return Plan(requeue_at=requeue_at)
     changed = set_condition(conditions, "Available", value, now, reason=reason, message=message)
-    return Plan((), Update(API_SERVICES, {**api_service, "status": {"conditions": changed}}, "status"), requeue_at)
+    return Plan((), update_status(API_SERVICES, api_service, {"conditions": changed}), requeue_at)
 
 
 def _availability(snapshot: Snapshot) -> tuple[str, str, str]:

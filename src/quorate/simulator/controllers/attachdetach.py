@@ -1,19 +1,21 @@
 """Attach volumes to the nodes of the pods that use them, and detach them (Kubernetes: pkg/controller/volume/attachdetach)."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.claims import (
     ATTACHMENTS_BY_NODE,
     ATTACHMENTS_BY_VOLUME,
+    CLAIMS,
     CSI_DRIVERS,
     VOLUME_ATTACHMENTS,
+    VOLUMES,
     allows_multi_attach,
     attachment_name,
     by_node,
     by_volume,
+    claims_of,
     driver_of,
     is_attached,
     must_attach,
@@ -22,18 +24,16 @@ from quorate.kube.claims import (
     volume_of,
 )
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.objects import name_of, status_of
-from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating
+from quorate.kube.objects import is_terminating, name_of, namespace_of, status_of
+from quorate.kube.pod import container_statuses, is_finished, is_ready, phase
 from quorate.kube.ports import Reader
 from quorate.kube.taints import is_out_of_service
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
-    IGNORE_NOT_FOUND,
     NOTHING,
     Action,
     Controller,
     Create,
-    Delete,
     Index,
     Key,
     Patch,
@@ -41,18 +41,15 @@ from quorate.simulator.runtime.controller import (
     RecordEvent,
     Ref,
     Watch,
+    delete_object,
+    if_changed,
+    normal,
+    warning,
 )
 
 # Sync one volume: detach first, then attach (Kubernetes: attachdetach/reconciler/reconciler.go).
 
 # The snapshot of one volume: where it is needed, attached and mounted.
-
-VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
-
-
-class NodeTime(NamedTuple):
-    node: str
-    at: Instant
 
 
 class Memory(NamedTuple):
@@ -62,8 +59,8 @@ class Memory(NamedTuple):
     attach_errors        (node, time) of attach errors that have been reported
     """
 
-    attaching: tuple[NodeTime, ...] = ()
-    detaching: tuple[NodeTime, ...] = ()
+    attaching: tuple[tuple[str, Instant], ...] = ()
+    detaching: tuple[tuple[str, Instant], ...] = ()
     multi_attach_errors: frozenset[str] = frozenset()
     attach_errors: frozenset[tuple[str, str]] = frozenset()
 
@@ -71,8 +68,7 @@ class Memory(NamedTuple):
 BLANK = Memory()
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """volume       None if deleted
     desired      node -> its pods that use the volume
     attachments  all VolumeAttachments of the volume
@@ -122,9 +118,7 @@ def _pods_of_claim(reader: Reader, volume: Obj) -> Iterable[Obj]:
     if not ref:
         return ()
     claim = reader.get(CLAIMS, ref.get("namespace", ""), ref.get("name", ""))
-    if claim is None or claim["spec"].get("volumeName") != name_of(volume):
-        return ()
-    if status_of(claim).get("phase") != "Bound":
+    if claim is None or claim["spec"].get("volumeName") != name_of(volume) or phase(claim) != "Bound":
         return ()
     return reader.indexed("pods", "claim", f"{ref['namespace']}/{ref['name']}")
 
@@ -135,13 +129,12 @@ def needs_volumes(pod: Obj) -> bool:
         return False
     if not is_terminating(pod):
         return True
-    statuses = status_of(pod).get("containerStatuses") or ()
+    statuses = container_statuses(pod)
     return any("running" in (c.get("state") or {}) for c in statuses)
 
 
 def _has_mounted(node: Obj, volume: Obj) -> bool:
-    in_use: Sequence[str] = status_of(node).get("volumesInUse") or ()
-    return bool(in_use) and bool(driver_of(volume)) and unique_volume_name(volume) in in_use
+    return bool(driver_of(volume)) and unique_volume_name(volume) in (status_of(node).get("volumesInUse") or ())
 
 
 # Events of the attach/detach controller, as Kubernetes words them. They regard the pods that wait for the volume.
@@ -150,12 +143,12 @@ def _has_mounted(node: Obj, volume: Obj) -> bool:
 def attached_events(volume: str, pods: Sequence[Obj]) -> list[RecordEvent]:
     """The trailing space is Kubernetes' own."""
     message = f'AttachVolume.Attach succeeded for volume "{volume}" '
-    return [RecordEvent(pod, "Normal", "SuccessfulAttachVolume", message) for pod in pods]
+    return [normal(pod, "SuccessfulAttachVolume", message) for pod in pods]
 
 
 def failed_events(volume: str, pods: Sequence[Obj], error: str) -> list[RecordEvent]:
     message = f'AttachVolume.Attach failed for volume "{volume}" : {error}'
-    return [RecordEvent(pod, "Warning", "FailedAttachVolume", message) for pod in pods]
+    return [warning(pod, "FailedAttachVolume", message) for pod in pods]
 
 
 def multi_attach_events(volume: str, pods: Sequence[Obj], others: Mapping[str, Sequence[Obj]]) -> list[RecordEvent]:
@@ -164,7 +157,7 @@ def multi_attach_events(volume: str, pods: Sequence[Obj], others: Mapping[str, S
 
 
 def _multi_attach_event(volume: str, pod: Obj, others: Sequence[Obj]) -> RecordEvent:
-    same_namespace = [name_of(o) for o in others if o["metadata"]["namespace"] == pod["metadata"]["namespace"]]
+    same_namespace = [name_of(o) for o in others if namespace_of(o) == namespace_of(pod)]
     other_namespaces = len(others) - len(same_namespace)
     if not others:
         message = "Volume is already exclusively attached to one node and can't be attached to another"
@@ -173,7 +166,7 @@ def _multi_attach_event(volume: str, pod: Obj, others: Sequence[Obj]) -> RecordE
         message += f" and {other_namespaces} pod(s) in different namespaces" if other_namespaces else ""
     else:
         message = f"Volume is already used by {other_namespaces} pod(s) in different namespaces"
-    return RecordEvent(pod, "Warning", "FailedAttachVolume", f'Multi-Attach error for volume "{volume}" {message}')
+    return warning(pod, "FailedAttachVolume", f'Multi-Attach error for volume "{volume}" {message}')
 
 
 MAX_UNMOUNT_WAIT: Duration = 6 * MINUTE
@@ -182,14 +175,14 @@ ATTACH_TIMEOUT: Duration = 2 * MINUTE
 """How long a CSI driver may take to attach a volume before an event reports it."""
 
 
-@dataclass(slots=True)
 class _SyncContext:
-    actions: list[Action] = field(default_factory=list)
-    attaching: dict[str, Instant] = field(default_factory=dict)
-    detaching: dict[str, Instant] = field(default_factory=dict)
-    multi_attach_errors: set[str] = field(default_factory=set)
-    attach_errors: set[tuple[str, str]] = field(default_factory=set)
-    due_times: list[Instant] = field(default_factory=list)
+    def __init__(self) -> None:
+        self.actions: list[Action] = []
+        self.attaching: dict[str, Instant] = {}
+        self.detaching: dict[str, Instant] = {}
+        self.multi_attach_errors: set[str] = set()
+        self.attach_errors: set[tuple[str, str]] = set()
+        self.due_times: list[Instant] = []
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -213,8 +206,8 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
                 others = {at: snapshot.desired[at] for at in sorted(attachments) if at in snapshot.desired}
                 context.actions += multi_attach_events(snapshot.name, snapshot.desired[node], others)
     memory = Memory(
-        tuple(NodeTime(*entry) for entry in context.attaching.items()),
-        tuple(NodeTime(*entry) for entry in context.detaching.items()),
+        tuple(context.attaching.items()),
+        tuple(context.detaching.items()),
         frozenset(context.multi_attach_errors),
         frozenset(context.attach_errors),
     )
@@ -226,8 +219,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 def _detach(context: _SyncContext, snapshot: Snapshot, node: str, attachment: Obj, now: Instant) -> None:
     """Detach a volume unless it is mounted. Force it if the node is out of service or has been unready for too long."""
-    meta = attachment["metadata"]
-    if meta.get("deletionTimestamp"):
+    if is_terminating(attachment):
         return
     since = dict(snapshot.memory.detaching).get(node, now)
     node_object = snapshot.nodes.get(node)
@@ -238,7 +230,7 @@ def _detach(context: _SyncContext, snapshot: Snapshot, node: str, attachment: Ob
         if not node_ready:
             context.due_times.append(since + MAX_UNMOUNT_WAIT + 1)
         return
-    context.actions.append(Delete(Ref.of(VOLUME_ATTACHMENTS, attachment), uid=meta["uid"], events=IGNORE_NOT_FOUND))
+    context.actions.append(delete_object(VOLUME_ATTACHMENTS, attachment))
 
 
 def _new_attachment(volume: Obj, node: str) -> Create:
@@ -285,19 +277,13 @@ def _check_attachment(context: _SyncContext, snapshot: Snapshot, node: str, atta
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The volumes of a pod that is bound to a node, is deleted or no longer needs its volumes."""
-    pod = new if new is not None else old
-    assert pod is not None
+    pod = new or old or {}
     node = pod["spec"].get("nodeName")
     if not node or not pod["spec"].get("volumes"):
         return ()
     if old and new and old["spec"].get("nodeName") == node and needs_volumes(old) == needs_volumes(new):
         return ()
-    namespace, keys = pod["metadata"]["namespace"], []
-    for name in claim_names(pod):
-        claim = reader.get(CLAIMS, namespace, name)
-        if claim is not None and claim["spec"].get("volumeName"):
-            keys.append(("", claim["spec"]["volumeName"]))
-    return keys
+    return [("", claim["spec"]["volumeName"]) for claim in claims_of(reader, pod) if claim["spec"].get("volumeName")]
 
 
 def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -306,27 +292,16 @@ def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[
     after = new["spec"].get("volumeName") if new is not None else None
     if before != after:
         return [("", name) for name in (before, after) if name]
-    return (("", after),) if after and old and new and _phase(old) != _phase(new) else ()
-
-
-def _phase(claim: Obj) -> str | None:
-    return status_of(claim).get("phase")
+    return (("", after),) if after and old and new and phase(old) != phase(new) else ()
 
 
 def attachment_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    attachment = new if new is not None else old
-    assert attachment is not None
-    name = volume_of(attachment)
-    return (("", name),) if name else ()
+    return [("", name) for name in by_volume(new or old or {})]
 
 
 def node_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The volumes attached to a node whose readiness, out-of-service taint or volumesInUse changes."""
-    if old is not None and new is not None and _relevant_fields(old) == _relevant_fields(new):
-        return ()
-    node = new if new is not None else old
-    assert node is not None
-    attached = reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_NODE, name_of(node))
+    """The volumes attached to a node."""
+    attached = reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_NODE, name_of(new or old or {}))
     return [("", name) for a in attached if (name := volume_of(a))]
 
 
@@ -338,15 +313,14 @@ WATCHES = (
     Watch("pods", pod_changed),
     Watch(CLAIMS, claim_changed),
     Watch(VOLUME_ATTACHMENTS, attachment_changed),
-    Watch("nodes", node_changed),
+    Watch("nodes", if_changed(_relevant_fields, node_changed)),
 )
 
 
 # Update a node's status.volumesAttached (Kubernetes: attachdetach/statusupdater). The key is the node.
 
 
-@dataclass(frozen=True, slots=True)
-class NodeSnapshot:
+class NodeSnapshot(NamedTuple):
     """`attached`: sorted unique names of the attached volumes."""
 
     node: Obj
@@ -361,8 +335,7 @@ def take_node_snapshot(reader: Reader, key: Key, memory: Any) -> NodeSnapshot | 
     for attachment in reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_NODE, key[1]):
         volume = reader.get(VOLUMES, "", volume_of(attachment))
         # A volume that is being detached is not reported, so that the kubelet does not mount it.
-        terminating = attachment["metadata"].get("deletionTimestamp")
-        if is_attached(attachment) and not terminating and volume is not None and driver_of(volume):
+        if _is_in_use(attachment) and volume is not None and driver_of(volume):
             names.add(unique_volume_name(volume))
     return NodeSnapshot(node, tuple(sorted(names)))
 
@@ -376,21 +349,18 @@ def decide_node(snapshot: NodeSnapshot, now: Instant) -> Plan:
     return Plan((Patch(ref, {"status": {"volumesAttached": new}}, "merge", "status"),))
 
 
-def node_of_attachment(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The node, when an attachment becomes attached or starts to be detached."""
-    if old is not None and new is not None and _is_in_use(old) == _is_in_use(new):
-        return ()
-    return (("", node_of(new or old or {})),)
-
-
 def _is_in_use(attachment: Obj) -> bool:
     return is_attached(attachment) and not is_terminating(attachment)
 
 
-NODE_WATCHES = (Watch(VOLUME_ATTACHMENTS, node_of_attachment),)
+def node_of_attachment(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    return (("", node_of(new or old or {})),)
 
 
-USER = "system:serviceaccount:kube-system:attachdetach-controller"
+NODE_WATCHES = (Watch(VOLUME_ATTACHMENTS, if_changed(_is_in_use, node_of_attachment)),)
+
+
+ACCOUNT = "attachdetach-controller"
 
 CONTROLLERS = (
     Controller(
@@ -399,7 +369,7 @@ CONTROLLERS = (
         take_snapshot=take_snapshot,
         decide=decide,
         indexes=INDEXES,
-        user=USER,
+        account=ACCOUNT,
     ),
     Controller(
         name="attachdetach-controller-nodes",
@@ -407,6 +377,6 @@ CONTROLLERS = (
         take_snapshot=take_node_snapshot,
         decide=decide_node,
         indexes=INDEXES,
-        user=USER,
+        account=ACCOUNT,
     ),
 )

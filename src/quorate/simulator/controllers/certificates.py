@@ -1,27 +1,25 @@
 """The signers of kube-controller-manager, and the end of old requests (Kubernetes: pkg/controller/certificates)."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.certificate_request import RESOURCE, CertificateRequest, request_of
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import status_of, uid_of
+from quorate.kube.objects import status_of
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.runtime.controller import (
     IGNORE_MISSING_OR_CHANGED,
     NOTHING,
     Controller,
-    Delete,
     Key,
     Plan,
-    Ref,
     SignCertificate,
-    Update,
     Watch,
+    delete_object,
     own_key,
+    update_status,
 )
 
 # Delete old CertificateSigningRequests: an hour after the answer, or after a day without one (cleaner/cleaner.go).
@@ -29,8 +27,7 @@ from quorate.simulator.runtime.controller import (
 ANSWERED, PENDING = HOUR, 24 * HOUR
 
 
-@dataclass(frozen=True, slots=True)
-class CleaningSnapshot:
+class CleaningSnapshot(NamedTuple):
     """A request. `due`: when to delete it."""
 
     request: Obj
@@ -57,8 +54,7 @@ def take_cleaning_snapshot(reader: Reader, key: Key, memory: Any) -> CleaningSna
 def decide_cleaning(snapshot: CleaningSnapshot, now: Instant) -> Plan:
     if now <= snapshot.due:
         return Plan(requeue_at=snapshot.due + 1)
-    ref, uid = Ref.of(RESOURCE, snapshot.request), uid_of(snapshot.request)
-    return Plan((Delete(ref, uid, events=IGNORE_MISSING_OR_CHANGED),))
+    return Plan((delete_object(RESOURCE, snapshot.request, IGNORE_MISSING_OR_CHANGED),))
 
 
 # Sign approved CertificateSigningRequests of Kubernetes' own signers (Kubernetes: signer/signer.go).
@@ -97,8 +93,8 @@ def decide_signing(snapshot: Obj, now: Instant) -> Plan:
         "message": problem,
         "lastUpdateTime": time_text(now),
     }
-    changed = {**snapshot, "status": {**status, "conditions": [*status["conditions"], failed]}}
-    return Plan((Update(RESOURCE, changed, "status", IGNORE_MISSING_OR_CHANGED),))
+    status = {**status, "conditions": [*status["conditions"], failed]}
+    return Plan((update_status(RESOURCE, snapshot, status, IGNORE_MISSING_OR_CHANGED),))
 
 
 def _client_problem(request: CertificateRequest, usages: list[str]) -> str:
@@ -149,7 +145,7 @@ SIGNERS: dict[str, Callable[[CertificateRequest, list[str]], str]] = {
 """By the signer's name: what is wrong with a request, or ""."""
 
 
-_USER = "system:serviceaccount:kube-system:certificate-controller"
+ACCOUNT = "certificate-controller"
 
 CONTROLLERS = (
     Controller(
@@ -157,13 +153,13 @@ CONTROLLERS = (
         watches=(Watch(RESOURCE, own_key),),
         take_snapshot=take_signing_snapshot,
         decide=decide_signing,
-        user=_USER,
+        account=ACCOUNT,
     ),
     Controller(
         name="certificatesigningrequest-cleaner-controller",
         watches=(Watch(RESOURCE, own_key),),
         take_snapshot=take_cleaning_snapshot,
         decide=decide_cleaning,
-        user=_USER,
+        account=ACCOUNT,
     ),
 )

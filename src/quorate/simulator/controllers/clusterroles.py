@@ -1,8 +1,7 @@
 """ClusterRole aggregation (Kubernetes: pkg/controller/clusterroleaggregation)."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
@@ -16,8 +15,7 @@ from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Plan,
 ROLES = "clusterroles.rbac.authorization.k8s.io"
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`sources`: the roles that match, in the order of the selectors, then by name."""
 
     role: Obj
@@ -64,7 +62,6 @@ CONTROLLERS = (
         watches=(Watch(ROLES, aggregating_roles),),
         take_snapshot=take_snapshot,
         decide=decide,
-        user="system:serviceaccount:kube-system:clusterrole-aggregation-controller",
         field_manager="clusterrole-aggregation-controller",
     ),
 )

@@ -1,34 +1,37 @@
 """CustomResourceDefinitions: accept names, establish, and delete all instances before the definition."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj, objects
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.kube.objects import is_terminating, name_of, status_of, uid_of
-from quorate.kube.pod import condition
+from quorate.kube.objects import (
+    condition_of,
+    field_at,
+    finalizers_of,
+    has_condition,
+    is_terminating,
+    name_of,
+    non_empty,
+    status_of,
+)
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import CRDS
 from quorate.simulator.runtime.controller import (
     IGNORE_MISSING_OR_CHANGED,
     NOTHING,
     Controller,
-    Delete,
     Key,
     Patch,
     Plan,
     Ref,
     Update,
     Watch,
+    delete_object,
+    update_status,
 )
 
 # Conditions of CustomResourceDefinitions (Kubernetes: apiextensions-apiserver's apihelpers).
-
-
-def is_condition_true(definition: Obj, type: str) -> bool:
-    current = condition(definition, type)
-    return current is not None and current["status"] == "True"
 
 
 def set_condition(status: Obj, type: str, value: str, reason: str, message: str, now: Instant) -> Obj:
@@ -43,11 +46,14 @@ AcceptedNames = tuple[Obj, str, str]
 """(accepted names, reason and message of the last conflict); "" without a conflict."""
 
 
+_INITIAL_NAMES = "the initial names have been accepted"
+
+
 def calculate_names_status(definition: Obj, others: Iterable[Obj], now: Instant) -> Obj | None:
     """Return the new status with accepted names and conditions; None if nothing changes."""
     status: Obj = status_of(definition)
-    accepted = _non_empty(status.get("acceptedNames") or {})
-    if _non_empty(definition["spec"]["names"]) == accepted:
+    accepted = non_empty(**status.get("acceptedNames") or {})
+    if non_empty(**definition["spec"]["names"]) == accepted:
         return None
     names, reason, message = _accept_names(definition, others)
     is_accepted = not reason
@@ -55,20 +61,10 @@ def calculate_names_status(definition: Obj, others: Iterable[Obj], now: Instant)
         reason, message = "NoConflicts", "no conflicts found"
     new_status = {**status, "acceptedNames": {"kind": "", "plural": "", **names}}
     new_status = set_condition(new_status, "NamesAccepted", "True" if is_accepted else "False", reason, message, now)
-    if not is_condition_true(definition, "Established"):
-        if is_accepted:
-            new_status = set_condition(
-                new_status, "Established", "False", "Installing", "the initial names have been accepted", now
-            )
-        else:
-            new_status = set_condition(
-                new_status, "Established", "False", "NotAccepted", "not all names are accepted", now
-            )
+    if not has_condition(definition, "Established"):
+        why = ("Installing", _INITIAL_NAMES) if is_accepted else ("NotAccepted", "not all names are accepted")
+        new_status = set_condition(new_status, "Established", "False", *why, now)
     return None if new_status == status else new_status
-
-
-def _non_empty(names: Obj) -> Obj:
-    return {k: v for k, v in names.items() if v}
 
 
 def _names_in_use(definitions: Iterable[Obj]) -> tuple[set[str], set[str]]:
@@ -84,39 +80,30 @@ def _names_in_use(definitions: Iterable[Obj]) -> tuple[set[str], set[str]]:
 
 def _accept_names(definition: Obj, others: Iterable[Obj]) -> AcceptedNames:
     requested: Obj = definition["spec"]["names"]
-    accepted: Obj = status_of(definition).get("acceptedNames") or {}
+    accepted = field_at(definition, "status", "acceptedNames")
     resources, kinds = _names_in_use([*others, definition])
     names, reason, message = dict(accepted), "", ""
     for field, in_use, conflict_reason in (
         ("plural", resources, "PluralConflict"),
         ("singular", resources, "SingularConflict"),
+        ("shortNames", resources, "ShortNamesConflict"),
+        ("kind", kinds, "KindConflict"),
+        ("listKind", kinds, "ListKindConflict"),
     ):
-        conflict = _conflict(requested.get(field, ""), accepted.get(field, ""), in_use)
-        if conflict:
-            reason, message = conflict_reason, conflict
+        if field == "shortNames":
+            value = wanted = list(requested.get(field) or ())
+            own_names = {*(accepted.get(field) or ()), accepted.get("plural"), accepted.get("singular")}
         else:
-            names[field] = requested.get(field, "")
-    short_names, accepted_short_names = list(requested.get("shortNames") or ()), list(accepted.get("shortNames") or ())
-    if short_names != accepted_short_names:
-        own_names = {*accepted_short_names, accepted.get("plural"), accepted.get("singular")}
-        conflicts = [p for p in (_conflict(name, "", resources) for name in short_names if name not in own_names) if p]
+            value = requested.get(field, "")
+            wanted, own_names = [value], {accepted.get(field, "")}
+        conflicts = [f'"{name}" is already in use' for name in wanted if name not in own_names and name in in_use]
         if conflicts:
-            reason = "ShortNamesConflict"
-            message = conflicts[0] if len(conflicts) == 1 else "[" + ", ".join(dict.fromkeys(conflicts)) + "]"
+            reason = conflict_reason
+            message = conflicts[0] if len(conflicts) == 1 else f"[{', '.join(dict.fromkeys(conflicts))}]"
         else:
-            names["shortNames"] = short_names
-    for field, in_use, conflict_reason in (("kind", kinds, "KindConflict"), ("listKind", kinds, "ListKindConflict")):
-        conflict = _conflict(requested.get(field, ""), accepted.get(field, ""), in_use)
-        if conflict:
-            reason, message = conflict_reason, conflict
-        else:
-            names[field] = requested.get(field, "")
+            names[field] = value
     names["categories"] = list(requested.get("categories") or ())
-    return _non_empty(names), reason, message
-
-
-def _conflict(requested: str, accepted: str, in_use: set[str]) -> str:
-    return "" if requested == accepted or requested not in in_use else f'"{requested}" is already in use'
+    return non_empty(**names), reason, message
 
 
 # The snapshot of one definition, the others of its group, and its instances if it is being deleted.
@@ -124,8 +111,7 @@ def _conflict(requested: str, accepted: str, in_use: set[str]) -> str:
 CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`deletion_started`: when the deletion of its instances began; None before that."""
 
     definition: Obj
@@ -145,8 +131,7 @@ def resource_of(definition: Obj) -> str:
 
 def is_deleting_instances(definition: Obj) -> bool:
     """Whether the definition is being deleted and waits for its instances."""
-    meta = definition["metadata"]
-    return bool(meta.get("deletionTimestamp")) and CLEANUP_FINALIZER in (meta.get("finalizers") or ())
+    return is_terminating(definition) and CLEANUP_FINALIZER in finalizers_of(definition)
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
@@ -197,61 +182,43 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     if is_deleting_instances(definition):
         return _delete_instances(snapshot, now)
     status = calculate_names_status(definition, snapshot.others, now)
-    if status is not None:
-        return _update_status(definition, status)
-    if is_condition_true(definition, "NamesAccepted") and not is_condition_true(definition, "Established"):
-        message = "the initial names have been accepted"
-        established = set_condition(definition["status"], "Established", "True", "InitialNamesAccepted", message, now)
-        return _update_status(definition, established)
-    return NOTHING
-
-
-def _update_status(definition: Obj, status: Obj) -> Plan:
-    return Plan(status=Update(CRDS, {**definition, "status": status}, "status", IGNORE_MISSING_OR_CHANGED))
-
-
-def _set_terminating(definition: Obj, value: str, reason: str, message: str, now: Instant) -> Obj:
-    return set_condition(status_of(definition), "Terminating", value, reason, message, now)
+    if status is None and has_condition(definition, "NamesAccepted") and not has_condition(definition, "Established"):
+        status = set_condition(definition["status"], "Established", "True", "InitialNamesAccepted", _INITIAL_NAMES, now)
+    return (
+        NOTHING if status is None else Plan(status=update_status(CRDS, definition, status, IGNORE_MISSING_OR_CHANGED))
+    )
 
 
 def _delete_instances(snapshot: Snapshot, now: Instant) -> Plan:
     """Set the Terminating condition, delete all instances, then remove the finalizer."""
-    definition = snapshot.definition
-    if snapshot.deletion_started is None:
-        message = "CustomResource deletion is in progress"
-        status = _set_terminating(definition, "True", "InstanceDeletionInProgress", message, now)
-        plan = _update_status(definition, status)
-        return Plan(status=plan.status, requeue_at=now, memory=now)
-    if not is_condition_true(definition, "Established"):
-        status = _set_terminating(definition, "False", "NeverEstablished", "resource was never established", now)
-        return _remove_finalizer(definition, status)
+    definition, started = snapshot.definition, snapshot.deletion_started
+
+    def terminating(value: str, reason: str, message: str) -> Update:
+        status = set_condition(status_of(definition), "Terminating", value, reason, message, now)
+        return update_status(CRDS, definition, status, IGNORE_MISSING_OR_CHANGED)
+
+    if started is None:
+        return Plan(
+            (), terminating("True", "InstanceDeletionInProgress", "CustomResource deletion is in progress"), now, now
+        )
+    if not has_condition(definition, "Established"):
+        return _remove_finalizer(definition, terminating("False", "NeverEstablished", "resource was never established"))
     if not snapshot.instances:
-        status = _set_terminating(definition, "False", "InstanceDeletionCompleted", "removed all instances", now)
-        return _remove_finalizer(definition, status)
-    resource = resource_of(definition)
-    deletes = tuple(
-        Delete(Ref.of(resource, o), uid_of(o), events=IGNORE_MISSING_OR_CHANGED)
-        for o in snapshot.instances
-        if not is_terminating(o)
-    )
-    timed_out = now - snapshot.deletion_started >= DELETION_TIMEOUT
-    old = condition(definition, "Terminating")
-    if timed_out and old is not None and old["reason"] != "InstanceDeletionCheck":
+        return _remove_finalizer(definition, terminating("False", "InstanceDeletionCompleted", "removed all instances"))
+    resource, update = resource_of(definition), None
+    deletes = [
+        delete_object(resource, o, IGNORE_MISSING_OR_CHANGED) for o in snapshot.instances if not is_terminating(o)
+    ]
+    old = condition_of(definition, "Terminating")
+    if now - started >= DELETION_TIMEOUT and old is not None and old["reason"] != "InstanceDeletionCheck":
         message = "could not confirm zero CustomResources remaining: timed out waiting for the condition"
-        status = _set_terminating(definition, "True", "InstanceDeletionCheck", message, now)
-        update = _update_status(definition, status).status
-        return Plan(deletes, update, requeue_at=now + POLL_PERIOD, memory=snapshot.deletion_started)
-    return Plan(deletes, requeue_at=now + POLL_PERIOD, memory=snapshot.deletion_started)
+        update = terminating("True", "InstanceDeletionCheck", message)
+    return Plan(tuple(deletes), update, now + POLL_PERIOD, started)
 
 
-def _remove_finalizer(definition: Obj, status: Obj) -> Plan:
-    finalizers = [f for f in definition["metadata"]["finalizers"] if f != CLEANUP_FINALIZER]
-    name = name_of(definition)
-    status_update = Update(CRDS, {**definition, "status": status}, "status", IGNORE_MISSING_OR_CHANGED)
-    finalizer_patch = Patch(
-        Ref(CRDS, "", name), {"metadata": {"finalizers": finalizers or None}}, events=IGNORE_MISSING_OR_CHANGED
-    )
-    return Plan((status_update, finalizer_patch))
+def _remove_finalizer(definition: Obj, status_update: Update) -> Plan:
+    body = {"metadata": {"finalizers": [f for f in finalizers_of(definition) if f != CLEANUP_FINALIZER] or None}}
+    return Plan((status_update, Patch(Ref.of(CRDS, definition), body, events=IGNORE_MISSING_OR_CHANGED)))
 
 
 CONTROLLERS: tuple[Controller, ...] = (

@@ -4,25 +4,30 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Literal, NamedTuple
 
 from quorate.kube import Obj, cron
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Instant
 from quorate.kube.cron import ConstantDelaySchedule, Schedule, ScheduleError, zone
 from quorate.kube.objects import (
+    annotations_of,
     controller_of,
     controller_reference,
     is_controlled_by,
-    metadata_of,
+    is_terminating,
+    labels_of,
     name_of,
+    namespace_of,
+    non_empty,
+    reference_to,
     spec_of,
     status_of,
     uid_of,
+    without,
 )
-from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time, time_text
-from quorate.simulator.controllers.adoption import concerned_keys
+from quorate.simulator.controllers.adoption import owner_keys
 from quorate.simulator.controllers.job.pods import finished
 from quorate.simulator.controllers.pod_control import IGNORE_NAMESPACE_TERMINATING
 from quorate.simulator.runtime.controller import (
@@ -38,7 +43,11 @@ from quorate.simulator.runtime.controller import (
     Ref,
     Update,
     Watch,
+    earliest,
+    normal,
     own_key,
+    update_status,
+    warning,
 )
 
 # Names and annotations of a CronJob's Jobs.
@@ -89,8 +98,7 @@ class Memory(NamedTuple):
     created_job: CreatedJob | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`jobs`: Jobs whose controller has this CronJob's name, sorted by name. `get_job`: any Job of the namespace by name."""
 
     cron_job: Obj
@@ -101,10 +109,7 @@ class Snapshot:
 
 def _owner_name(job: Obj) -> Iterable[str]:
     ref = controller_of(job)
-    return () if ref is None else (f"{job['metadata']['namespace']}/{ref['name']}",)
-
-
-INDEXES = (Index(JOBS, BY_OWNER_NAME, _owner_name),)
+    return () if ref is None else (f"{namespace_of(job)}/{ref['name']}",)
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot | None:
@@ -116,52 +121,22 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
     )
 
 
-# Watches of the CronJob controller: CronJobs and their Jobs.
-
-
-def of_job(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return concerned_keys(reader, old, new, CRON_JOBS, "CronJob")
-
-
-WATCHES = (Watch(CRON_JOBS, own_key), Watch(JOBS, of_job))
-
-
-def _decide(snapshot: Any, now: Instant) -> Plan:
-
-    return decide(snapshot, now)
-
-
-CONTROLLERS = (
-    Controller(
-        name="cronjob-controller",
-        watches=WATCHES,
-        take_snapshot=take_snapshot,
-        decide=_decide,
-        indexes=INDEXES,
-        user="system:serviceaccount:kube-system:cronjob-controller",
-    ),
-)
-
-
 # Create, reference and delete the Jobs of a CronJob.
 
 
 def create(cron_job: Obj, scheduled: Instant) -> Create:
-    meta, template = cron_job["metadata"], cron_job["spec"]["jobTemplate"]
-    template_meta = metadata_of(template)
-    name = job_name(cron_job, scheduled)
-    annotations = {
-        **(template_meta.get("annotations") or {}),
-        SCHEDULED_TIMESTAMP: local_text(scheduled, time_zone(cron_job)),
-    }
-    metadata: Obj = {"name": name, "namespace": meta["namespace"], "annotations": annotations}
-    if template_meta.get("labels"):
-        metadata["labels"] = template_meta["labels"]
-    metadata["ownerReferences"] = [controller_reference(cron_job)]
+    template, name = cron_job["spec"]["jobTemplate"], job_name(cron_job, scheduled)
+    metadata = non_empty(
+        name=name,
+        namespace=namespace_of(cron_job),
+        annotations={**annotations_of(template), SCHEDULED_TIMESTAMP: local_text(scheduled, time_zone(cron_job))},
+        labels=labels_of(template),
+        ownerReferences=[controller_reference(cron_job)],
+    )
     job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": spec_of(template)}
     events = ActionEvents(
-        RecordEvent(cron_job, "Normal", "SuccessfulCreate", f"Created job {name}"),
-        RecordEvent(cron_job, "Warning", "FailedCreate", "Error creating job: {error}"),
+        normal(cron_job, "SuccessfulCreate", f"Created job {name}"),
+        warning(cron_job, "FailedCreate", "Error creating job: {error}"),
         IGNORE_NAMESPACE_TERMINATING,
     )
     return Create(JOBS, job, events)
@@ -169,23 +144,15 @@ def create(cron_job: Obj, scheduled: Instant) -> Create:
 
 def reference(job: Obj) -> Obj:
     """Return the reference to a Job in status.active."""
-    meta = job["metadata"]
-    return {
-        "kind": "Job",
-        "namespace": meta["namespace"],
-        "name": meta["name"],
-        "uid": meta["uid"],
-        "apiVersion": "batch/v1",
-        "resourceVersion": meta["resourceVersion"],
-    }
+    return reference_to(job, "batch/v1", "Job")
 
 
 def delete(cron_job: Obj, name: str) -> Delete:
     events = ActionEvents(
-        RecordEvent(cron_job, "Normal", "SuccessfulDelete", f"Deleted job {name}"),
-        RecordEvent(cron_job, "Warning", "FailedDelete", "Deleted job: {error}"),
+        normal(cron_job, "SuccessfulDelete", f"Deleted job {name}"),
+        warning(cron_job, "FailedDelete", "Deleted job: {error}"),
     )
-    return Delete(Ref(JOBS, cron_job["metadata"]["namespace"], name), propagation="Background", events=events)
+    return Delete(Ref(JOBS, namespace_of(cron_job), name), propagation="Background", events=events)
 
 
 def oldest_beyond_limit(jobs: Sequence[Obj], limit: int | None) -> list[Obj]:
@@ -252,11 +219,6 @@ def most_recent_schedule_time(
     return MissedSchedules(earliest, latest, count)
 
 
-def next_schedule_time(cron_job: Obj, schedule: Schedule | ConstantDelaySchedule, now: Instant) -> MissedSchedules:
-    """Return the schedules missed within the deadline. Raises NeverDueError."""
-    return most_recent_schedule_time(cron_job, schedule, now, with_deadline=True)
-
-
 def next_sync(cron_job: Obj, schedule: Schedule | ConstantDelaySchedule, now: Instant) -> Instant:
     """Return the time of the next sync: just after the next scheduled time."""
     try:
@@ -286,8 +248,8 @@ class _SyncContext:
     requeue_at: Instant | None = None
     created_job: CreatedJob | None = None
 
-    def add_event(self, type: str, reason: str, message: str) -> None:
-        self.actions.append(RecordEvent(self.cron_job, "Normal" if type == "Normal" else "Warning", reason, message))
+    def add_event(self, type: Literal["Normal", "Warning"], reason: str, message: str) -> None:
+        self.actions.append(RecordEvent(self.cron_job, type, reason, message))
 
     def remove_active(self, uid: str) -> None:
         self.active = [ref for ref in self.active if ref.get("uid") != uid]
@@ -331,11 +293,9 @@ def _update_schedule(cron_job: Obj, memory: Memory, schedule_text: str, zone: st
     except ScheduleError:
         message = f"unparseable schedule for cronjob: {schedule_text}"
         return Plan(
-            (RecordEvent(cron_job, "Warning", "UnParseableCronJobSchedule", message),),
-            requeue_at=memory.requeue_at,
-            memory=memory,
+            (warning(cron_job, "UnParseableCronJobSchedule", message),), requeue_at=memory.requeue_at, memory=memory
         )
-    requeue_at = due if memory.requeue_at is None else min(due, memory.requeue_at)
+    requeue_at = earliest(due, memory.requeue_at)
     return Plan(requeue_at=requeue_at, memory=memory._replace(requeue_at=requeue_at))
 
 
@@ -352,8 +312,7 @@ def _status_update(context: _SyncContext) -> Update | None:
     }
     if all((old_status.get(f) or None) == (value or None) for f, value in values.items()):
         return None
-    status = {k: v for k, v in old_status.items() if k not in values} | {k: v for k, v in values.items() if v}
-    return Update(CRON_JOBS, {**context.cron_job, "status": status}, "status")
+    return update_status(CRON_JOBS, context.cron_job, without(old_status, *values) | non_empty(**values))
 
 
 def _record_created_job(context: _SyncContext, snapshot: Snapshot, created: CreatedJob) -> bool:
@@ -423,9 +382,9 @@ def _start_due_job(context: _SyncContext, snapshot: Snapshot, now: Instant) -> N
     except ScheduleError as error:
         context.add_event("Warning", "UnparseableSchedule", f'unparseable schedule: "{schedule_text}" : {error}')
         return
-    updated = _with_last_schedule_time(context)
+    updated = {**cron_job, "status": {"lastScheduleTime": context.last_scheduled}}
     try:
-        missed = next_schedule_time(updated, parsed, now)
+        missed = most_recent_schedule_time(updated, parsed, now, with_deadline=True)
     except NeverDueError as error:
         context.add_event("Warning", "InvalidSchedule", f"invalid schedule: {schedule_text} : {error}")
         return
@@ -435,10 +394,6 @@ def _start_due_job(context: _SyncContext, snapshot: Snapshot, now: Instant) -> N
     context.requeue_at = next_sync(updated, parsed, now)
     if missed.latest is not None:
         _create_job(context, snapshot, missed.latest, now)
-
-
-def _with_last_schedule_time(context: _SyncContext) -> Obj:
-    return {**context.cron_job, "status": {"lastScheduleTime": context.last_scheduled}}
 
 
 def _create_job(context: _SyncContext, snapshot: Snapshot, scheduled: Instant, now: Instant) -> None:
@@ -469,3 +424,14 @@ def _create_job(context: _SyncContext, snapshot: Snapshot, scheduled: Instant, n
     elif not context.is_active(uid_of(existing)):
         context.active.append(reference(existing))
         context.last_scheduled = time_text(scheduled)
+
+
+CONTROLLERS = (
+    Controller(
+        name="cronjob-controller",
+        watches=(Watch(CRON_JOBS, own_key), Watch(JOBS, owner_keys(CRON_JOBS, "CronJob"))),
+        take_snapshot=take_snapshot,
+        decide=decide,
+        indexes=(Index(JOBS, BY_OWNER_NAME, _owner_name),),
+    ),
+)

@@ -1,21 +1,47 @@
 """The status of PodDisruptionBudgets, and stale disruptions of pods (Kubernetes: pkg/controller/disruption)."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, disruptions_allowed, expected_and_desired, is_healthy, needs_scale
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, name_of, set_condition, spec_of, status_of, uid_of
-from quorate.kube.pod import condition, is_finished, is_terminating
+from quorate.kube.objects import (
+    condition_of,
+    controller_of,
+    generation_of,
+    is_terminating,
+    name_of,
+    namespace_of,
+    set_condition,
+    status_of,
+    uid_of,
+)
+from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import Selector, go_text, selector
+from quorate.kube.selectors import go_text
 from quorate.kube.times import parse_time
-from quorate.simulator.controllers.adoption import PodsByLabel, Selectors, selected_pods, selecting_keys
-from quorate.simulator.controllers.resources import Resource, resource_of
-from quorate.simulator.runtime.controller import Action, Controller, Key, Plan, RecordEvent, Update, Watch
+from quorate.simulator.controllers.adoption import (
+    PodsByLabel,
+    Selectors,
+    owner_of,
+    selected_pods,
+    selecting_keys,
+    selector_of,
+)
+from quorate.simulator.controllers.resources import resource_of
+from quorate.simulator.runtime.controller import (
+    Action,
+    Controller,
+    Key,
+    Plan,
+    Watch,
+    earliest,
+    existing,
+    normal,
+    update_status,
+    warning,
+)
 
 # The replicas of a pod's owner, to which a budget's percentages refer (Kubernetes: disruption's pod finders).
 
@@ -37,7 +63,7 @@ def expected_pods(reader: Reader, pods: Iterable[Obj]) -> tuple[int, bool]:
             unmanaged = True
         elif ref is not last_ref and ref["uid"] not in by_owner:
             last_ref = ref  # The pods of a ReplicaSet share it, but count under the uid of its Deployment.
-            scale = scale_of(reader, ref, pod["metadata"]["namespace"])
+            scale = scale_of(reader, ref, namespace_of(pod))
             if scale is None:
                 raise UnknownScaleError(f'found no controllers for pod "{name_of(pod)}"')
             by_owner[scale[0]] = scale[1]
@@ -51,31 +77,15 @@ def scale_of(reader: Reader, ref: Obj, namespace: str) -> Scale | None:
         raise UnknownScaleError(f'no matches for kind "{ref["kind"]}" in version "{ref["apiVersion"]}"')
     owner = reader.get(resource.name, namespace if resource.namespaced else "", ref["name"])
     if owner is not None and uid_of(owner) == ref["uid"] and resource.name == "replicasets.apps":
-        deployment_ref = controller_of(owner)
-        if deployment_ref is not None and deployment_ref["kind"] == "Deployment":
-            deployment = reader.get("deployments.apps", namespace, deployment_ref["name"])
-            if deployment is not None and uid_of(deployment) == deployment_ref["uid"]:
-                return deployment_ref["uid"], _replicas(deployment, ("spec", "replicas"))
+        deployment = owner_of(reader, owner, "deployments.apps", "Deployment")
+        if deployment is not None:
+            return uid_of(deployment), resource.replicas_of(deployment, 1)
     if not resource.replicas:
         raise UnknownScaleError(f"{resource.name} does not implement the scale subresource")
-    return _verified_scale(owner, ref, resource)
-
-
-def _verified_scale(owner: Obj | None, ref: Obj, resource: Resource) -> Scale | None:
     if owner is None or uid_of(owner) != ref["uid"]:
         return None
-    return ref["uid"], _replicas(owner, resource.replicas)
-
-
-def _replicas(owner: Obj, path: tuple[str, ...]) -> int:
-    value: object = owner
-    for key in path:
-        value = value.get(key) if isinstance(value, dict) else None
-    return (
-        value
-        if isinstance(value, int)
-        else (1 if path == ("spec", "replicas") and "apps/" in owner["apiVersion"] else 0)
-    )
+    default = 1 if resource.replicas == ("spec", "replicas") and "apps/" in owner["apiVersion"] else 0
+    return ref["uid"], resource.replicas_of(owner, default)
 
 
 # The new status of a budget.
@@ -86,7 +96,7 @@ def new_status(
 ) -> Obj | None:
     """Return the new status; None if nothing changes."""
     allowed = disruptions_allowed(expected, desired, healthy)
-    generation = budget["metadata"].get("generation", 0)
+    generation = generation_of(budget)
     old = status_of(budget)
     counts: Obj = {
         "disruptionsAllowed": allowed,
@@ -97,7 +107,7 @@ def new_status(
     }
     is_allowed = "True" if allowed else "False"
     if counts.items() <= old.items() and (old.get("disruptedPods") or {}) == disrupted:
-        old_condition = condition(budget, "DisruptionAllowed")
+        old_condition = condition_of(budget, "DisruptionAllowed")
         if old_condition is not None and old_condition["status"] == is_allowed:
             return None
     conditions = set_condition(
@@ -136,12 +146,8 @@ class BudgetSelectors(Selectors):
 
     resources: tuple[str, ...] = (BUDGETS,)
 
-    def selector_of(self, obj: Obj) -> Selector:
-        return selector(spec_of(obj).get("selector"))
 
-
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """A budget and its pods. `expected`: the replicas of their owners, if the budget needs them."""
 
     budget: Obj
@@ -156,7 +162,7 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:
     budget = reader.get(BUDGETS, *key)
     if budget is None:
         return None
-    pods = tuple(selected_pods(reader, key[0], selector(spec_of(budget).get("selector"))))
+    pods = tuple(selected_pods(reader, key[0], selector_of(budget)))
     if not needs_scale(budget["spec"]):
         return Snapshot(budget, pods)
     try:
@@ -169,17 +175,17 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     budget, events = snapshot.budget, list[Action]()
     if not snapshot.pods:
-        events.append(_event(budget, "Normal", "NoPods", "No matching pods found"))
+        events.append(normal(budget, "NoPods", "No matching pods found", COMPONENT))
     try:
         if snapshot.scale_error:
             raise UnknownScaleError(snapshot.scale_error)
         expected, desired = expected_and_desired(budget["spec"], snapshot.expected, len(snapshot.pods))
     except (UnknownScaleError, ValueError) as error:
         message = f"Failed to calculate the number of expected pods: {error}"
-        events.append(_event(budget, "Warning", "CalculateExpectedPodCountFailed", message))
+        events.append(warning(budget, "CalculateExpectedPodCountFailed", message, COMPONENT))
         return _sync_result(budget, failed_status(budget, str(error), now), events)
     if snapshot.unmanaged:
-        events.append(_event(budget, "Warning", "UnmanagedPods", _unmanaged_message(budget)))
+        events.append(warning(budget, "UnmanagedPods", _unmanaged_message(budget), COMPONENT))
     disrupted, recheck, overdue_events = _build_disrupted_pods(snapshot, now)
     events += overdue_events
     healthy = sum(is_healthy(pod) and name_of(pod) not in disrupted for pod in snapshot.pods)
@@ -188,12 +194,8 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 def _sync_result(budget: Obj, status: Obj | None, events: list[Action], requeue_at: Instant | None = None) -> Plan:
     """A conflict of the status update only triggers another sync."""
-    update = Update(BUDGETS, {**budget, "status": status}, "status") if status is not None else None
+    update = update_status(BUDGETS, budget, status) if status is not None else None
     return Plan(tuple(events), update, requeue_at)
-
-
-def _event(regarding: Obj, type: Any, reason: str, message: str) -> RecordEvent:
-    return RecordEvent(regarding, type, reason, message, COMPONENT)
 
 
 def _build_disrupted_pods(snapshot: Snapshot, now: Instant) -> tuple[dict[str, str], Instant | None, list[Action]]:
@@ -203,7 +205,7 @@ def _build_disrupted_pods(snapshot: Snapshot, now: Instant) -> tuple[dict[str, s
     recheck: Instant | None = None
     overdue_events: list[Action] = []
     if old:
-        namespace = snapshot.budget["metadata"]["namespace"]
+        namespace = namespace_of(snapshot.budget)
         for pod in snapshot.pods:
             since = old.get(name_of(pod))
             if since is None or is_terminating(pod):
@@ -212,10 +214,10 @@ def _build_disrupted_pods(snapshot: Snapshot, now: Instant) -> tuple[dict[str, s
             if due <= now:
                 # Kubernetes prints the namespace twice instead of the budget's name.
                 message = f"Pod was expected by PDB {namespace}/{namespace} to be deleted but it wasn't"
-                overdue_events.append(_event(pod, "Warning", "NotDeleted", message))
+                overdue_events.append(warning(pod, "NotDeleted", message, COMPONENT))
             else:
                 still_disrupted[name_of(pod)] = since
-                recheck = due if recheck is None else min(recheck, due)
+                recheck = earliest(recheck, due)
     return still_disrupted, recheck, overdue_events
 
 
@@ -230,18 +232,13 @@ def _unmanaged_message(budget: Obj) -> str:
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The budgets that select the pod now. One that no longer selects it after a label change is not enqueued."""
-    pod = new if new is not None else old
-    assert pod is not None
+    pod = new or old or {}
     return selecting_keys(BudgetSelectors, reader, pod)
-
-
-def budget_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (key_of(new),) if new is not None else ()
 
 
 BUDGET_CONTROLLER = Controller(
     name="disruption-controller",
-    watches=(Watch(BUDGETS, budget_changed), Watch("pods", pod_changed)),
+    watches=(Watch(BUDGETS, existing()), Watch("pods", pod_changed)),
     take_snapshot=take_snapshot,
     decide=decide,
     views=(PodsByLabel, BudgetSelectors),
@@ -253,8 +250,7 @@ BUDGET_CONTROLLER = Controller(
 STALE_DISRUPTION_TIMEOUT = 2 * MINUTE
 
 
-@dataclass(frozen=True, slots=True)
-class PodSnapshot:
+class PodSnapshot(NamedTuple):
     pod: Obj
     budgets: tuple[str, ...]
 
@@ -277,7 +273,7 @@ def take_pod_snapshot(reader: Reader, key: Key, _: Any) -> PodSnapshot | None:
 
 def stale_at(pod: Obj) -> Instant | None:
     """Return when a pod's DisruptionTarget condition becomes stale; None for none. Conditions set by the kubelet never do."""
-    target = condition(pod, "DisruptionTarget")
+    target = condition_of(pod, "DisruptionTarget")
     if target is None or target["status"] != "True" or is_terminating(pod) or is_finished(pod):
         return None
     if target.get("reason") == "TerminationByKubelet":
@@ -291,13 +287,13 @@ def decide_pod(snapshot: PodSnapshot, now: Instant) -> Plan:
     if len(snapshot.budgets) > 1:
         prefix = f'Pod "{meta["namespace"]}"/"{meta["name"]}" matches multiple PodDisruptionBudgets.'
         message = f'{prefix}  Chose "{snapshot.budgets[0]}" arbitrarily.'
-        actions.append(RecordEvent(pod, "Warning", "MultiplePodDisruptionBudgets", message, COMPONENT))
+        actions.append(warning(pod, "MultiplePodDisruptionBudgets", message, COMPONENT))
     due = stale_at(pod)
     if due is None or now < due:
         return Plan(tuple(actions), requeue_at=due)
     conditions = set_condition(pod["status"]["conditions"], "DisruptionTarget", "False", now, lastProbeTime=None)
     status = {**pod["status"], "conditions": conditions}
-    actions.append(Update("pods", {**pod, "status": status}, "status"))
+    actions.append(update_status("pods", pod, status))
     return Plan(tuple(actions))
 
 
@@ -307,7 +303,7 @@ POD_CONTROLLER = Controller(
     take_snapshot=take_pod_snapshot,
     decide=decide_pod,
     views=(BudgetSelectors,),
-    user="system:serviceaccount:kube-system:disruption-controller",
+    account="disruption-controller",
 )
 
 

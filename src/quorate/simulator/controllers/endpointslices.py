@@ -1,34 +1,50 @@
 """The endpoints of services: EndpointSlices, Endpoints, and mirrored EndpointSlices."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from operator import itemgetter
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.names import ZONE
-from quorate.kube.objects import controller_reference, is_controlled_by, labels_of, name_of, status_of, uid_of
-from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
+from quorate.kube.errors import aggregate
+from quorate.kube.names import SERVICE_NAME, SLICES, ZONE
+from quorate.kube.objects import (
+    annotations_of,
+    condition_of,
+    controller_reference,
+    is_controlled_by,
+    is_terminating,
+    key_of,
+    labels_of,
+    name_of,
+    namespace_of,
+    non_empty,
+    status_of,
+    uid_of,
+    without,
+)
+from quorate.kube.pod import is_finished, is_ready, node_name_of, sidecars_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector, of_labels
-from quorate.simulator.controllers.adoption import PodsByLabel, Selectors, selected_pods
+from quorate.simulator.controllers.adoption import PodsByLabel, Selectors, selected_pods, selecting_keys
 from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.controller import (
-    IGNORE_NOT_FOUND,
+    NO_EVENTS,
     NOTHING,
     Action,
     Controller,
     Create,
-    Delete,
     Index,
     Key,
     Plan,
-    RecordEvent,
-    Ref,
     Update,
     Watch,
+    delete_object,
+    existing,
+    if_changed,
+    own_key,
+    warning,
 )
 
 # The slices of a service (Kubernetes: pkg/controller/endpointslice, staging endpointslice/reconciler).
@@ -56,26 +72,27 @@ def should_be_endpoint(pod: Obj) -> bool:
 
 def pod_to_endpoint(pod: Obj, service: Obj, family: str, zones: Zones) -> Obj:
     """Return the endpoint of a pod. With publishNotReadyAddresses `ready` is always true; `serving` is the pod's readiness."""
-    meta, spec = pod["metadata"], pod["spec"]
+    node = node_name_of(pod)
     serving, terminating = is_ready(pod), is_terminating(pod)
     ready = bool(service["spec"].get("publishNotReadyAddresses")) or (serving and not terminating)
     endpoint: Obj = {
         "addresses": pod_addresses(pod, family),
         "conditions": {"ready": ready, "serving": serving, "terminating": terminating},
-        "targetRef": {"kind": "Pod", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]},
+        "targetRef": _target(pod),
+        **non_empty(hostname=_hostname(pod, service), nodeName=node, zone=zones.get(node)),
     }
-    # Single pods have DNS names only below their governing headless service.
-    if spec.get("hostname") and spec.get("subdomain") == name_of(service):
-        endpoint["hostname"] = spec["hostname"]
-    node = spec.get("nodeName")
-    if node:
-        endpoint["nodeName"] = node
-        zone = zones.get(node)
-        if zone:
-            endpoint["zone"] = zone
     distribution = service["spec"].get("trafficDistribution")
     hints = _hints(distribution, endpoint) if distribution else None
     return {**endpoint, "hints": hints} if hints else endpoint
+
+
+def _target(pod: Obj) -> Obj:
+    return {"kind": "Pod", "namespace": namespace_of(pod), "name": name_of(pod), "uid": uid_of(pod)}
+
+
+def _hostname(pod: Obj, service: Obj) -> str | None:
+    """Single pods have DNS names only below their governing headless service."""
+    return pod["spec"].get("hostname") if pod["spec"].get("subdomain") == name_of(service) else None
 
 
 def _hints(distribution: str, endpoint: Obj) -> Obj | None:
@@ -87,21 +104,6 @@ def _hints(distribution: str, endpoint: Obj) -> Obj | None:
     if distribution == "PreferSameNode":
         return {"forNodes": [{"name": endpoint["nodeName"]}], "forZones": zones}
     return None
-
-
-class ServicePorts:
-    """The ports of a service for each of its pods. The pods of a template share their containers, and so their ports."""
-
-    def __init__(self, service: Obj) -> None:
-        self._service = service
-        self._containers: tuple[object, object] | None = None
-        self._ports: Ports = ()
-
-    def of(self, pod: Obj) -> Ports:
-        containers = pod["spec"].get("containers"), pod["spec"].get("initContainers")
-        if containers != self._containers:
-            self._containers, self._ports = containers, endpoint_ports(self._service, pod)
-        return self._ports
 
 
 def endpoint_ports(service: Obj, pod: Obj) -> Ports:
@@ -120,7 +122,7 @@ def _port_number(port: Obj, pod: Obj, protocol: str) -> int | None:
     if not isinstance(target, str):
         return int(target or port["port"])
     spec = pod["spec"]
-    sidecars = [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
+    sidecars = sidecars_of(spec)
     for container in [*(spec.get("containers") or ()), *sidecars]:
         for container_port in container.get("ports") or ():
             if container_port.get("name") == target and (container_port.get("protocol") or "TCP") == protocol:
@@ -130,17 +132,14 @@ def _port_number(port: Obj, pod: Obj, protocol: str) -> int | None:
 
 def port_objects(ports: Ports) -> list[Obj] | None:
     """Return the ports as API objects; None for no ports."""
-    objects = []
-    for name, number, protocol, application in ports:
-        port = {"name": name, "port": number, "protocol": protocol}
-        objects.append({**port, "appProtocol": application} if application else port)
-    return objects or None
+    return [
+        {"name": name, "port": number, "protocol": protocol, **non_empty(appProtocol=application)}
+        for name, number, protocol, application in ports
+    ] or None
 
 
 # The snapshot of a service, and the watches of the endpoint controllers.
 
-SLICES = "endpointslices.discovery.k8s.io"
-SERVICE_NAME = "kubernetes.io/service-name"
 MANAGED_BY = "endpointslice.kubernetes.io/managed-by"
 MANAGER = "endpointslice-controller.k8s.io"
 
@@ -154,8 +153,7 @@ class ServiceSelectors(Selectors):
         return of_labels(obj["spec"].get("selector") if obj["spec"].get("type") != "ExternalName" else None)
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """A service with a selector, its pods and slices.
 
     `zones`: node -> zone, without missing nodes. `retries`: consecutive syncs with pods on missing nodes.
@@ -203,7 +201,7 @@ def service_index_values(endpoint_slice: Obj, manager: str) -> Iterable[str]:
     labels = labels_of(endpoint_slice)
     if labels.get(MANAGED_BY) != manager or SERVICE_NAME not in labels:
         return ()
-    return (f"{endpoint_slice['metadata']['namespace']}/{labels[SERVICE_NAME]}",)
+    return (f"{namespace_of(endpoint_slice)}/{labels[SERVICE_NAME]}",)
 
 
 SERVICE_INDEX = Index(SLICES, "endpointslice-service", partial(service_index_values, manager=MANAGER))
@@ -236,22 +234,13 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
         return ()
     pods = (old, new)
     if old is not None and new is not None and old["metadata"].get("labels") == new["metadata"].get("labels"):
-        is_selected = view.matching_names(new["metadata"]["namespace"], new["metadata"].get("labels"))
+        is_selected = view.matching_names(namespace_of(new), new["metadata"].get("labels"))
         if not is_selected or _same_endpoint(old, new):
             return ()
         pods = (None, new)
-    keys: dict[Key, None] = {}
-    for pod in pods:
-        if pod is not None:
-            namespace = pod["metadata"]["namespace"]
-            for name in view.matching_names(namespace, pod["metadata"].get("labels")):
-                keys[namespace, name] = None
-    return keys
-
-
-def service_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The service, unless deleted: the garbage collector deletes its slices."""
-    return (key_of(new),) if new is not None else ()
+    return dict.fromkeys(
+        key for pod in pods if pod is not None for key in selecting_keys(ServiceSelectors, reader, pod)
+    )
 
 
 def services_of_slice(manager: str, _: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -265,7 +254,7 @@ def services_of_slice(manager: str, _: Reader, old: Obj | None, new: Obj | None)
 
 
 WATCHES = (
-    Watch("services", service_changed),
+    Watch("services", existing()),
     Watch("pods", pod_changed),
     Watch(SLICES, partial(services_of_slice, MANAGER)),
 )
@@ -339,7 +328,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     for family in families:
         family_slices = [s for s in snapshot.slices if s["addressType"] == family]
         actions += _reconcile_family(snapshot, family, family_slices)
-    actions += [delete_slice(s) for s in snapshot.slices if s["addressType"] not in families]
+    actions += [delete_object(SLICES, s) for s in snapshot.slices if s["addressType"] not in families]
     pods_without_node = [pod for pod in snapshot.pods if _lacks_node(pod, snapshot) and should_be_endpoint(pod)]
     if not pods_without_node:
         return Plan(tuple(actions))
@@ -349,11 +338,9 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
         f"skipping Pod {name_of(p)} for Service {service_name}: Node {p['spec']['nodeName']} Not Found"
         for p in pods_without_node
     ]
-    error = errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]"
+    error = aggregate(errors)
     message = f"Error updating Endpoint Slices for Service {service_name}: {error}"
-    actions.append(
-        RecordEvent(snapshot.service, "Warning", "FailedToUpdateEndpointSlices", message, component=COMPONENT)
-    )
+    actions.append(warning(snapshot.service, "FailedToUpdateEndpointSlices", message, component=COMPONENT))
     requeue_at = now + RETRY_BACKOFF.delay(snapshot.retries) if snapshot.retries < MAX_RETRIES else None
     return Plan(tuple(actions), requeue_at=requeue_at, memory=snapshot.retries + 1 if requeue_at is not None else None)
 
@@ -362,12 +349,11 @@ def _reconcile_family(snapshot: Snapshot, family: str, slices: list[Obj]) -> lis
     """Reconcile the slices of one address family. A service without endpoints has one empty slice."""
     service = snapshot.service
     desired: dict[Ports, list[Obj]] = {}
-    ports = ServicePorts(service)
     for pod in snapshot.pods:
         if should_be_endpoint(pod) and not _lacks_node(pod, snapshot):
             endpoint = pod_to_endpoint(pod, service, family, snapshot.zones)
             if endpoint["addresses"]:
-                desired.setdefault(ports.of(pod), []).append(endpoint)
+                desired.setdefault(endpoint_ports(service, pod), []).append(endpoint)
     by_ports: dict[Ports, list[Obj]] = {port_set: [] for port_set in desired}
     unused: list[Obj] = []
     for endpoint_slice in slices:
@@ -377,14 +363,14 @@ def _reconcile_family(snapshot: Snapshot, family: str, slices: list[Obj]) -> lis
             by_ports.setdefault(ports_of(endpoint_slice), []).append(endpoint_slice)
     writes: list[tuple[Obj | None, Ports, list[Obj]]] = []
     kept = 0
-    for port_set, existing in by_ports.items():
+    for port_set, present in by_ports.items():
         if port_set not in desired:
-            unused += existing
+            unused += present
             continue
-        changes, emptied = pack_endpoints(existing, desired[port_set])
+        changes, emptied = pack_endpoints(present, desired[port_set])
         writes += [(endpoint_slice, port_set, endpoints) for endpoint_slice, endpoints in changes]
         unused += emptied
-        kept += len(existing) - len(emptied)
+        kept += len(present) - len(emptied)
     if not kept and not writes:
         empty = next((s for s in unused if _is_placeholder(s, service)), None)
         if empty is not None:
@@ -430,28 +416,26 @@ def _actions(
             actions.append(Create(SLICES, body))
             continue
         written.add(name_of(endpoint_slice))
-        actions.append(Update(SLICES, {**endpoint_slice, **body, "metadata": _metadata(endpoint_slice, body)}))
+        new = body["metadata"]
+        annotations = {**annotations_of(endpoint_slice), **new["annotations"]}
+        meta = {
+            **endpoint_slice["metadata"],
+            "labels": new["labels"],
+            "ownerReferences": new["ownerReferences"],
+            "annotations": annotations,
+        }
+        actions.append(Update(SLICES, {**endpoint_slice, **body, "metadata": meta}))
     deleted = {name_of(s) for s in unused} - written
     labels = _labels(service)
     for endpoint_slice in slices:
         name = name_of(endpoint_slice)
         if name in deleted:
-            actions.append(delete_slice(endpoint_slice))
+            actions.append(delete_object(SLICES, endpoint_slice))
         elif name not in written and labels_of(endpoint_slice) != labels:
             actions.append(
                 Update(SLICES, {**endpoint_slice, "metadata": {**endpoint_slice["metadata"], "labels": labels}})
             )
     return actions
-
-
-def delete_slice(endpoint_slice: Obj) -> Delete:
-    return Delete(Ref.of(SLICES, endpoint_slice), uid_of(endpoint_slice), events=IGNORE_NOT_FOUND)
-
-
-def _metadata(endpoint_slice: Obj, body: Obj) -> Obj:
-    meta, new = endpoint_slice["metadata"], body["metadata"]
-    annotations = {**(meta.get("annotations") or {}), **new.get("annotations", {})}
-    return {**meta, "labels": new["labels"], "ownerReferences": new["ownerReferences"], "annotations": annotations}
 
 
 def _labels(service: Obj) -> dict[str, str]:
@@ -484,7 +468,7 @@ def last_change_trigger_time(snapshot: Snapshot) -> str:
     """Return when the service or its pods last changed, as far as known. Clients measure the delay of endpoints with it."""
     times = [snapshot.service["metadata"].get("creationTimestamp") or ""]
     for pod in snapshot.pods:
-        ready = condition(pod, "Ready")
+        ready = condition_of(pod, "Ready")
         times.append((ready or {}).get("lastTransitionTime") or pod["metadata"].get("creationTimestamp") or "")
     return max(times)
 
@@ -498,8 +482,7 @@ MAX_ADDRESSES = 1000
 OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity"
 
 
-@dataclass(frozen=True, slots=True)
-class EndpointsSnapshot:
+class EndpointsSnapshot(NamedTuple):
     """`service`: None if deleted; then `endpoints` is to be deleted, too."""
 
     service: Obj | None
@@ -523,7 +506,7 @@ def decide_endpoints(snapshot: EndpointsSnapshot, _: Instant) -> Plan:
     service, old = snapshot.service, snapshot.endpoints
     if service is None:
         assert old is not None
-        return Plan((Delete(Ref.of("endpoints", old), uid_of(old)),))
+        return Plan((delete_object("endpoints", old, NO_EVENTS),))
     meta = service["metadata"]
     subsets, is_truncated = endpoint_subsets(service, snapshot.pods)
     labels = {**(meta.get("labels") or {}), ENDPOINTS_MANAGED_BY: ENDPOINTS_MANAGER}
@@ -552,13 +535,13 @@ def endpoint_subsets(service: Obj, pods: Iterable[Obj]) -> tuple[list[Obj], bool
     """Return (subsets with ready and not ready addresses, by ports; whether they are truncated)."""
     family = (service["spec"].get("ipFamilies") or ["IPv4"])[0]
     grouped: dict[tuple[Port, ...], tuple[list[Obj], list[Obj]]] = {}
-    count, ports = 0, ServicePorts(service)
+    count = 0
     include_not_ready = bool(service["spec"].get("publishNotReadyAddresses"))
     for pod in pods:
         ips = pod_addresses(pod, family) if should_be_endpoint(pod) else ()
         if not ips or (is_terminating(pod) and not include_not_ready):
             continue
-        port_set = ports.of(pod)
+        port_set = endpoint_ports(service, pod)
         if not port_set and service["spec"].get("ports"):
             continue
         count += 1
@@ -566,52 +549,26 @@ def endpoint_subsets(service: Obj, pods: Iterable[Obj]) -> tuple[list[Obj], bool
             continue
         ready, unready = grouped.setdefault(port_set, ([], []))
         (ready if include_not_ready or is_ready(pod) else unready).append(_address(pod, service, ips[0]))
-    subsets = []
-    for port_set, (ready, unready) in sorted(grouped.items()):
-        subset: Obj = {}
-        if ready:
-            subset["addresses"] = sorted(ready, key=_by_ip)
-        if unready:
-            subset["notReadyAddresses"] = sorted(unready, key=_by_ip)
-        if port_set:
-            subset["ports"] = [_port(port) for port in port_set]
-        subsets.append(subset)
+    subsets = [
+        non_empty(
+            addresses=sorted(ready, key=itemgetter("ip")),
+            notReadyAddresses=sorted(unready, key=itemgetter("ip")),
+            ports=[non_empty(**port) for port in port_objects(port_set) or ()],
+        )
+        for port_set, (ready, unready) in sorted(grouped.items())
+    ]
     return subsets, count > MAX_ADDRESSES
 
 
-def _by_ip(address: Obj) -> str:
-    return str(address["ip"])
-
-
 def _address(pod: Obj, service: Obj, ip: str) -> Obj:
-    meta, spec = pod["metadata"], pod["spec"]
-    address: Obj = {"ip": ip}
-    if spec.get("hostname") and spec.get("subdomain") == name_of(service):
-        address["hostname"] = spec["hostname"]
-    if spec.get("nodeName"):
-        address["nodeName"] = spec["nodeName"]
-    address["targetRef"] = {"kind": "Pod", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]}
-    return address
+    return {
+        "ip": ip,
+        **non_empty(hostname=_hostname(pod, service), nodeName=node_name_of(pod)),
+        "targetRef": _target(pod),
+    }
 
 
-def _port(port: Port) -> Obj:
-    name, number, protocol, application = port
-    port_object: Obj = {"name": name} if name else {}
-    port_object |= {"port": number, "protocol": protocol}
-    return {**port_object, "appProtocol": application} if application else port_object
-
-
-def service_or_endpoints_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    obj = new if new is not None else old
-    assert obj is not None
-    return (key_of(obj),)
-
-
-ENDPOINTS_WATCHES = (
-    Watch("services", service_or_endpoints_changed),
-    Watch("pods", pod_changed),
-    Watch("endpoints", service_or_endpoints_changed),
-)
+ENDPOINTS_WATCHES = (Watch("services", own_key), Watch("pods", pod_changed), Watch("endpoints", own_key))
 
 
 # Mirror the Endpoints of a Service without selector to EndpointSlices (Kubernetes: endpointslicemirroring).
@@ -630,8 +587,7 @@ Group = tuple[str, Ports]
 """(address family, ports)"""
 
 
-@dataclass(frozen=True, slots=True)
-class MirrorSnapshot:
+class MirrorSnapshot(NamedTuple):
     """`endpoints`: None if there is nothing to mirror; then the slices are deleted."""
 
     endpoints: Obj | None
@@ -654,19 +610,19 @@ def should_mirror(endpoints: Obj) -> bool:
 def decide_mirror(snapshot: MirrorSnapshot, _: Instant) -> Plan:
     endpoints = snapshot.endpoints
     if endpoints is None:
-        return Plan(tuple(delete_slice(endpoint_slice) for endpoint_slice in snapshot.slices))
+        return Plan(tuple(delete_object(SLICES, endpoint_slice) for endpoint_slice in snapshot.slices))
     desired = endpoints_by_ports(endpoints)
-    existing: dict[Group, list[Obj]] = {group: [] for group in desired}
+    present: dict[Group, list[Obj]] = {group: [] for group in desired}
     for endpoint_slice in snapshot.slices:
-        existing.setdefault((endpoint_slice["addressType"], ports_of(endpoint_slice)), []).append(endpoint_slice)
+        present.setdefault((endpoint_slice["addressType"], ports_of(endpoint_slice)), []).append(endpoint_slice)
     actions: list[Action] = _skipped_events(endpoints)
-    for group, slices in existing.items():
+    for group, slices in present.items():
         changes, emptied = pack_endpoints(slices, desired.get(group, []))
         actions += [
             _write_slice(endpoints, endpoint_slice, group, group_endpoints)
             for endpoint_slice, group_endpoints in changes
         ]
-        actions += [delete_slice(endpoint_slice) for endpoint_slice in emptied]
+        actions += [delete_object(SLICES, endpoint_slice) for endpoint_slice in emptied]
     return Plan(tuple(actions))
 
 
@@ -679,7 +635,7 @@ def _skipped_events(endpoints: Obj) -> list[Action]:
         return []
     limit = f"A max of {MAX_MIRRORED_ADDRESSES} addresses can be mirrored to EndpointSlices per Endpoints subset"
     message = f"{limit}. {skipped} addresses were skipped"
-    return [RecordEvent(endpoints, "Warning", "TooManyAddressesToMirror", message, component=MIRROR_COMPONENT)]
+    return [warning(endpoints, "TooManyAddressesToMirror", message, component=MIRROR_COMPONENT)]
 
 
 def endpoints_by_ports(endpoints: Obj) -> dict[Group, list[Obj]]:
@@ -704,9 +660,7 @@ def _write_slice(endpoints: Obj, endpoint_slice: Obj | None, group: Group, slice
         "ownerReferences": [controller_reference(endpoints)],
         "labels": {**(meta.get("labels") or {}), SERVICE_NAME: meta["name"], MANAGED_BY: MIRROR_MANAGER},
     }
-    annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if k not in NOT_COPIED}
-    if annotations:
-        metadata["annotations"] = annotations
+    metadata |= non_empty(annotations=without(annotations_of(endpoints), *NOT_COPIED))
     body: Obj = {
         "apiVersion": "discovery.k8s.io/v1",
         "kind": "EndpointSlice",
@@ -724,24 +678,19 @@ MIRROR_INDEX = Index(SLICES, "mirrored-service", partial(service_index_values, m
 
 def endpoints_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The Endpoints, unless their service has a selector: then the endpoint controller creates them."""
-    obj = new if new is not None else old
-    assert obj is not None
+    obj = new or old or {}
     key = key_of(obj)
     service = reader.get("services", *key)
     return () if service is not None and service["spec"].get("selector") else (key,)
 
 
-def selector_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if old is not None and new is not None and old["spec"].get("selector") == new["spec"].get("selector"):
-        return ()
-    obj = new if new is not None else old
-    assert obj is not None
-    return (key_of(obj),)
+def _selector(service: Obj) -> Obj | None:
+    return service["spec"].get("selector")
 
 
 MIRROR_WATCHES = (
     Watch("endpoints", endpoints_changed),
-    Watch("services", selector_changed),
+    Watch("services", if_changed(_selector)),
     Watch(SLICES, partial(services_of_slice, MIRROR_MANAGER)),
 )
 

@@ -1,8 +1,7 @@
 """The garbage collector: delete dependents with their owners, or orphan them (Kubernetes: pkg/controller/garbagecollector)."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
@@ -22,6 +21,8 @@ from quorate.simulator.runtime.controller import (
     RecordEvent,
     Ref,
     Watch,
+    delete_object,
+    warning,
 )
 
 # The snapshot of one object, its owners and its dependents. Keys are ("", uid).
@@ -33,8 +34,7 @@ State = Literal["solid", "dangling", "waiting", "unknown", "impossible"]
 unknown: its kind is not served; impossible: a namespaced owner of a cluster-scoped object."""
 
 
-@dataclass(frozen=True, slots=True)
-class Owner:
+class Owner(NamedTuple):
     """An ownerReference and its owner's state. `in_other_namespace`: an object of another namespace has the uid."""
 
     ref: Obj
@@ -42,8 +42,7 @@ class Owner:
     in_other_namespace: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`dependents`: (resource, object) of all that have an ownerReference to this object."""
 
     resource: str
@@ -88,10 +87,7 @@ def _owner(reader: Reader, obj: Obj, ref: Obj) -> Owner:
 
 def is_deleting_with(obj: Obj | None, finalizer: str) -> bool:
     """Whether the object is being deleted and has this finalizer."""
-    if obj is None:
-        return False
-    meta = obj["metadata"]
-    return bool(meta.get("deletionTimestamp")) and finalizer in (meta.get("finalizers") or ())
+    return obj is not None and is_terminating(obj) and finalizer in finalizers_of(obj)
 
 
 def object_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -193,7 +189,7 @@ def _invalid_namespace_event(obj: Obj, owner: Owner) -> RecordEvent:
     ref, namespace = owner.ref, namespace_of(obj)
     reference = f"[{ref['apiVersion']}/{ref['kind']}, namespace: {namespace}, name: {ref['name']}, uid: {ref['uid']}]"
     message = f'ownerRef {reference} does not exist in namespace "{namespace}"'
-    return RecordEvent(obj, "Warning", "OwnerRefInvalidNamespace", message)
+    return warning(obj, "OwnerRefInvalidNamespace", message)
 
 
 def attempt_to_delete(snapshot: Snapshot) -> tuple[Action, ...]:
@@ -215,10 +211,8 @@ def attempt_to_delete(snapshot: Snapshot) -> tuple[Action, ...]:
 
 def _delete(snapshot: Snapshot, policy: Policy) -> Delete:
     """Delete the object with a resourceVersion precondition: if it has been adopted meanwhile, it is synced again."""
-    meta = snapshot.obj["metadata"]
-    version = meta["resourceVersion"] if not _is_circular(snapshot) else None
-    ref = Ref.of(snapshot.resource, snapshot.obj)
-    return Delete(ref, meta["uid"], version, propagation=policy, events=IGNORE_NOT_FOUND)
+    version = snapshot.obj["metadata"]["resourceVersion"] if not _is_circular(snapshot) else None
+    return delete_object(snapshot.resource, snapshot.obj, resource_version=version, propagation=policy)
 
 
 def _is_circular(snapshot: Snapshot) -> bool:
@@ -232,7 +226,7 @@ def _unblock_owners(snapshot: Snapshot) -> tuple[Action, ...]:
     if not _is_circular(snapshot):
         return ()
     refs = [{**ref, "blockOwnerDeletion": False} for ref in snapshot.obj["metadata"]["ownerReferences"]]
-    return (_set_owners(snapshot.resource, snapshot.obj, refs),)
+    return (_set_metadata(snapshot.resource, snapshot.obj, "ownerReferences", refs),)
 
 
 def process_deleting_dependents(snapshot: Snapshot) -> tuple[Action, ...]:
@@ -255,19 +249,20 @@ def orphan_dependents(snapshot: Snapshot) -> tuple[Action, ...]:
 
 
 def _remove_finalizer(snapshot: Snapshot, finalizer: str) -> Patch:
-    meta = snapshot.obj["metadata"]
-    finalizers = [f for f in meta["finalizers"] if f != finalizer]
-    body = {"metadata": {"resourceVersion": meta["resourceVersion"], "finalizers": finalizers or None}}
-    return Patch(Ref.of(snapshot.resource, snapshot.obj), body, events=IGNORE_NOT_FOUND)
+    return _set_metadata(
+        snapshot.resource, snapshot.obj, "finalizers", [f for f in finalizers_of(snapshot.obj) if f != finalizer]
+    )
+
+
+def _set_metadata(resource: str, obj: Obj, field: str, values: list[Any]) -> Patch:
+    body = {"metadata": {"resourceVersion": obj["metadata"]["resourceVersion"], field: values or None}}
+    return Patch(Ref.of(resource, obj), body, events=IGNORE_NOT_FOUND)
 
 
 def remove_owners(resource: str, obj: Obj, uids: set[str]) -> Patch:
-    return _set_owners(resource, obj, [r for r in obj["metadata"]["ownerReferences"] if r["uid"] not in uids])
-
-
-def _set_owners(resource: str, obj: Obj, refs: list[Obj]) -> Patch:
-    body = {"metadata": {"resourceVersion": obj["metadata"]["resourceVersion"], "ownerReferences": refs or None}}
-    return Patch(Ref.of(resource, obj), body, events=IGNORE_NOT_FOUND)
+    return _set_metadata(
+        resource, obj, "ownerReferences", [r for r in obj["metadata"]["ownerReferences"] if r["uid"] not in uids]
+    )
 
 
 CONTROLLERS: tuple[Controller, ...] = (
@@ -276,6 +271,6 @@ CONTROLLERS: tuple[Controller, ...] = (
         watches=(Watch("*", object_changed),),
         take_snapshot=take_snapshot,
         decide=decide,
-        user="system:serviceaccount:kube-system:generic-garbage-collector",
+        account="generic-garbage-collector",
     ),
 )

@@ -10,7 +10,15 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.caches import IdentityCache, trimmed
-from quorate.kube.objects import controller_reference, labels_of
+from quorate.kube.objects import (
+    annotations_of,
+    controller_reference,
+    created_at,
+    labels_of,
+    name_of,
+    namespace_of,
+    non_empty,
+)
 from quorate.kube.stateful_sets import REVISIONS
 from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Delete, Ref
 
@@ -31,22 +39,19 @@ def template_of(revision: Obj, default: Obj) -> Obj:
 
 def sort_revisions(revisions: Iterable[Obj]) -> list[Obj]:
     """Sort revisions by number, then by age, then by name; oldest first."""
-    return sorted(revisions, key=_revision_order)
-
-
-def _revision_order(revision: Obj) -> tuple[int, str, str]:
-    meta = revision["metadata"]
-    return revision["revision"], meta.get("creationTimestamp") or "", meta["name"]
+    return sorted(revisions, key=lambda revision: (revision["revision"], created_at(revision), name_of(revision)))
 
 
 def new_revision(owner: Obj, number: int, name: str, hash_label: str, revision_hash: str) -> Obj:
     """Return a new revision with the template's labels and all annotations of the owner."""
-    meta, template = owner["metadata"], owner["spec"]["template"]
-    labels = {**labels_of(template), hash_label: revision_hash}
-    metadata: Obj = {"name": name, "namespace": meta["namespace"], "labels": labels}
-    if meta.get("annotations"):
-        metadata["annotations"] = meta["annotations"]
-    metadata["ownerReferences"] = [controller_reference(owner)]
+    template = owner["spec"]["template"]
+    metadata = non_empty(
+        name=name,
+        namespace=namespace_of(owner),
+        labels={**labels_of(template), hash_label: revision_hash},
+        annotations=annotations_of(owner),
+        ownerReferences=[controller_reference(owner)],
+    )
     return {
         "apiVersion": "apps/v1",
         "kind": "ControllerRevision",

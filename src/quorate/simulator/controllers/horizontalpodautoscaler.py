@@ -1,14 +1,27 @@
 """The HorizontalPodAutoscaler controller (Kubernetes: pkg/controller/podautoscaler). Metrics are simulated, see `usage`."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from math import ceil
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from quorate.kube import Obj, quantity, selectors
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import annotations_of, labels_of, name_of, set_condition, status_of, uid_of
-from quorate.kube.pod import condition, is_terminating, phase
+from quorate.kube.objects import (
+    annotations_of,
+    condition_of,
+    field_at,
+    is_terminating,
+    key_text,
+    labels_of,
+    name_of,
+    namespace_of,
+    non_empty,
+    set_condition,
+    status_of,
+    uid_of,
+)
+from quorate.kube.pod import phase, sidecars_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector, go_text
 from quorate.kube.times import parse_time, time_text
@@ -20,10 +33,12 @@ from quorate.simulator.runtime.controller import (
     Controller,
     Key,
     Plan,
-    RecordEvent,
     Update,
     Watch,
+    normal,
     own_key,
+    update_status,
+    warning,
 )
 
 # Limit the desired replicas by stabilization windows and scaling policies (Kubernetes: normalizeDesiredReplicas...).
@@ -81,7 +96,13 @@ def normalize_desired_replicas(
     min_replicas, max_replicas = spec.get("minReplicas", 1), spec["maxReplicas"]
     if spec.get("behavior") is None:
         return _normalize(history, current, desired, min_replicas, max_replicas, now)
-    return _normalize_with_behavior(spec["behavior"], history, current, desired, min_replicas, max_replicas, now)
+    up, down = spec["behavior"]["scaleUp"], spec["behavior"]["scaleDown"]
+    stabilized, history = _stabilize(up, down, history, current, desired, now)
+    able_to_scale = _READY
+    if stabilized != desired:
+        able_to_scale = _SCALE_UP_STABILIZED if desired >= current else _SCALE_DOWN_STABILIZED
+    replicas, condition = _limit_rate(spec, history, current, stabilized, now)
+    return NormalizedReplicas(replicas, able_to_scale, (replicas != stabilized, *condition), history)
 
 
 def _normalize(
@@ -108,24 +129,6 @@ def _normalize(
     )
 
 
-def _normalize_with_behavior(
-    behavior: Obj,
-    history: ScalingHistory,
-    current: int,
-    desired: int,
-    min_replicas: int,
-    max_replicas: int,
-    now: Instant,
-) -> NormalizedReplicas:
-    up, down = behavior["scaleUp"], behavior["scaleDown"]
-    stabilized, history = _stabilize(up, down, history, current, desired, now)
-    able_to_scale = _READY
-    if stabilized != desired:
-        able_to_scale = _SCALE_UP_STABILIZED if desired >= current else _SCALE_DOWN_STABILIZED
-    replicas, condition = _limit_rate(up, down, history, current, stabilized, min_replicas, max_replicas, now)
-    return NormalizedReplicas(replicas, able_to_scale, (replicas != stabilized, *condition), history)
-
-
 def stabilization_window(rules: Obj, default: Duration) -> Duration:
     seconds = rules.get("stabilizationWindowSeconds")
     return default if seconds is None else int(seconds) * SECOND
@@ -143,15 +146,10 @@ def _stabilize(
 
 
 def _limit_rate(
-    up: Obj,
-    down: Obj,
-    history: ScalingHistory,
-    current: int,
-    desired: int,
-    min_replicas: int,
-    max_replicas: int,
-    now: Instant,
+    spec: Obj, history: ScalingHistory, current: int, desired: int, now: Instant
 ) -> tuple[int, tuple[str, str]]:
+    up, down = spec["behavior"]["scaleUp"], spec["behavior"]["scaleDown"]
+    min_replicas, max_replicas = spec.get("minReplicas", 1), spec["maxReplicas"]
     if desired > current:
         rate_limit = max(current, _scale_limit(up, history, current, now, scale_up=True))
         upper_limit, reason = (rate_limit, _SCALE_UP_LIMIT) if max_replicas > rate_limit else (max_replicas, _TOO_MANY)
@@ -230,8 +228,7 @@ class Memory(NamedTuple):
     last_scaling: tuple[int, int] | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """target                   the object to scale; None if missing
     resource                 its resource; None if the kind is not served
     selector                 the target's pod selector; None if empty
@@ -268,7 +265,7 @@ def target_of(reader: Reader, hpa: Obj) -> tuple[Resource | None, Obj | None]:
     resource = resource_of(reader, ref.get("apiVersion", ""), ref["kind"])
     if resource is None or not resource.replicas:
         return resource, None
-    namespace = hpa["metadata"]["namespace"] if resource.namespaced else ""
+    namespace = namespace_of(hpa) if resource.namespaced else ""
     return resource, reader.get(resource.name, namespace, ref["name"])
 
 
@@ -281,7 +278,7 @@ def selector_of(target: Obj, resource: Resource) -> Selector | None:
 
 def _autoscalers_of_same_pods(reader: Reader, hpa: Obj, pods: Sequence[Obj]) -> list[str]:
     own = name_of(hpa)
-    others = [o for o in reader.list(AUTOSCALERS, hpa["metadata"]["namespace"]) if name_of(o) != own]
+    others = [o for o in reader.list(AUTOSCALERS, namespace_of(hpa)) if name_of(o) != own]
     names = [own] if others and pods else []
     for other in others if pods else ():
         resource, target = target_of(reader, other)
@@ -292,23 +289,6 @@ def _autoscalers_of_same_pods(reader: Reader, hpa: Obj, pods: Sequence[Obj]) -> 
         if selector is not None and any(selector.matches(labels_of(p)) for p in pods):
             names.append(name_of(other))
     return sorted(names) if len(names) > 1 else []
-
-
-def _decide(snapshot: Any, now: Instant) -> Plan:
-
-    return decide(snapshot, now)
-
-
-CONTROLLERS = (
-    Controller(
-        name="horizontal-pod-autoscaler",
-        watches=(Watch(AUTOSCALERS, own_key),),
-        take_snapshot=take_snapshot,
-        decide=_decide,
-        views=(PodsByLabel,),
-        user="system:serviceaccount:kube-system:horizontal-pod-autoscaler",
-    ),
-)
 
 
 # The resource usage of simulated pods, read from annotations in place of a metrics server. Changes apply at once.
@@ -342,15 +322,14 @@ def of_pods(pods: Sequence[Obj], resource: str, container: str = "") -> Usage:
         raise MetricsError("no metrics returned from resource metrics API")
     usage: Usage = {}
     for pod in running:
-        meta = pod["metadata"]
         if container and all(c["name"] != container for c in pod["spec"]["containers"]):
-            pod_name = f"{meta['namespace']}/{meta['name']}"
+            pod_name = key_text(pod)
             raise MetricsError(
                 f"failed to get container metrics: container {container} not present in metrics for pod {pod_name}"
             )
         value = _of_container(pod, resource, container) if container else _of_pod(pod, resource)
         if value is not None:
-            usage[meta["name"]] = value
+            usage[name_of(pod)] = value
     return usage
 
 
@@ -399,8 +378,7 @@ class Tolerance(NamedTuple):
         return 1.0 - self.down <= ratio <= 1.0 + self.up
 
 
-@dataclass(frozen=True, slots=True)
-class Groups:
+class Groups(NamedTuple):
     """Number of pods with a valid sample; names of unready pods, of pods without a sample, of terminating or failed pods."""
 
     ready: int
@@ -436,7 +414,7 @@ def group_pods(pods: Iterable[Obj], usage: Mapping[str, int], resource: str, now
 
 def _is_initializing(pod: Obj, now: Instant) -> bool:
     """Whether the CPU sample is to be ignored: the pod is starting and not yet ready for a whole window, or was never ready."""
-    ready, started = condition(pod, "Ready"), pod["status"].get("startTime")
+    ready, started = condition_of(pod, "Ready"), pod["status"].get("startTime")
     if ready is None or not started:
         return True
     since = parse_time(ready["lastTransitionTime"]) if ready.get("lastTransitionTime") else 0
@@ -476,11 +454,8 @@ def by_value(
         average = sum(samples.values()) // len(samples)
         return average / target, 0, average
 
-    def default_usage(_: str) -> int:
-        return target
-
     first, _, average = ratio(usage)
-    return Proposal(_replicas(usage, groups, first, ratio, default_usage, current, tolerance), None, average)
+    return Proposal(_replicas(usage, groups, first, ratio, lambda _: target, current, tolerance), None, average)
 
 
 def _usage_and_groups(pods: Sequence[Obj], resource: str, container: str, now: Instant) -> tuple[Usage, Groups]:
@@ -532,15 +507,14 @@ def _requests(pods: Iterable[Obj], resource: str, container: str) -> dict[str, i
     requests = {}
     for pod in pods:
         spec, name = pod["spec"], name_of(pod)
-        pod_request = ((spec.get("resources") or {}).get("requests") or {}).get(resource)
+        pod_request = field_at(spec, "resources", "requests").get(resource)
         if pod_request is not None and not container:
             requests[name] = quantity.milli(pod_request)
             continue
-        sidecars = [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
         total = 0
-        for container_spec in (*spec["containers"], *sidecars):
+        for container_spec in (*spec["containers"], *sidecars_of(spec)):
             if container in ("", container_spec["name"]):
-                request = ((container_spec.get("resources") or {}).get("requests") or {}).get(resource)
+                request = field_at(container_spec, "resources", "requests").get(resource)
                 if request is None:
                     raise MetricsError(
                         f"missing request for {resource} in container {container_spec['name']} of Pod {name}"
@@ -651,7 +625,7 @@ def _current(proposal: Proposal) -> Obj:
 
 def _object(hpa: Obj, source: Obj) -> InvalidMetric:
     name, target = source["metric"]["name"], source["describedObject"]
-    object_name = f"{target['kind']} {hpa['metadata']['namespace']}/{target['name']}"
+    object_name = f"{target['kind']} {namespace_of(hpa)}/{target['name']}"
     message = f"unable to get metric {name}: {_NO_CUSTOM} on {object_name}"
     # As in Kubernetes: only a target per pod repeats in the summary what failed.
     inner = message if source["target"].get("type") == "Value" else f"failed to get {name} object metric: {message}"
@@ -659,7 +633,7 @@ def _object(hpa: Obj, source: Obj) -> InvalidMetric:
 
 
 def _external(hpa: Obj, source: Obj) -> InvalidMetric:
-    name, namespace = source["metric"]["name"], hpa["metadata"]["namespace"]
+    name, namespace = source["metric"]["name"], namespace_of(hpa)
     selector = go_text(source["metric"].get("selector"))
     api_error = (
         "unable to fetch metrics from external metrics API: the server could not find the requested resource "
@@ -706,7 +680,7 @@ class _SyncContext:
         self.conditions = set_condition(self.conditions, type, "True" if status else "False", self.now, **fields)
 
     def add_warning(self, reason: str, message: str) -> None:
-        self.actions.append(RecordEvent(self.hpa, "Warning", reason, message))
+        self.actions.append(warning(self.hpa, reason, message))
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -769,14 +743,14 @@ def _reconcile(context: _SyncContext, snapshot: Snapshot, history: ScalingHistor
     else:
         proposal, name, statuses = _compute_replicas_for_metrics(context, snapshot, current)
         if proposal is None:
-            _set_status(context, current, context.desired, statuses)
+            context.current, context.metrics = current, statuses
             return history
         reason = f"{name} above target" if proposal > current else "All metrics below target"
         normalized = normalize_desired_replicas(hpa, history, current, proposal, context.now)
         context.set_condition(_ABLE, True, *normalized.able_to_scale)
         context.set_condition(_LIMITED, *normalized.scaling_limited)
         desired, history = normalized.replicas, normalized.history
-    _set_status(context, current, desired, statuses)
+    context.current, context.desired, context.metrics = current, desired, statuses
     if desired != current:
         _rescale(context, snapshot, desired, reason)
         history = store_scale_event(hpa, history, current, desired, context.now)
@@ -798,10 +772,7 @@ def _report_missing_scale(context: _SyncContext, snapshot: Snapshot) -> None:
 
 
 def _current_replicas(snapshot: Snapshot) -> int:
-    value: object = snapshot.target
-    for key in snapshot.resource.replicas if snapshot.resource is not None else ():
-        value = value.get(key) if isinstance(value, dict) else None
-    return value if isinstance(value, int) else 0
+    return snapshot.resource.replicas_of(snapshot.target) if snapshot.resource is not None else 0
 
 
 def _compute_replicas_for_metrics(
@@ -844,7 +815,7 @@ def _validate_selector(context: _SyncContext, snapshot: Snapshot) -> bool:
         return False
     if not snapshot.conflicting_autoscalers:
         return True
-    namespace = context.hpa["metadata"]["namespace"]
+    namespace = namespace_of(context.hpa)
     names = " ".join(f"{{{name} {namespace}}}" for name in snapshot.conflicting_autoscalers)
     message = f"pods by selector {snapshot.selector.text()} are controlled by multiple HPAs: [{names}]"
     context.add_warning("AmbiguousSelector", message)
@@ -853,17 +824,12 @@ def _validate_selector(context: _SyncContext, snapshot: Snapshot) -> bool:
     return False
 
 
-def _set_status(context: _SyncContext, current: int, desired: int, statuses: Sequence[Obj] | None) -> None:
-    context.current, context.desired = current, desired
-    context.metrics = None if statuses is None else list(statuses)
-
-
 def _rescale(context: _SyncContext, snapshot: Snapshot, desired: int, reason: str) -> None:
     assert snapshot.target is not None and snapshot.resource is not None
     message = f"New size: {desired}; reason: {reason}"
     events = ActionEvents(
-        RecordEvent(context.hpa, "Normal", "SuccessfulRescale", message),
-        RecordEvent(context.hpa, "Warning", "FailedRescale", f"{message}; error: {{error}}"),
+        normal(context.hpa, "SuccessfulRescale", message),
+        warning(context.hpa, "FailedRescale", f"{message}; error: {{error}}"),
     )
     scaled_target = _with_value(snapshot.target, snapshot.resource.replicas, desired)
     context.actions.append(Update(snapshot.resource.name, scaled_target, "scale", events))
@@ -874,9 +840,7 @@ def _rescale(context: _SyncContext, snapshot: Snapshot, desired: int, reason: st
 
 
 def _with_value(obj: Obj, path: Sequence[str], value: int) -> Obj:
-    if len(path) == 1:
-        return {**obj, path[0]: value}
-    return {**obj, path[0]: _with_value(obj.get(path[0]) or {}, path[1:], value)}
+    return {**obj, path[0]: _with_value(obj.get(path[0]) or {}, path[1:], value) if path[1:] else value}
 
 
 def _status_update(context: _SyncContext) -> Update | None:
@@ -886,14 +850,13 @@ def _status_update(context: _SyncContext) -> Update | None:
         "currentMetrics": context.metrics,
         "conditions": context.conditions,
     }
-    if context.current:
-        status["currentReplicas"] = context.current
+    status |= non_empty(currentReplicas=context.current)
     last_scale_time = time_text(context.now) if context.is_scaled else old_status.get("lastScaleTime")
     if last_scale_time is not None:
         status["lastScaleTime"] = last_scale_time
     if all((old_status.get(f) or None) == (status.get(f) or None) for f in {**old_status, **status}):
         return None
-    return Update(AUTOSCALERS, {**context.hpa, "status": status}, "status")
+    return update_status(AUTOSCALERS, context.hpa, status)
 
 
 def _status_on_error(context: _SyncContext) -> Update | Literal["none", "same"]:
@@ -902,13 +865,17 @@ def _status_on_error(context: _SyncContext) -> Update | Literal["none", "same"]:
         return "same"
     old_status = status_of(context.hpa)
     message = "the HPA controller was unable to update the target scale: {error}"
-    failed = _SyncContext(
-        context.hpa,
-        context.now,
-        list(context.conditions),
-        context.current,
-        old_status.get("desiredReplicas", 0),
-        context.metrics,
-    )
+    failed = replace(context, desired=old_status.get("desiredReplicas", 0), is_scaled=False)
     failed.set_condition(_ABLE, False, "FailedUpdateScale", message)
     return _status_update(failed) or "none"
+
+
+CONTROLLERS = (
+    Controller(
+        name="horizontal-pod-autoscaler",
+        watches=(Watch(AUTOSCALERS, own_key),),
+        take_snapshot=take_snapshot,
+        decide=decide,
+        views=(PodsByLabel,),
+    ),
+)

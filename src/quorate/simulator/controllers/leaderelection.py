@@ -7,30 +7,29 @@ Each process renews its Lease every two seconds of simulated time, so leader ele
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import name_of, spec_of
+from quorate.kube.names import LEASES
+from quorate.kube.objects import name_of, namespace_of, spec_of
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.controller import Action, Controller, Create, Key, Plan, RecordEvent, Update, Watch
+from quorate.simulator.runtime.controller import Action, Controller, Create, Key, Plan, Update, Watch, normal
 
 # Acquire and renew a Lease (client-go: tools/leaderelection, with the default periods of both processes).
 
-LEASES, NAMESPACE = "leases.coordination.k8s.io", "kube-system"
+NAMESPACE = "kube-system"
 RETRY_PERIOD: Final[Duration] = 2 * SECOND
 """--leader-elect-retry-period: how often a leader renews and a candidate tries to acquire."""
 LEASE_DURATION_SECONDS: Final = 15
 """--leader-elect-lease-duration, in seconds."""
 
 
-@dataclass(frozen=True, slots=True)
-class Elector:
+class Elector(NamedTuple):
     """One process (LeaderElector). `observed_record`: (holder, renewTime) as last observed, unchanged since `observed_time`."""
 
     identity: str
@@ -39,8 +38,7 @@ class Elector:
     is_leader: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     key: Key
     lease: Obj | None
     elector: Elector | None
@@ -54,7 +52,7 @@ def namespace_created(process: str, _: Reader, old: Obj | None, new: Obj | None)
 
 def leader_changed(process: str, _: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The process, when its Lease is created or gets a new holder."""
-    if new is None or name_of(new) != process or new["metadata"]["namespace"] != NAMESPACE:
+    if new is None or name_of(new) != process or namespace_of(new) != NAMESPACE:
         return ()
     return ((NAMESPACE, process),) if old is None or _holder(old) != _holder(new) else ()
 
@@ -72,14 +70,14 @@ def decide(source: str, snapshot: Snapshot, now: Instant) -> Plan:
     if _holder(lease) == elector.identity:
         if not elector.is_leader:
             message = f"{elector.identity} became leader"
-            event = RecordEvent(lease, "Normal", "LeaderElection", message, component=source)
-            return _plan(replace(elector, is_leader=True), now, event)
+            event = normal(lease, "LeaderElection", message, component=source)
+            return _plan(elector._replace(is_leader=True), now, event)
         return _plan(elector, now, Update(LEASES, {**lease, "spec": {**old_spec, **_spec(elector, now)}}))
     if elector.is_leader:  # lost its lease: the process exits and a new one starts
         elector = _new_elector(snapshot.key, now)
     record = (_holder(lease), old_spec.get("renewTime") or "")
     if elector.observed_record != record:
-        elector = replace(elector, observed_record=record, observed_time=now)
+        elector = elector._replace(observed_record=record, observed_time=now)
     # Clocks may differ, so the lease expires by the local time since the record last changed, not by its renewTime.
     if (
         _holder(lease)

@@ -1,13 +1,13 @@
 """Deletion of namespaces (Kubernetes: pkg/controller/namespace)."""
 
-from dataclasses import dataclass
+from collections import Counter
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES, built_in_resources, stale_versions
 from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
-from quorate.kube.objects import finalizers_of, is_terminating, new_condition, spec_of, status_of, uid_of
+from quorate.kube.objects import finalizers_of, is_terminating, new_condition, spec_of, status_of, unconditional
 from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
@@ -16,20 +16,19 @@ from quorate.simulator.runtime.controller import (
     IGNORE_NOT_FOUND,
     Action,
     Controller,
-    Delete,
     Key,
     Plan,
-    Ref,
     Update,
     Watch,
+    delete_object,
     own_key,
+    update_status,
 )
 
 # List all objects in a namespace, including custom resources.
 
 
-@dataclass(frozen=True, slots=True)
-class ResourceObjects:
+class ResourceObjects(NamedTuple):
     """The objects of one resource. `display_name`: its name in conditions, e.g. "configmaps." or "jobs.batch"."""
 
     resource: str
@@ -67,8 +66,7 @@ def namespace_contents(reader: Reader, namespace: str) -> tuple[ResourceObjects,
 FINALIZER = "kubernetes"
 
 
-@dataclass(frozen=True, slots=True)
-class Memory:
+class Memory(NamedTuple):
     """version             resourceVersion of the namespace at the last sync
     due                 when to process the contents
     deletion_requested  whether the last sync requested the deletion of the contents
@@ -79,8 +77,7 @@ class Memory:
     deletion_requested: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     namespace: Obj
     contents: tuple[ResourceObjects, ...]
     memory: Memory | None
@@ -149,11 +146,7 @@ def _discovery_failure(stale_versions: tuple[str, ...]) -> dict[str, tuple[str, 
 
 
 def _remaining(remaining: tuple[ResourceObjects, ...]) -> dict[str, tuple[str, str, str]]:
-    finalizers: dict[str, int] = {}
-    for group in remaining:
-        for obj in group.objects:
-            for name in finalizers_of(obj):
-                finalizers[name] = finalizers.get(name, 0) + 1
+    finalizers = Counter(name for group in remaining for obj in group.objects for name in finalizers_of(obj))
     conditions: dict[str, tuple[str, str, str]] = {}
     if remaining:
         parts = sorted(f"{group.display_name} has {len(group.objects)} resource instances" for group in remaining)
@@ -220,10 +213,7 @@ def _pods_first(contents: tuple[ResourceObjects, ...]) -> tuple[ResourceObjects,
 
 
 def _delete_actions(to_delete: list[tuple[str, Obj]]) -> tuple[Action, ...]:
-    return tuple(
-        Delete(Ref.of(resource, obj), uid=uid_of(obj), propagation="Background", events=IGNORE_NOT_FOUND)
-        for resource, obj in to_delete
-    )
+    return tuple(delete_object(resource, obj, propagation="Background") for resource, obj in to_delete)
 
 
 def _retry_delay(remaining: tuple[ResourceObjects, ...], namespace: Obj, now: Instant) -> Duration:
@@ -248,17 +238,17 @@ def _update_status(snapshot: Snapshot, remaining: tuple[ResourceObjects, ...], n
     new = status(namespace, remaining, now, snapshot.stale_versions)
     if new is namespace.get("status"):
         return ()
-    return (Update("namespaces", {**namespace, "status": new}, "status"),)
+    return (update_status("namespaces", namespace, new),)
 
 
 def _remove_finalizer(namespace: Obj) -> Update:
     """Remove the finalizer. The request has no resourceVersion, since the status update before it changes that."""
-    meta = {k: v for k, v in namespace["metadata"].items() if k != "resourceVersion"}
+
     spec = spec_of(namespace)
     finalizers = [name for name in spec.get("finalizers") or () if name != FINALIZER]
     return Update(
         "namespaces",
-        {**namespace, "metadata": meta, "spec": {**spec, "finalizers": finalizers}},
+        {**unconditional(namespace), "spec": {**spec, "finalizers": finalizers}},
         "finalize",
         IGNORE_NOT_FOUND,
     )

@@ -1,33 +1,33 @@
 """Node lifecycle: heartbeats, taints and taint-based eviction (Kubernetes: pkg/controller/nodelifecycle, tainteviction)."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import lru_cache, partial
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.names import REGION, ZONE
+from quorate.kube.names import LEASES, REGION, ZONE
 from quorate.kube.objects import (
+    condition_of,
     conditions_of,
+    is_terminating,
     labels_of,
     name_of,
+    namespace_of,
     new_condition,
     status_of,
     uid_of,
     updated_pod_condition,
 )
-from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.pod import is_ready, node_name_of
 from quorate.kube.ports import Reader
 from quorate.kube.taints import tolerates
-from quorate.kube.times import parse_time, time_text
+from quorate.kube.times import optional_time, time_text
+from quorate.simulator.controllers.pod_control import patch_pod_status
 from quorate.simulator.runtime.controller import (
-    IGNORE_NOT_FOUND,
     Action,
     ActionEvents,
     Controller,
-    Delete,
     Key,
     Patch,
     Plan,
@@ -35,6 +35,14 @@ from quorate.simulator.runtime.controller import (
     Ref,
     Update,
     Watch,
+    bound_pod,
+    delete_object,
+    earliest,
+    if_changed,
+    keys_of,
+    normal,
+    update_status,
+    warning,
 )
 
 # Taints of the node controllers (Kubernetes: pkg/util/taints).
@@ -92,7 +100,7 @@ def taint_patch(
 
 def ready_status(node: Obj) -> str:
     """Return the status of the Ready condition: "True", "False" or "Unknown"; "" without one."""
-    return (condition(node, "Ready") or {}).get("status", "")
+    return (condition_of(node, "Ready") or {}).get("status", "")
 
 
 # Sync one node: NoSchedule taints for its conditions, its pods' readiness, deprecated labels.
@@ -104,8 +112,7 @@ RECONCILED_LABELS = (("kubernetes.io/os", "beta.kubernetes.io/os"), ("kubernetes
 """(label, deprecated label that gets the same value)."""
 
 
-@dataclass(frozen=True, slots=True)
-class ConditionsSnapshot:
+class ConditionsSnapshot(NamedTuple):
     """`ready_pods`: Ready pods of a node whose status is Unknown; () for other nodes."""
 
     node: Obj
@@ -122,13 +129,8 @@ def take_conditions_snapshot(reader: Reader, key: Key, memory: Any) -> Condition
 
 
 def decide_conditions(snapshot: ConditionsSnapshot, now: Instant) -> Plan:
-    actions: list[Action] = []
-    taint_patch = _no_schedule_taints(snapshot.node, now)
-    if taint_patch is not None:
-        actions.append(taint_patch)
-    label_patch = _reconcile_labels(snapshot.node)
-    if label_patch is not None:
-        actions.append(label_patch)
+    patches = _no_schedule_taints(snapshot.node, now), _reconcile_labels(snapshot.node)
+    actions: list[Action] = [patch for patch in patches if patch is not None]
     actions += [_mark_pod_not_ready(pod, now) for pod in snapshot.ready_pods]
     return Plan(tuple(actions), on_error="continue")
 
@@ -157,7 +159,7 @@ def _mark_pod_not_ready(pod: Obj, now: Instant) -> Update:
         {**c, "status": "False", "lastTransitionTime": time_text(now)} if c["type"] == "Ready" else c
         for c in pod["status"]["conditions"]
     ]
-    event = RecordEvent(pod, "Warning", "NodeNotReady", "Node is not ready", component=COMPONENT)
+    event = warning(pod, "NodeNotReady", "Node is not ready", component=COMPONENT)
     new_pod = {**pod, "status": {**pod["status"], "conditions": conditions}}
     return Update("pods", new_pod, "status", ActionEvents(on_success=event, ignore=frozenset({"NotFound"})))
 
@@ -173,29 +175,12 @@ def _relevant_fields(node: Obj) -> tuple[object, ...]:
     )
 
 
-def _same_relevant_fields(old: Obj, new: Obj) -> bool:
-    if (
-        old["spec"] is new["spec"]
-        and old["metadata"].get("labels") is new["metadata"].get("labels")
-        and status_of(old).get("conditions") is status_of(new).get("conditions")
-    ):
-        return True
-    return _relevant_fields(old) == _relevant_fields(new)
-
-
-def _conditions_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The node, unless only its heartbeat changed."""
-    if old is not None and new is not None and _same_relevant_fields(old, new):
-        return ()
-    return (("", (new or old or {})["metadata"]["name"]),)
-
-
 CONDITIONS_CONTROLLER = Controller(
     name="node-lifecycle-conditions",
-    watches=(Watch("nodes", _conditions_changed),),
+    watches=(Watch("nodes", if_changed(_relevant_fields)),),
     take_snapshot=take_conditions_snapshot,
     decide=decide_conditions,
-    user="system:serviceaccount:kube-system:node-controller",
+    account="node-controller",
 )
 
 
@@ -206,8 +191,7 @@ CONDITIONS_CONTROLLER = Controller(
 TAINT_EVICTION = "taint-eviction-controller"
 
 
-@dataclass(frozen=True, slots=True)
-class Timer:
+class Timer(NamedTuple):
     """The scheduled eviction of a pod. `fired`: its deletion has been requested."""
 
     uid: str
@@ -215,8 +199,7 @@ class Timer:
     fired: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class EvictionSnapshot:
+class EvictionSnapshot(NamedTuple):
     """`pod`: None if deleted while its timer ran. `taints`: NoExecute (key, value); None if the node is deleted."""
 
     key: Key
@@ -227,7 +210,7 @@ class EvictionSnapshot:
 
 def take_eviction_snapshot(reader: Reader, key: Key, memory: Any) -> EvictionSnapshot | None:
     pod = reader.get("pods", *key)
-    if pod is None or not pod["spec"].get("nodeName"):
+    if pod is None or not node_name_of(pod):
         return EvictionSnapshot(key, None, None, memory) if memory is not None else None
     node = reader.get("nodes", "", pod["spec"]["nodeName"])
     taints = None if node is None else no_execute(node)
@@ -250,8 +233,6 @@ def decide_eviction(snapshot: EvictionSnapshot, now: Instant) -> Plan:
     if snapshot.taints is None:
         # The node is deleted: a running timer continues.
         return _continue_timer(snapshot.key, pod, timer, now, actions)
-    if not snapshot.taints:
-        return _cancel(snapshot.key, timer, actions)
     toleration_time = _min_toleration_time(pod, snapshot.taints)
     if toleration_time is None:
         return _cancel(snapshot.key, timer, actions)
@@ -283,16 +264,10 @@ def _evict(key: Key, pod: Obj, now: Instant, actions: list[Action]) -> Plan:
 
 
 def _deletion(pod: Obj, now: Instant) -> list[Action]:
-    meta = pod["metadata"]
-    ref = Ref.of("pods", pod)
     message = "Taint manager: deleting due to NoExecute taint"
     target = updated_pod_condition(pod, "DisruptionTarget", "True", "DeletionByTaintManager", message, now)
-    actions: list[Action] = []
-    if target is not None:
-        body = {"metadata": {"uid": meta["uid"]}, "status": {"conditions": [target]}}
-        actions.append(Patch(ref, body, "strategic", "status", IGNORE_NOT_FOUND))
-    actions.append(Delete(ref, uid=meta["uid"], events=IGNORE_NOT_FOUND))
-    return actions
+    marking = [patch_pod_status(pod, {"conditions": [target]})] if target is not None else []
+    return [*marking, delete_object("pods", pod)]
 
 
 def _min_toleration_time(pod: Obj, taints: tuple[tuple[str, str], ...]) -> Duration | None:
@@ -318,38 +293,24 @@ def _cancel_event(key: Key) -> RecordEvent:
 def _eviction_event(key: Key, message: str) -> RecordEvent:
     """Return an event that regards a pod by name: as in Kubernetes, without uid."""
     regarding = {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": key[0], "name": key[1]}}
-    return RecordEvent(regarding, "Normal", "TaintManagerEviction", message, component=TAINT_EVICTION)
+    return normal(regarding, "TaintManagerEviction", message, component=TAINT_EVICTION)
 
 
-def _pod_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The pod, if its node or tolerations change, or it is created or deleted."""
-    if old is not None and new is not None:
-        old_spec, spec = old["spec"], new["spec"]
-        if old_spec is spec or (
-            old_spec.get("nodeName") == spec.get("nodeName") and old_spec.get("tolerations") == spec.get("tolerations")
-        ):
-            return ()
-    pod = new or old or {}
-    if not pod["spec"].get("nodeName"):
-        return ()
-    return (key_of(pod),)
+def _placement(pod: Obj) -> tuple[object, object]:
+    return pod["spec"].get("nodeName"), pod["spec"].get("tolerations")
 
 
 def _taints_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """All pods of the node, if its NoExecute taints change."""
-    if old is not None and new is not None and old["spec"] is new["spec"]:
+    if (no_execute(old) if old else ()) == (no_execute(new) if new else ()):
         return ()
-    old_taints = no_execute(old) if old is not None else ()
-    new_taints = no_execute(new) if new is not None else ()
-    if old_taints == new_taints:
-        return ()
-    name = (new or old or {})["metadata"]["name"]
-    return [key_of(p) for p in reader.indexed("pods", "node", name)]
+    name = name_of(new or old or {})
+    return keys_of(reader.indexed("pods", "node", name))
 
 
 EVICTION_CONTROLLER = Controller(
     name=TAINT_EVICTION,
-    watches=(Watch("pods", _pod_changed), Watch("nodes", _taints_changed)),
+    watches=(Watch("pods", if_changed(_placement, bound_pod)), Watch("nodes", _taints_changed)),
     take_snapshot=take_eviction_snapshot,
     decide=decide_eviction,
 )
@@ -374,8 +335,7 @@ LARGE_CLUSTER_TAINT_INTERVAL: Duration = 100 * SECOND
 LARGE_CLUSTER_SIZE, UNHEALTHY_SHARE = 50, 0.55
 
 
-@dataclass(frozen=True, slots=True)
-class Zone:
+class Zone(NamedTuple):
     """`taint_interval`: minimum time between two taints; None for no taints. `next_taint_at`: the earliest next one."""
 
     state: State = "Initial"
@@ -383,7 +343,7 @@ class Zone:
     next_taint_at: Instant = 0
 
     def after_taint(self, now: Instant) -> "Zone":
-        return replace(self, next_taint_at=now + (self.taint_interval or 0))
+        return self._replace(next_taint_at=now + (self.taint_interval or 0))
 
 
 def compute_zone_state(ready: int, unready: int) -> State:
@@ -433,7 +393,7 @@ def handle_disruption(
     return new, "resumed" if were_all_lost else ""
 
 
-LEASES, LEASE_NAMESPACE = "leases.coordination.k8s.io", "kube-node-lease"
+LEASE_NAMESPACE = "kube-node-lease"
 STARTUP_GRACE = MINUTE
 """--node-startup-grace-period: for a node that has never posted its status."""
 TAINTING_PERIOD = 100 * MILLISECOND
@@ -442,8 +402,7 @@ EXCLUDED = "node.kubernetes.io/exclude-disruption"
 KEY: Key = ("", "nodes")
 
 
-@dataclass(frozen=True, slots=True)
-class NodeHealth:
+class NodeHealth(NamedTuple):
     """The state of a node between syncs (nodeHealthData). `probe_time`: earlier heartbeats count as of then.
 
     `needs_taint`: whether the node is in the queue for a NoExecute taint.
@@ -455,8 +414,7 @@ class NodeHealth:
     needs_taint: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Memory:
+class Memory(NamedTuple):
     """`last_sync`: time of the last pass over all nodes. `due`: the next one. `taint_due`: when the next node may be tainted."""
 
     nodes: tuple[NodeHealth, ...] = ()
@@ -466,8 +424,7 @@ class Memory:
     taint_due: Instant | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class MonitorSnapshot:
+class MonitorSnapshot(NamedTuple):
     """`renew_times`: renewTime of each node's lease; "" without one."""
 
     nodes: tuple[Obj, ...]
@@ -476,21 +433,18 @@ class MonitorSnapshot:
 
 
 def node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if old is not None and new is not None:
-        same_taints = old["spec"] is new["spec"] or no_execute(old) == no_execute(new)
-        same_zone = old["metadata"].get("labels") is new["metadata"].get("labels") or _zone_of(old) == _zone_of(new)
-        if (
-            same_taints
-            and same_zone
-            and (old.get("status") is new.get("status") or ready_status(old) == ready_status(new))
-        ):
-            return ()
+    if old is not None and new is not None and _health_fields(old) == _health_fields(new):
+        return ()
     return (KEY,)
+
+
+def _health_fields(node: Obj) -> tuple[object, ...]:
+    return no_execute(node), _zone_of(node), ready_status(node)
 
 
 def lease_set_back(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """A later renewTime only postpones the next period that matters, an earlier one does not."""
-    if old is None or new is None or new["metadata"]["namespace"] != LEASE_NAMESPACE:
+    if old is None or new is None or namespace_of(new) != LEASE_NAMESPACE:
         return ()
     return (KEY,) if (new["spec"].get("renewTime") or "") < (old["spec"].get("renewTime") or "") else ()
 
@@ -508,13 +462,12 @@ def decide_monitor(snapshot: MonitorSnapshot, now: Instant, grace: Duration, per
     # A sync between two periods is due to a change, which the next period handles.
     next_period = max(-(-now // period), memory.last_sync // period + 1) * period
     if memory.due is None or memory.due > next_period:
-        memory = replace(memory, due=next_period)
+        memory = memory._replace(due=next_period)
     if memory.due is not None and now >= memory.due:
         memory = _monitor_node_health(snapshot, memory, now, grace, period, actions)
     if memory.taint_due is not None and now >= memory.taint_due:
         memory = _taint_queued_nodes(snapshot, memory, now, actions)
-    due_times = [at for at in (memory.due, memory.taint_due) if at is not None]
-    return Plan(tuple(actions), None, min(due_times, default=None), memory, "continue")
+    return Plan(tuple(actions), None, earliest(memory.due, memory.taint_due), memory, "continue")
 
 
 def _monitor_node_health(
@@ -528,7 +481,7 @@ def _monitor_node_health(
     due_times: list[Instant] = []
     next_period = (now // period + 1) * period
     for node, renew_time in zip(snapshot.nodes, snapshot.renew_times, strict=True):
-        meta, ready_condition = node["metadata"], condition(node, "Ready")
+        meta, ready_condition = node["metadata"], condition_of(node, "Ready")
         status = ready_condition["status"] if ready_condition is not None else ""
         heartbeat = (
             meta.get("creationTimestamp") if ready_condition is None else ready_condition.get("lastHeartbeatTime")
@@ -559,11 +512,11 @@ def _monitor_node_health(
         actions.append(_node_event(regarding, "RemovingNode", f"Removing Node {removed.name} from Controller"))
     zones, change = handle_disruption(zones, counts, now)
     if change == "stopped":
-        updated = [replace(entry, needs_taint=False) for entry in updated]
+        updated = [entry._replace(needs_taint=False) for entry in updated]
         updated_nodes = {name_of(a.obj) for a in actions if isinstance(a, Update)}
         actions += [p for n in snapshot.nodes if (p := remove_taints(n, now, name_of(n) not in updated_nodes))]
     elif change == "resumed":
-        updated = [replace(entry, probe_time=now) for entry in updated]
+        updated = [entry._replace(probe_time=now) for entry in updated]
         due_times.append(next_period)
     taint_due = now if any(entry.needs_taint for entry in updated) else None
     return Memory(tuple(updated), tuple(sorted(zones.items())), now, min(due_times, default=None), taint_due)
@@ -572,19 +525,15 @@ def _monitor_node_health(
 def _process_taints(node: Obj, status: str, health: NodeHealth, now: Instant, actions: list[Action]) -> NodeHealth:
     """Update a node's NoExecute taints by its Ready condition before this sync (processTaintBaseEviction)."""
     if status == "True":
-        patch = remove_taints(node, now) if node["spec"].get("taints") else None
-        if patch is not None:
-            actions.append(patch)
-        return replace(health, needs_taint=False) if health.needs_taint else health
+        actions += filter(None, [remove_taints(node, now)])
+        return health._replace(needs_taint=False) if health.needs_taint else health
     key, other_key = (UNREACHABLE, NOT_READY) if status == "Unknown" else (NOT_READY, UNREACHABLE)
     if not status or has_taint(node, key, "NoExecute"):
         return health
     if has_taint(node, other_key, "NoExecute"):
-        patch = taint_patch(node, (key,), (other_key,), "NoExecute", now)
-        if patch is not None:
-            actions.append(patch)
+        actions += filter(None, [taint_patch(node, (key,), (other_key,), "NoExecute", now)])
         return health
-    return replace(health, needs_taint=True)
+    return health._replace(needs_taint=True)
 
 
 def _taint_queued_nodes(snapshot: MonitorSnapshot, memory: Memory, now: Instant, actions: list[Action]) -> Memory:
@@ -598,21 +547,19 @@ def _taint_queued_nodes(snapshot: MonitorSnapshot, memory: Memory, now: Instant,
             name = _zone_of(node)
             zone = zones.get(name, Zone())
             if ready_status(node) not in ("False", "Unknown"):
-                health = replace(health, needs_taint=False)
+                health = health._replace(needs_taint=False)
             elif zone.taint_interval is not None and now >= zone.next_taint_at:
                 key, other_key = (
                     (UNREACHABLE, NOT_READY) if ready_status(node) == "Unknown" else (NOT_READY, UNREACHABLE)
                 )
-                patch = taint_patch(node, (key,), (other_key,), "NoExecute", now)
-                if patch is not None:
-                    actions.append(patch)
+                actions += filter(None, [taint_patch(node, (key,), (other_key,), "NoExecute", now)])
                 zones[name] = zone.after_taint(now)
-                health = replace(health, needs_taint=False)
+                health = health._replace(needs_taint=False)
             elif zone.taint_interval is not None:
                 due_times.append(-(-zone.next_taint_at // TAINTING_PERIOD) * TAINTING_PERIOD)
         updated.append(health)
-    return replace(
-        memory, nodes=tuple(updated), zones=tuple(sorted(zones.items())), taint_due=min(due_times, default=None)
+    return memory._replace(
+        nodes=tuple(updated), zones=tuple(sorted(zones.items())), taint_due=min(due_times, default=None)
     )
 
 
@@ -642,16 +589,13 @@ def mark_unknown(node: Obj, now: Instant) -> Update:
         )
         for kind in missing
     ]
-    return Update("nodes", {**node, "status": {**status, "conditions": conditions}}, "status")
+    return update_status("nodes", node, {**status, "conditions": conditions})
 
 
 @lru_cache(maxsize=1024)
 def _observed_at(text: str, period: Duration) -> Instant:
     """Return the first monitor period after a time: when the controller observes it."""
-    try:
-        return -(-parse_time(text) // period) * period if text else 0
-    except ValueError:
-        return 0
+    return -(-(optional_time(text) or 0) // period) * period
 
 
 def _zone_of(node: Obj) -> str:
@@ -660,12 +604,12 @@ def _zone_of(node: Obj) -> str:
 
 
 def _node_event(node: Obj, reason: str, event: str) -> RecordEvent:
-    return RecordEvent(node, "Normal", reason, f"Node {name_of(node)} event: {event}", component=COMPONENT)
+    return normal(node, reason, f"Node {name_of(node)} event: {event}", component=COMPONENT)
 
 
 def _status_event(node: Obj) -> RecordEvent:
     message = f"Node {name_of(node)} status is now: NodeNotReady"
-    return RecordEvent(node, "Normal", "NodeNotReady", message, component=COMPONENT)
+    return normal(node, "NodeNotReady", message, component=COMPONENT)
 
 
 def controllers(grace: Duration = 40 * SECOND, period: Duration = 5 * SECOND) -> tuple[Controller, ...]:
@@ -675,6 +619,6 @@ def controllers(grace: Duration = 40 * SECOND, period: Duration = 5 * SECOND) ->
         take_snapshot=take_monitor_snapshot,
         watches=(Watch("nodes", node_changed), Watch(LEASES, lease_set_back)),
         decide=partial(decide_monitor, grace=grace, period=period),
-        user="system:serviceaccount:kube-system:node-controller",
+        account="node-controller",
     )
     return (lifecycle, CONDITIONS_CONTROLLER, EVICTION_CONTROLLER)

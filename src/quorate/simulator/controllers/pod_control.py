@@ -4,8 +4,26 @@ from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
 from quorate.kube import Obj
-from quorate.kube.objects import controller_references, metadata_of
-from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, RecordEvent, Ref
+from quorate.kube.objects import (
+    annotations_of,
+    controller_references,
+    labels_of,
+    metadata_of,
+    name_of,
+    namespace_of,
+    non_empty,
+    uid_of,
+)
+from quorate.simulator.runtime.controller import (
+    IGNORE_NOT_FOUND,
+    ActionEvents,
+    Create,
+    Delete,
+    Patch,
+    Ref,
+    normal,
+    warning,
+)
 
 # Slow start: create pods in batches that double after each success (Kubernetes: slowStartBatch).
 #
@@ -31,22 +49,20 @@ def pod_metadata(owner: Obj, template: Obj, labels: Mapping[str, str]) -> Obj:
 
     The API server generates the end of its name.
     """
-    meta, template_meta = owner["metadata"], metadata_of(template)
-    metadata: Obj = {"generateName": f"{meta['name']}-", "namespace": meta["namespace"]}
-    template_labels = template_meta.get("labels") or {}
-    if labels or template_labels:
-        metadata["labels"] = {**template_labels, **labels} if labels else template_labels
-    for field in ("annotations", "finalizers"):
-        if template_meta.get(field):
-            metadata[field] = template_meta[field]
-    metadata["ownerReferences"] = controller_references(owner)
-    return metadata
+    return non_empty(
+        generateName=f"{name_of(owner)}-",
+        namespace=namespace_of(owner),
+        labels={**labels_of(template), **labels} if labels else labels_of(template),
+        annotations=annotations_of(template),
+        finalizers=metadata_of(template).get("finalizers"),
+        ownerReferences=controller_references(owner),
+    )
 
 
 def create_pod(owner: Obj, metadata: Obj, spec: Obj) -> Create:
     events = ActionEvents(
-        RecordEvent(owner, "Normal", "SuccessfulCreate", "Created pod: {name}"),
-        RecordEvent(owner, "Warning", "FailedCreate", "Error creating: {error}"),
+        normal(owner, "SuccessfulCreate", "Created pod: {name}"),
+        warning(owner, "FailedCreate", "Error creating: {error}"),
         IGNORE_NAMESPACE_TERMINATING,
     )
     return Create("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, events)
@@ -54,8 +70,18 @@ def create_pod(owner: Obj, metadata: Obj, spec: Obj) -> Create:
 
 def delete_pod(owner: Obj, name: str) -> Delete:
     events = ActionEvents(
-        RecordEvent(owner, "Normal", "SuccessfulDelete", f"Deleted pod: {name}"),
-        RecordEvent(owner, "Warning", "FailedDelete", "Error deleting: {error}"),
+        normal(owner, "SuccessfulDelete", f"Deleted pod: {name}"),
+        warning(owner, "FailedDelete", "Error deleting: {error}"),
         IGNORE_NOT_FOUND.ignore,
     )
-    return Delete(Ref("pods", owner["metadata"]["namespace"], name), events=events)
+    return Delete(Ref("pods", namespace_of(owner), name), events=events)
+
+
+def patch_pod_status(pod: Obj, status: Obj) -> Patch:
+    """The uid makes the patch fail on another pod of the same name."""
+    body = {"metadata": {"uid": uid_of(pod)}, "status": status}
+    return Patch(Ref.of("pods", pod), body, "strategic", "status", IGNORE_NOT_FOUND)
+
+
+def most_restarts(statuses: Iterable[Obj]) -> int:
+    return max((status.get("restartCount", 0) for status in statuses), default=0)

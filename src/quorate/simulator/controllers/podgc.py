@@ -1,31 +1,20 @@
 """Delete pods that no other component deletes, every 20 s (Kubernetes: pkg/controller/podgc)."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import spec_of, uid_of, updated_pod_condition
-from quorate.kube.pod import is_finished, is_ready, is_terminating
+from quorate.kube.objects import is_terminating, key_of, uid_of, updated_pod_condition
+from quorate.kube.pod import is_finished, is_ready
 from quorate.kube.ports import Reader
 from quorate.kube.taints import is_out_of_service
-from quorate.simulator.runtime.controller import (
-    IGNORE_NOT_FOUND,
-    Action,
-    Controller,
-    Delete,
-    Key,
-    Patch,
-    Plan,
-    Ref,
-    Watch,
-)
+from quorate.simulator.controllers.pod_control import patch_pod_status
+from quorate.simulator.runtime.controller import Action, Controller, Key, Plan, Watch, delete_object, if_changed
 
 # Mark a pod as Failed and delete it without a grace period (markFailedAndDeletePod).
 
-USER = "system:serviceaccount:kube-system:pod-garbage-collector"
+ACCOUNT = "pod-garbage-collector"
 PERIOD: Duration = 20 * SECOND
 
 
@@ -36,19 +25,15 @@ def next_sync(now: Instant) -> Instant:
 
 def mark_failed_and_delete(pod: Obj, now: Instant, message: str = "") -> list[Action]:
     """`message`: for the pod's DisruptionTarget condition; "" for no condition."""
-    meta = pod["metadata"]
-    ref = Ref.of("pods", pod)
+
     actions: list[Action] = []
     if not is_finished(pod):
         status: Obj = {"phase": "Failed"}
         if message:
             target = updated_pod_condition(pod, "DisruptionTarget", "True", "DeletionByPodGC", message, now)
             status |= {"conditions": [target]} if target is not None else {}
-        actions.append(
-            Patch(ref, {"metadata": {"uid": meta["uid"]}, "status": status}, "strategic", "status", IGNORE_NOT_FOUND)
-        )
-    actions.append(Delete(ref, uid=meta["uid"], grace_seconds=0, events=IGNORE_NOT_FOUND))
-    return actions
+        actions.append(patch_pod_status(pod, status))
+    return [*actions, delete_object("pods", pod, grace_seconds=0)]
 
 
 # Delete finished pods beyond the threshold: evicted ones first, then the oldest. All share one key.
@@ -59,7 +44,7 @@ KEY: Key = ("", "finished")
 
 
 class FinishedPods:
-    """A view (see contract.controller.View): finished pods by uid."""
+    """A view (see kube.indexer.View): finished pods by uid."""
 
     resources: tuple[str, ...] = ("pods",)
 
@@ -73,8 +58,7 @@ class FinishedPods:
             self.pods.pop(uid_of(old), None)
 
 
-@dataclass(frozen=True, slots=True)
-class FinishedSnapshot:
+class FinishedSnapshot(NamedTuple):
     pods: tuple[Obj, ...]
     due: Instant | None
 
@@ -111,7 +95,7 @@ FINISHED_CONTROLLER = Controller(
     take_snapshot=take_finished_snapshot,
     decide=decide_finished,
     views=(FinishedPods,),
-    user=USER,
+    account=ACCOUNT,
 )
 
 
@@ -121,16 +105,14 @@ QUARANTINE: Duration = 40 * SECOND
 """How long a missing node may take to appear (quarantineTime)."""
 
 
-@dataclass(frozen=True, slots=True)
-class PendingRemoval:
+class PendingRemoval(NamedTuple):
     """`due`: the sync that deletes the pods. `node_missing`: False for an out-of-service node."""
 
     due: Instant
     node_missing: bool
 
 
-@dataclass(frozen=True, slots=True)
-class OrphanedSnapshot:
+class OrphanedSnapshot(NamedTuple):
     node_missing: bool
     pods: Sequence[Obj]
     pending: PendingRemoval | None
@@ -164,13 +146,7 @@ def decide_orphaned(snapshot: OrphanedSnapshot, now: Instant) -> Plan:
 
 def _is_shut_down(node: Obj) -> bool:
     """Whether the node is unready and has the out-of-service taint."""
-    return bool(spec_of(node).get("taints")) and is_out_of_service(node) and not is_ready(node)
-
-
-def _node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if old is not None and new is not None and _is_shut_down(old) == _is_shut_down(new):
-        return ()
-    return (("", (new or old or {})["metadata"]["name"]),)
+    return is_out_of_service(node) and not is_ready(node)
 
 
 def _orphaned_pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -190,18 +166,17 @@ def _orphaned_pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> I
 
 ORPHANED_CONTROLLER = Controller(
     name="pod-garbage-collector-controller",
-    watches=(Watch("nodes", _node_changed), Watch("pods", _orphaned_pod_changed)),
+    watches=(Watch("nodes", if_changed(_is_shut_down)), Watch("pods", _orphaned_pod_changed)),
     take_snapshot=take_orphaned_snapshot,
     decide=decide_orphaned,
-    user=USER,
+    account=ACCOUNT,
 )
 
 
 # Delete terminating pods without a node, which no kubelet finishes. The key is the pod.
 
 
-@dataclass(frozen=True, slots=True)
-class UnboundSnapshot:
+class UnboundSnapshot(NamedTuple):
     pod: Obj
     due: Instant | None
 
@@ -233,7 +208,7 @@ UNBOUND_CONTROLLER = Controller(
     watches=(Watch("pods", _unbound_pod_changed),),
     take_snapshot=take_unbound_snapshot,
     decide=decide_unbound,
-    user=USER,
+    account=ACCOUNT,
 )
 
 

@@ -2,15 +2,37 @@
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from functools import cmp_to_key, partial
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import annotations_of, conditions_of, controller_of, labels_of, name_of, new_condition, uid_of
-from quorate.kube.pod import condition, is_available, is_finished, is_ready, is_terminating, next_available, phase
+from quorate.kube.objects import (
+    annotations_of,
+    condition_of,
+    conditions_of,
+    controller_of,
+    generation_of,
+    is_terminating,
+    key_of,
+    labels_of,
+    name_of,
+    namespace_of,
+    new_condition,
+    non_empty,
+    uid_of,
+)
+from quorate.kube.pod import (
+    container_statuses,
+    is_active,
+    is_available,
+    is_finished,
+    is_ready,
+    next_available,
+    node_name_of,
+    phase,
+    sidecar_statuses,
+)
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector
 from quorate.kube.times import parse_time
@@ -18,13 +40,24 @@ from quorate.simulator.controllers import pod_control as slowstart
 from quorate.simulator.controllers.adoption import (
     ORPHAN_PODS,
     claim_objects,
-    concerned_keys,
     index_value,
     orphan_labels,
     orphan_pods,
+    owner_keys,
 )
-from quorate.simulator.controllers.pod_control import create_pod, delete_pod, pod_metadata
-from quorate.simulator.runtime.controller import Batch, Controller, Create, Index, Key, Plan, Update, Watch, own_key
+from quorate.simulator.controllers.pod_control import create_pod, delete_pod, most_restarts, pod_metadata
+from quorate.simulator.runtime.controller import (
+    Batch,
+    Controller,
+    Create,
+    Index,
+    Key,
+    Plan,
+    Update,
+    Watch,
+    own_key,
+    update_status,
+)
 
 # The ReplicaSet controller (Kubernetes: pkg/controller/replicaset).
 
@@ -61,7 +94,7 @@ def pods_to_delete(active: Sequence[Obj], siblings: Iterable[Obj], surplus: int,
 
 
 def ranked(pods_by_node: Counter[str], pod: Obj) -> RankedPod:
-    restarts = _restarts(pod, sidecars=False), _restarts(pod, sidecars=True)
+    restarts = most_restarts(container_statuses(pod)), most_restarts(sidecar_statuses(pod))
     return RankedPod(pod, _rank(pods_by_node, pod), _ready_since(pod), restarts, _created_at(pod))
 
 
@@ -79,7 +112,7 @@ def compare(now: Instant, left: RankedPod, right: RankedPod) -> int:
 
 
 def _rank(pods_by_node: Counter[str], pod: Obj) -> tuple[bool, int, bool, int, int]:
-    node = pod["spec"].get("nodeName") or ""
+    node = node_name_of(pod)
     return (bool(node), _PHASES.get(phase(pod), 0), is_ready(pod), _deletion_cost(pod), -pods_by_node[node])
 
 
@@ -93,7 +126,7 @@ def _deletion_cost(pod: Obj) -> int:
 
 
 def _ready_since(pod: Obj) -> Instant | None:
-    ready = condition(pod, "Ready")
+    ready = condition_of(pod, "Ready")
     if ready is None or ready["status"] != "True" or not ready.get("lastTransitionTime"):
         return None
     return parse_time(ready["lastTransitionTime"])
@@ -118,24 +151,13 @@ def _log2(microseconds: int) -> int:
 
 def _by_uid(left: Obj, right: Obj) -> int:
     one, other = left["metadata"].get("uid", ""), right["metadata"].get("uid", "")
-    return -1 if one < other else 1 if one > other else 0
-
-
-def _restarts(pod: Obj, sidecars: bool) -> int:
-    """Return the highest restart count of the containers, or of the sidecar containers."""
-    status = pod.get("status") or {}
-    if not sidecars:
-        return max((c.get("restartCount", 0) for c in status.get("containerStatuses") or ()), default=0)
-    sidecar_names = {c["name"] for c in pod["spec"].get("initContainers") or () if c.get("restartPolicy") == "Always"}
-    counts = (c.get("restartCount", 0) for c in status.get("initContainerStatuses") or () if c["name"] in sidecar_names)
-    return max(counts, default=0)
+    return (one > other) - (one < other)
 
 
 # The differences between ReplicaSets and ReplicationControllers; both share one controller.
 
 
-@dataclass(frozen=True, slots=True)
-class WorkloadKind:
+class WorkloadKind(NamedTuple):
     """`plain_selector`: spec.selector is a map of labels. `counts_terminating`: the status has terminatingReplicas."""
 
     resource: str
@@ -159,8 +181,7 @@ REPLICATION_CONTROLLER = WorkloadKind(
 PODS = "pods"
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """pods      owned ones, and active orphans that match
     siblings  pods of all ReplicaSets of the same Deployment; only if there may be surplus pods
     """
@@ -169,10 +190,6 @@ class Snapshot:
     replica_set: Obj
     pods: Sequence[Obj]
     siblings: Sequence[Obj] = ()
-
-
-def is_active(pod: Obj) -> bool:
-    return not is_finished(pod) and not is_terminating(pod)
 
 
 def take_snapshot(workload: WorkloadKind, reader: Reader, key: Key, memory: Any) -> Snapshot | None:
@@ -201,7 +218,7 @@ FAILURE = "ReplicaFailure"
 _COMPARED = ("replicas", "observedGeneration", "fullyLabeledReplicas", "readyReplicas", "availableReplicas")
 
 
-def status_of(
+def new_status(
     workload: WorkloadKind, replica_set: Obj, active: Sequence[Obj], terminating: int, failed: bool, now: Instant
 ) -> Obj:
     """Return the new status. Optional fields that are 0 are left out, as in Kubernetes.
@@ -210,29 +227,20 @@ def status_of(
     """
     spec = replica_set["spec"]
     min_ready = spec.get("minReadySeconds") or 0
-    template = ((spec.get("template") or {}).get("metadata") or {}).get("labels") or {}
-    fully_labeled = ready = available = 0
-    for pod in active:
-        labels = labels_of(pod)
-        if labels is template or template.items() <= labels.items():
-            fully_labeled += 1
-        if is_ready(pod):
-            ready += 1
-            available += not min_ready or is_available(pod, min_ready, now)
-    status: Obj = {"replicas": len(active)}
-    if fully_labeled:
-        status["fullyLabeledReplicas"] = fully_labeled
-    if ready:
-        status["readyReplicas"] = ready
-    if available:
-        status["availableReplicas"] = available
+    template = labels_of(spec.get("template") or {})
+    ready = [pod for pod in active if is_ready(pod)]
+    status: Obj = {"replicas": len(active)} | non_empty(
+        fullyLabeledReplicas=sum(template.items() <= labels_of(pod).items() for pod in active),
+        readyReplicas=len(ready),
+        availableReplicas=sum(not min_ready or is_available(pod, min_ready, now) for pod in ready),
+    )
     if workload.counts_terminating:
         status["terminatingReplicas"] = terminating
-    status["observedGeneration"] = replica_set["metadata"].get("generation", 0)
+    status["observedGeneration"] = generation_of(replica_set)
     old_conditions = conditions_of(replica_set)
     if not old_conditions and not failed:
         return status
-    failure = condition(replica_set, FAILURE)
+    failure = condition_of(replica_set, FAILURE)
     others = [c for c in old_conditions if c["type"] != FAILURE]
     if failed and failure is None:
         reason = "FailedCreate" if len(active) < spec.get("replicas", 1) else "FailedDelete"
@@ -248,7 +256,7 @@ def write(workload: WorkloadKind, replica_set: Obj, status: Obj) -> Update | Non
     changed = changed or (old_status.get("conditions") or []) != status.get("conditions", [])
     for field in _COMPARED:
         changed = changed or (old_status.get(field) or 0) != (status.get(field) or 0)
-    return Update(workload.resource, {**replica_set, "status": status}, "status") if changed else None
+    return update_status(workload.resource, replica_set, status) if changed else None
 
 
 # Sync one ReplicaSet (Kubernetes: pkg/controller/replicaset/replica_set.go).
@@ -275,13 +283,13 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     terminating_pods = len(unfinished) - len(active)
     batches = () if terminating else _manage_replicas(snapshot, active, now)
     status_update = write(
-        snapshot.workload, replica_set, status_of(snapshot.workload, replica_set, active, terminating_pods, False, now)
+        snapshot.workload, replica_set, new_status(snapshot.workload, replica_set, active, terminating_pods, False, now)
     )
     requeue_at = next_available(active, replica_set["spec"].get("minReadySeconds") or 0, now)
     if not batches:
         return Plan((), status_update, requeue_at)
     failed_update = write(
-        snapshot.workload, replica_set, status_of(snapshot.workload, replica_set, active, terminating_pods, True, now)
+        snapshot.workload, replica_set, new_status(snapshot.workload, replica_set, active, terminating_pods, True, now)
     )
     return Plan((), status_update, requeue_at, batches=batches, status_on_error=failed_update or "none")
 
@@ -308,22 +316,8 @@ def _create(replica_set: Obj) -> Create:
 BY_LABEL = "by-selected-label"
 
 
-def watches(workload: WorkloadKind) -> tuple[Watch, ...]:
-    return Watch(workload.resource, own_key), Watch(PODS, partial(of_pod, workload))
-
-
-def index(workload: WorkloadKind) -> Index:
-    """Return the index that finds ReplicaSets by a label that they select."""
-    return Index(workload.resource, BY_LABEL, partial(_index_values, workload))
-
-
 def _index_values(workload: WorkloadKind, replica_set: Obj) -> Iterable[str]:
-    return (index_value(replica_set["metadata"]["namespace"], workload.selector(replica_set)),)
-
-
-def of_pod(workload: WorkloadKind, reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The ReplicaSets that own or owned the pod. For an orphan that is new or has new labels: those that select it."""
-    return concerned_keys(reader, old, new, workload.resource, workload.kind, partial(_selecting, workload))
+    return (index_value(namespace_of(replica_set), workload.selector(replica_set)),)
 
 
 def _selecting(workload: WorkloadKind, reader: Reader, pod: Obj) -> Iterable[Key]:
@@ -334,20 +328,22 @@ def _selecting(workload: WorkloadKind, reader: Reader, pod: Obj) -> Iterable[Key
                 yield key_of(replica_set)
 
 
-def controller(name: str, workload: WorkloadKind, user: str) -> Controller:
+def controller(name: str, workload: WorkloadKind) -> Controller:
     return Controller(
         name=name,
-        watches=watches(workload),
+        watches=(
+            Watch(workload.resource, own_key),
+            Watch(PODS, owner_keys(workload.resource, workload.kind, partial(_selecting, workload))),
+        ),
         take_snapshot=partial(take_snapshot, workload),
         decide=decide,
-        indexes=(ORPHAN_PODS, index(workload)),
-        user=f"system:serviceaccount:kube-system:{user}",
+        indexes=(ORPHAN_PODS, Index(workload.resource, BY_LABEL, partial(_index_values, workload))),
     )
 
 
-CONTROLLERS = (controller("replicaset-controller", REPLICA_SET, "replicaset-controller"),)
+CONTROLLERS = (controller("replicaset-controller", REPLICA_SET),)
 
 
 # The ReplicationController controller: the ReplicaSet controller for another kind (Kubernetes: pkg/controller/replication).
 
-REPLICATION_CONTROLLERS = (controller("replication-controller", REPLICATION_CONTROLLER, "replication-controller"),)
+REPLICATION_CONTROLLERS = (controller("replication-controller", REPLICATION_CONTROLLER),)

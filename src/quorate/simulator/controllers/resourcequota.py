@@ -1,8 +1,7 @@
 """The status of ResourceQuotas (Kubernetes: pkg/controller/resourcequota). Admission enforces them."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration, Instant
@@ -20,13 +19,12 @@ from quorate.kube.quota import (
     scopes_of,
     total_usage,
 )
-from quorate.simulator.runtime.controller import Controller, Key, Plan, Update, Watch
+from quorate.simulator.runtime.controller import Controller, Key, Plan, Watch, earliest, update_status
 
 # The snapshot of one ResourceQuota and the usage in its namespace.
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`sums`: usage by pods and claims. `summed_names`: the names in `sums`. `other_usage`: usage by other objects."""
 
     quota: Obj
@@ -101,12 +99,14 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     used = used_of(snapshot, hard, now)
     status = status_of(snapshot.quota)
     next_change, resync_at = snapshot.sums.next_change(now), (now // RESYNC_PERIOD + 1) * RESYNC_PERIOD
-    requeue_at = resync_at if next_change is None else min(next_change, resync_at)
+    requeue_at = earliest(next_change, resync_at)
     old = (_canonical(status.get("hard") or {}), _canonical(status.get("used") or {}))
     if old == (hard, used) and "hard" in status:
         return Plan(requeue_at=requeue_at)
-    updated = {**snapshot.quota, "status": {**status, "hard": hard, "used": used}}
-    return Plan(status=Update("resourcequotas", updated, "status"), requeue_at=requeue_at)
+    return Plan(
+        status=update_status("resourcequotas", snapshot.quota, {**status, "hard": hard, "used": used}),
+        requeue_at=requeue_at,
+    )
 
 
 def used_of(snapshot: Snapshot, hard: ResourceList, now: Instant) -> ResourceList:

@@ -1,23 +1,28 @@
 """Find the resource of a kind, custom resources included: ("apps/v1", "StatefulSet") is "statefulsets.apps"."""
 
-from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import field_at, spec_of
 from quorate.kube.ports import Reader
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 
 
-@dataclass(frozen=True, slots=True)
-class Resource:
+class Resource(NamedTuple):
     """`replicas`: the path of the scale's replicas, e.g. ("spec", "replicas"); () without scale subresource."""
 
     name: str
     namespaced: bool
     replicas: tuple[str, ...] = ()
+
+    def replicas_of(self, obj: Obj | None, default: int = 0) -> int:
+        value: object = obj
+        for key in self.replicas:
+            value = value.get(key) if isinstance(value, dict) else None
+        return value if isinstance(value, int) else default
 
 
 def resource_of(reader: Reader, api_version: str, kind: str) -> Resource | None:
@@ -43,7 +48,7 @@ def _custom_resource(reader: Reader, api_version: str, kind: str) -> Resource | 
             continue
         for crd_version in spec.get("versions") or ():
             if crd_version.get("name") == version and crd_version.get("served"):
-                path = ((crd_version.get("subresources") or {}).get("scale") or {}).get("specReplicasPath", "")
+                path = field_at(crd_version, "subresources", "scale").get("specReplicasPath", "")
                 replicas_path = tuple(part for part in path.split(".") if part)
                 return Resource(f"{names['plural']}.{group}", spec.get("scope") == "Namespaced", replicas_path)
     return None

@@ -2,29 +2,37 @@
 
 from base64 import b64encode
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import annotations_of, is_terminating, name_of, status_of, uid_of
+from quorate.kube.objects import (
+    annotations_of,
+    is_terminating,
+    key_of,
+    key_text,
+    name_of,
+    namespace_of,
+    non_empty,
+    uid_of,
+    without,
+)
+from quorate.kube.pod import phase
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import (
     IGNORE_MISSING_OR_CHANGED,
-    IGNORE_NOT_FOUND,
     NOTHING,
     ActionEvents,
     Controller,
     Create,
-    Delete,
     Index,
     IssueToken,
     Key,
     Plan,
-    Ref,
     Update,
     Watch,
+    delete_object,
+    keys_of,
     own_key,
 )
 
@@ -40,8 +48,7 @@ CA_SOURCE = ("kube-system", "extension-apiserver-authentication", "client-ca-fil
 """(namespace, ConfigMap, key) with the cluster's root CA."""
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`existing`: the ServiceAccount or ConfigMap; None if missing. `root_ca`: PEM; "" for ServiceAccounts."""
 
     namespace: str
@@ -51,9 +58,7 @@ class Snapshot:
 
 def _is_active(reader: Reader, name: str) -> bool:
     namespace = reader.get("namespaces", "", name)
-    if namespace is None or is_terminating(namespace):
-        return False
-    return status_of(namespace).get("phase") == "Active"
+    return namespace is not None and not is_terminating(namespace) and phase(namespace) == "Active"
 
 
 def take_account_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
@@ -138,8 +143,7 @@ ISSUER, CLAIM = "kubernetes/serviceaccount", "kubernetes.io/serviceaccount"
 TOKENS_OF_ACCOUNT, REFERENCED_SECRET = "token-of-account", "referred-secret"
 
 
-@dataclass(frozen=True, slots=True)
-class TokenSnapshot:
+class TokenSnapshot(NamedTuple):
     """`secret`: None if deleted; then `referencing_accounts` list it. `account`: its ServiceAccount; None if missing."""
 
     name: str
@@ -180,7 +184,7 @@ def decide_token(snapshot: TokenSnapshot, now: Instant) -> Plan:
         )
     meta = snapshot.secret["metadata"]
     if snapshot.account is None:
-        return Plan((Delete(Ref.of(SECRETS, snapshot.secret), meta["uid"], events=IGNORE_NOT_FOUND),))
+        return Plan((delete_object(SECRETS, snapshot.secret),))
     data = snapshot.secret.get("data") or {}
     added = {}
     if snapshot.root_ca and data.get("ca.crt") != _base64(snapshot.root_ca):
@@ -217,12 +221,8 @@ def _base64(text: str) -> str:
 
 def _remove_secret_reference(account: Obj, secret: str) -> Update:
     references = [ref for ref in account["secrets"] if ref.get("name") != secret]
-    without_secrets = {field: value for field, value in account.items() if field != "secrets"}
-    return Update(
-        ACCOUNTS,
-        {**without_secrets, "secrets": references} if references else without_secrets,
-        events=IGNORE_MISSING_OR_CHANGED,
-    )
+    updated = without(account, "secrets") | non_empty(secrets=references)
+    return Update(ACCOUNTS, updated, events=IGNORE_MISSING_OR_CHANGED)
 
 
 # -- watches and indexes
@@ -230,12 +230,12 @@ def _remove_secret_reference(account: Obj, secret: str) -> Update:
 
 def token_account(secret: Obj) -> Iterable[str]:
     """Index value of a token Secret: "namespace/account"."""
-    return (f"{secret['metadata']['namespace']}/{_annotation(secret, NAME)}",) if is_token(secret) else ()
+    return (f"{namespace_of(secret)}/{_annotation(secret, NAME)}",) if is_token(secret) else ()
 
 
 def account_secrets(account: Obj) -> Iterable[str]:
     """Index values of a ServiceAccount: the Secrets that it lists."""
-    namespace = account["metadata"]["namespace"]
+    namespace = namespace_of(account)
     return {f"{namespace}/{ref['name']}" for ref in account.get("secrets") or () if ref.get("name")}
 
 
@@ -247,17 +247,13 @@ def secret_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]
 def account_deleted(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     if new is not None or old is None:
         return ()
-    meta = old["metadata"]
-    secrets = reader.indexed(SECRETS, TOKENS_OF_ACCOUNT, f"{meta['namespace']}/{meta['name']}")
-    return [key_of(secret) for secret in secrets]
+    return keys_of(reader.indexed(SECRETS, TOKENS_OF_ACCOUNT, key_text(old)))
 
 
 def root_ca_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """All token Secrets, if the root CA changes."""
-    meta = (new or old or {})["metadata"]
-    if (meta["namespace"], meta["name"]) != CA_SOURCE[:2]:
-        return ()
-    return [key for secret in reader.list(SECRETS) for key in secret_changed(reader, None, secret)]
+    is_root_ca = key_of(new or old or {}) == CA_SOURCE[:2]
+    return keys_of(filter(is_token, reader.list(SECRETS))) if is_root_ca else ()
 
 
 CONTROLLERS = (
@@ -266,14 +262,14 @@ CONTROLLERS = (
         watches=(Watch("namespaces", own_key), Watch("serviceaccounts", account_keys)),
         take_snapshot=take_account_snapshot,
         decide=decide_account,
-        user="system:serviceaccount:kube-system:service-account-controller",
+        account="service-account-controller",
     ),
     Controller(
         name="root-ca-certificate-publisher-controller",
         watches=(Watch("namespaces", own_key), Watch("configmaps", root_ca_keys)),
         take_snapshot=take_root_ca_snapshot,
         decide=decide_root_ca,
-        user="system:serviceaccount:kube-system:root-ca-cert-publisher",
+        account="root-ca-cert-publisher",
     ),
     Controller(
         name="serviceaccount-token-controller",

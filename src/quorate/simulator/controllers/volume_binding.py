@@ -1,7 +1,6 @@
 """Bind claims to volumes and reclaim released volumes (Kubernetes: pkg/controller/volume/persistentvolume)."""
 
 from collections.abc import Iterable
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
@@ -9,9 +8,12 @@ from quorate.kube.claims import (
     BETA_STORAGE_PROVISIONER,
     BIND_COMPLETED,
     BOUND_BY_CONTROLLER,
+    CLAIMS,
     PROVISIONED_BY,
     SELECTED_NODE,
+    STORAGE_CLASSES,
     STORAGE_PROVISIONER,
+    VOLUMES,
     access_modes_match,
     annotation,
     attributes_class,
@@ -25,11 +27,12 @@ from quorate.kube.claims import (
     storage_class_name,
     volume_mode,
     waits_for_consumer,
+    with_annotations,
     with_claim_ref,
 )
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import annotations_of, is_terminating, name_of, status_of, uid_of
-from quorate.kube.pod import is_finished
+from quorate.kube.objects import annotations_of, is_terminating, key_of, name_of, status_of, uid_of, without
+from quorate.kube.pod import is_finished, node_name_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare, value
 from quorate.kube.times import time_text
@@ -47,6 +50,8 @@ from quorate.simulator.runtime.controller import (
     Ref,
     Update,
     Watch,
+    normal,
+    warning,
 )
 
 # The snapshots of claims and volumes. Both share one queue: a volume's key has no namespace.
@@ -79,13 +84,13 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimState | VolumeS
     """Return None for an object that does not exist, or whose binding is complete."""
     namespace, name = key
     if namespace:
-        claim = reader.get("persistentvolumeclaims", namespace, name)
+        claim = reader.get(CLAIMS, namespace, name)
         return None if claim is None else _claim_state(reader, claim, memory)
-    volume = reader.get("persistentvolumes", "", name)
+    volume = reader.get(VOLUMES, "", name)
     if volume is None:
         return None
     ref = volume["spec"].get("claimRef") or {}
-    claim = reader.get("persistentvolumeclaims", ref["namespace"], ref["name"]) if ref.get("uid") else None
+    claim = reader.get(CLAIMS, ref["namespace"], ref["name"]) if ref.get("uid") else None
     if claim is None or uid_of(claim) != ref["uid"]:
         return VolumeState(volume, None)
     return None if _is_complete(claim, volume) else VolumeState(volume, claim)
@@ -94,7 +99,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimState | VolumeS
 def _is_complete(claim: Obj, volume: Obj) -> bool:
     """Whether the two refer to each other, and all that `writes.bind` sets is set."""
     meta, status, spec = claim["metadata"], claim.get("status"), volume["spec"]
-    if not status or status.get("phase") != "Bound" or status_of(volume).get("phase") != "Bound":
+    if not status or status.get("phase") != "Bound" or phase(volume) != "Bound":
         return False
     ref = spec.get("claimRef") or {}
     return (
@@ -110,26 +115,26 @@ def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState | None:
     last_event: LastEvent | None = memory if memory and memory[0] == meta["uid"] else None
     volume_name = claim["spec"].get("volumeName")
     if volume_name or BIND_COMPLETED in (meta.get("annotations") or ()):
-        volume = reader.get("persistentvolumes", "", volume_name) if volume_name else None
+        volume = reader.get(VOLUMES, "", volume_name) if volume_name else None
         if volume is not None and _is_complete(claim, volume):
             return None
         return ClaimState(claim, volume, last_event=last_event)
     class_name = storage_class_name(claim)
-    storage_class = reader.get("storageclasses.storage.k8s.io", "", class_name)
+    storage_class = reader.get(STORAGE_CLASSES, "", class_name)
     claim_key = f"{meta['namespace']}/{meta['name']}"
-    reserved = reader.indexed("persistentvolumes", RESERVED_FOR_CLAIM.name, claim_key)
+    reserved = reader.indexed(VOLUMES, RESERVED_FOR_CLAIM.name, claim_key)
     pods: tuple[str, ...] = ()
     free: Iterable[Obj] = ()
     if waits_for_consumer(storage_class):
         pods_of_claim = reader.indexed("pods", "claim", claim_key)
-        unscheduled = [p for p in pods_of_claim if not p["spec"].get("nodeName") and not is_finished(p)]
+        unscheduled = [p for p in pods_of_claim if not node_name_of(p) and not is_finished(p)]
         if last_event is None:
             # The first sync of a claim does not see pods created after it.
             unscheduled = [p for p in unscheduled if _version(p) < _version(claim)]
         pods = tuple(name_of(p) for p in unscheduled)
     else:
-        free = reader.indexed("persistentvolumes", FREE_IN_CLASS.name, class_name)
-    default = None if class_name or has_class(claim) else default_class(reader.list("storageclasses.storage.k8s.io"))
+        free = reader.indexed(VOLUMES, FREE_IN_CLASS.name, class_name)
+    default = None if class_name or has_class(claim) else default_class(reader.list(STORAGE_CLASSES))
     return ClaimState(claim, None, (*reserved, *free), storage_class, default, pods, last_event)
 
 
@@ -147,15 +152,14 @@ def _free_in_class(volume: Obj) -> Iterable[str]:
     return () if volume["spec"].get("claimRef") else (storage_class_name(volume),)
 
 
-RESERVED_FOR_CLAIM = Index("persistentvolumes", "binder-reserved", _reserved_for)
-FREE_IN_CLASS = Index("persistentvolumes", "binder-free", _free_in_class)
+RESERVED_FOR_CLAIM = Index(VOLUMES, "binder-reserved", _reserved_for)
+FREE_IN_CLASS = Index(VOLUMES, "binder-free", _free_in_class)
 
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The claim; if deleted, its volume, which is then released."""
     if new is not None:
-        meta = new["metadata"]
-        return ((meta["namespace"], meta["name"]),)
+        return (key_of(new),)
     assert old is not None
     volume_name = old["spec"].get("volumeName")
     return (("", volume_name),) if volume_name else ()
@@ -163,15 +167,14 @@ def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 def volume_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The volume, and the claim that waits for it or has just lost it."""
-    volume = new if new is not None else old
-    assert volume is not None
+    volume = new or old or {}
     keys: list[Key] = [("", name_of(volume))] if new is not None else []
     old_ref, new_ref = old["spec"].get("claimRef") if old is not None else None, volume["spec"].get("claimRef")
     for claim_ref in (new_ref,) if old_ref is new_ref else (old_ref, new_ref):
         if not claim_ref or not claim_ref.get("name"):
             continue
         key = (claim_ref.get("namespace") or "", claim_ref["name"])
-        claim = reader.get("persistentvolumeclaims", *key)
+        claim = reader.get(CLAIMS, *key)
         if claim is None or key in keys:
             continue
         if new is None or not claim["spec"].get("volumeName") or old_ref != new_ref:
@@ -179,7 +182,7 @@ def volume_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     return keys
 
 
-WATCHES = (Watch("persistentvolumeclaims", claim_changed), Watch("persistentvolumes", volume_changed))
+WATCHES = (Watch(CLAIMS, claim_changed), Watch(VOLUMES, volume_changed))
 
 
 # Find the volume for a claim (Kubernetes: the binder's index by access modes, FindMatchingVolume).
@@ -192,10 +195,7 @@ def find_matching_volume(claim: Obj, volumes: Iterable[Obj], delayed: bool) -> O
     reserved volume is returned: the scheduler chooses among the others.
     """
     candidates = [volume for volume in volumes if access_modes_match(claim, volume) and satisfies_claim(volume, claim)]
-    if not candidates:
-        return None
-    if len(candidates) == 1 and is_volume_bound_to(candidates[0], claim):
-        return candidates[0]
+
     for modes in sorted({_access_modes(volume) for volume in candidates}):
         group = [volume for volume in candidates if _access_modes(volume) == modes]
         reserved = next((volume for volume in group if is_volume_bound_to(volume, claim)), None)
@@ -231,12 +231,6 @@ def check_volume_satisfies_claim(claim: Obj, volume: Obj) -> str:
 
 # The writes that bind and release claims and volumes. Each changes one thing; unnecessary ones are left out.
 
-VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
-
-
-def phase(obj: Obj) -> str:
-    return status_of(obj).get("phase") or ""
-
 
 def bind(volume: Obj, claim: Obj, now: Instant) -> tuple[Action, ...]:
     """Bind volume and claim, the volume first, so that a claim never refers to a volume without claimRef.
@@ -258,26 +252,14 @@ def bind(volume: Obj, claim: Obj, now: Instant) -> tuple[Action, ...]:
 
 def _with_volume_name(claim: Obj, volume: Obj) -> Obj:
     name, old = name_of(volume), annotations_of(claim)
-    updated, annotations = claim, []
+    updated, annotations = claim, {}
     if claim["spec"].get("volumeName") != name:
         updated = {**claim, "spec": {**claim["spec"], "volumeName": name}}
         if BOUND_BY_CONTROLLER not in old:
-            annotations.append((BOUND_BY_CONTROLLER, "yes"))
+            annotations[BOUND_BY_CONTROLLER] = "yes"
     if BIND_COMPLETED not in old:
-        annotations.append((BIND_COMPLETED, "yes"))
-    return annotated(updated, *annotations) if annotations else updated
-
-
-def annotated(claim: Obj, *new: tuple[str, str]) -> Obj:
-    """Return the claim with these annotations. Claims with equal annotations share them."""
-    meta = claim["metadata"]
-    old = meta.get("annotations")
-    return {**claim, "metadata": {**meta, "annotations": _annotations((*old.items(), *new) if old else new)}}
-
-
-@lru_cache(maxsize=256)
-def _annotations(items: tuple[tuple[str, str], ...]) -> Obj:
-    return dict(items)
+        annotations[BIND_COMPLETED] = "yes"
+    return with_annotations(updated, annotations) if annotations else updated
 
 
 def unbind(volume: Obj, now: Instant) -> tuple[Action, ...]:
@@ -285,12 +267,12 @@ def unbind(volume: Obj, now: Instant) -> tuple[Action, ...]:
     spec, meta = dict(volume["spec"]), dict(volume["metadata"])
     if annotation(volume, BOUND_BY_CONTROLLER) is not None:
         del spec["claimRef"]
-        annotations = {k: v for k, v in meta["annotations"].items() if k != BOUND_BY_CONTROLLER}
+        annotations = without(meta["annotations"], BOUND_BY_CONTROLLER)
         meta["annotations"] = annotations
         if not annotations:
             del meta["annotations"]
     else:
-        spec["claimRef"] = {k: v for k, v in spec["claimRef"].items() if k != "uid"}
+        spec["claimRef"] = without(spec["claimRef"], "uid")
     actions: tuple[Action, ...] = (Update(VOLUMES, {**volume, "metadata": meta, "spec": spec}),)
     return actions if phase(volume) == "Available" else (*actions, update_volume_phase(volume, "Available", now))
 
@@ -360,7 +342,7 @@ def _sync_unbound_claim(snapshot: ClaimState, now: Instant) -> Plan:
     """Bind a claim to a matching volume, or provision one."""
     claim = snapshot.claim
     delayed = waits_for_consumer(snapshot.storage_class)
-    volume = find_matching_volume(claim, snapshot.candidates, delayed) if snapshot.candidates else None
+    volume = find_matching_volume(claim, snapshot.candidates, delayed)
     if volume is not None:
         return Plan(bind(volume, claim, now))
     if snapshot.default_class is not None:
@@ -371,15 +353,15 @@ def _sync_unbound_claim(snapshot: ClaimState, now: Instant) -> Plan:
     if storage_class_name(claim):
         return _provision_claim(snapshot, now)
     message = "no persistent volumes available for this claim and no storage class is set"
-    return _wait(snapshot, now, RecordEvent(claim, "Normal", "FailedBinding", message))
+    return _wait(snapshot, now, normal(claim, "FailedBinding", message))
 
 
 def _wait_for_pod_event(snapshot: ClaimState) -> RecordEvent:
     if not snapshot.pods:
         message = "waiting for first consumer to be created before binding"
-        return RecordEvent(snapshot.claim, "Normal", "WaitForFirstConsumer", message)
+        return normal(snapshot.claim, "WaitForFirstConsumer", message)
     pods = f"pod {snapshot.pods[0]}" if len(snapshot.pods) == 1 else f"pods {','.join(snapshot.pods)}"
-    return RecordEvent(snapshot.claim, "Normal", "WaitForPodScheduled", f"waiting for {pods} to be scheduled")
+    return normal(snapshot.claim, "WaitForPodScheduled", f"waiting for {pods} to be scheduled")
 
 
 def _provision_claim(snapshot: ClaimState, now: Instant) -> Plan:
@@ -387,26 +369,22 @@ def _provision_claim(snapshot: ClaimState, now: Instant) -> Plan:
     claim = snapshot.claim
     if snapshot.storage_class is None:
         message = f'storageclass.storage.k8s.io "{storage_class_name(claim)}" not found'
-        return _wait(snapshot, now, RecordEvent(claim, "Warning", "ProvisioningFailed", message), status=False)
+        return _wait(snapshot, now, warning(claim, "ProvisioningFailed", message), status=False)
     provisioner = snapshot.storage_class["provisioner"]
     if provisioner.startswith("kubernetes.io/"):
         message = f"no volume plugin matched name: {provisioner}"
-        return _wait(snapshot, now, RecordEvent(claim, "Warning", "ProvisioningFailed", message), status=False)
-    event = RecordEvent(claim, "Normal", "ExternalProvisioning", _external_provisioning(provisioner))
-    actions: tuple[Action, ...] = ()
-    if annotation(claim, STORAGE_PROVISIONER) != provisioner:
-        requested = annotated(claim, (BETA_STORAGE_PROVISIONER, provisioner), (STORAGE_PROVISIONER, provisioner))
-        actions = (Update(CLAIMS, requested),)
-    return _wait(snapshot, now, event, actions, status=False)
-
-
-@lru_cache(maxsize=64)
-def _external_provisioning(provisioner: str) -> str:
-    return (
+        return _wait(snapshot, now, warning(claim, "ProvisioningFailed", message), status=False)
+    message = (
         f"Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the "
         "system administrator. If volume creation is delayed, please verify that the provisioner is running and "
         "correctly registered."
     )
+    event = normal(claim, "ExternalProvisioning", message)
+    actions: tuple[Action, ...] = ()
+    if annotation(claim, STORAGE_PROVISIONER) != provisioner:
+        requested = with_annotations(claim, {BETA_STORAGE_PROVISIONER: provisioner, STORAGE_PROVISIONER: provisioner})
+        actions = (Update(CLAIMS, requested),)
+    return _wait(snapshot, now, event, actions, status=False)
 
 
 def _wait(
@@ -442,20 +420,14 @@ def _sync_claim_with_volume_name(snapshot: ClaimState, now: Instant) -> Plan:
         if not error:
             return Plan(bind(volume, claim, now))
         return _wait(
-            snapshot,
-            now,
-            RecordEvent(claim, "Warning", "VolumeMismatch", f'Cannot bind to requested volume "{name}": {error}'),
+            snapshot, now, warning(claim, "VolumeMismatch", f'Cannot bind to requested volume "{name}": {error}')
         )
     if is_volume_bound_to(volume, claim):
         return Plan(bind(volume, claim, now))
     if annotation(claim, BOUND_BY_CONTROLLER) is not None:
         # A client removed the bind-completed annotation. Kubernetes does not try to recover from that.
         return Plan(requeue_at=now + RESYNC_PERIOD)
-    return _wait(
-        snapshot,
-        now,
-        RecordEvent(claim, "Warning", "FailedBinding", f'volume "{name}" already bound to a different claim.'),
-    )
+    return _wait(snapshot, now, warning(claim, "FailedBinding", f'volume "{name}" already bound to a different claim.'))
 
 
 def sync_bound_claim(snapshot: ClaimState, now: Instant) -> tuple[Action, ...]:
@@ -475,7 +447,7 @@ def sync_bound_claim(snapshot: ClaimState, now: Instant) -> tuple[Action, ...]:
 def _set_claim_lost(claim: Obj, reason: str, message: str) -> tuple[Action, ...]:
     if phase(claim) == "Lost":
         return ()
-    return update_claim_status(claim, "Lost", None, RecordEvent(claim, "Warning", reason, message))
+    return update_claim_status(claim, "Lost", None, warning(claim, reason, message))
 
 
 # -- volumes
@@ -507,10 +479,7 @@ def _volume_mode_mismatch(volume: Obj, claim: Obj) -> tuple[Action, ...]:
     name, claim_name = name_of(volume), name_of(claim)
     volume_message = f'Cannot bind PersistentVolume to requested PersistentVolumeClaim "{claim_name}" {reason}'
     claim_message = f'Cannot bind PersistentVolume "{name}" to requested PersistentVolumeClaim {reason}'
-    return (
-        RecordEvent(volume, "Warning", "VolumeMismatch", volume_message),
-        RecordEvent(claim, "Warning", "VolumeMismatch", claim_message),
-    )
+    return (warning(volume, "VolumeMismatch", volume_message), warning(claim, "VolumeMismatch", claim_message))
 
 
 def _reclaim_policy(volume: Obj) -> str:
@@ -559,7 +528,7 @@ def _delete_volume(volume: Obj, now: Instant) -> tuple[Action, ...]:
 def _set_volume_failed(volume: Obj, reason: str, message: str, now: Instant) -> tuple[Action, ...]:
     if phase(volume) == "Failed":
         return ()
-    return (update_volume_phase(volume, "Failed", now, message, RecordEvent(volume, "Warning", reason, message)),)
+    return (update_volume_phase(volume, "Failed", now, message, warning(volume, reason, message)),)
 
 
 # The persistentvolume-controller, which binds claims and reclaims volumes.
@@ -571,5 +540,5 @@ CONTROLLER = Controller(
     decide=decide,
     indexes=(RESERVED_FOR_CLAIM, FREE_IN_CLASS),
     expectations="controller",
-    user="system:serviceaccount:kube-system:persistent-volume-binder",
+    account="persistent-volume-binder",
 )

@@ -1,34 +1,48 @@
 """PersistentVolumeClaims and PersistentVolumes, apart from their binding: protection, expansion, ephemeral claims."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from functools import partial
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.claims import CLAIM_PROTECTION, VOLUME_PROTECTION, requested_storage
+from quorate.kube.claims import CLAIM_PROTECTION, CLAIMS, VOLUME_PROTECTION, VOLUMES, claims_of, requested_storage
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import key_of
 from quorate.kube.objects import (
+    annotations_of,
     controller_reference,
     finalizers_of,
-    metadata_of,
+    is_terminating,
+    key_of,
+    labels_of,
     name_of,
+    namespace_of,
+    non_empty,
     owners_of,
     spec_of,
     status_of,
+    without,
 )
-from quorate.kube.pod import claim_names, is_finished, is_terminating
+from quorate.kube.pod import is_finished, node_name_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.simulator.controllers import volume_binding as binding
-from quorate.simulator.controllers.volume_binding import phase
-from quorate.simulator.runtime.controller import NOTHING, Controller, Create, Key, Plan, RecordEvent, Update, Watch
+from quorate.simulator.runtime.controller import (
+    NOTHING,
+    Controller,
+    Create,
+    Key,
+    Plan,
+    Update,
+    Watch,
+    existing,
+    keys_of,
+    normal,
+)
 
 # Keep deleted claims and volumes while they are in use (Kubernetes: pkg/controller/volume/{pvc,pv}protection).
 
 
-@dataclass(frozen=True, slots=True)
-class Protected:
+class Protected(NamedTuple):
     """The snapshot of a claim, volume or class, with its protection finalizer."""
 
     resource: str
@@ -49,43 +63,31 @@ def decide_protection(snapshot: Protected, _: Instant) -> Plan:
         new = [f for f in old if f != snapshot.finalizer]
     if new == old:
         return NOTHING
-    new_meta = {**meta, "finalizers": new} if new else {k: v for k, v in meta.items() if k != "finalizers"}
+    new_meta = {**meta, "finalizers": new} if new else without(meta, "finalizers")
     return Plan((Update(snapshot.resource, {**snapshot.obj, "metadata": new_meta}),))
 
 
 def _needs_update(obj: Obj, finalizer: str) -> bool:
-    meta = obj["metadata"]
-    has_finalizer = finalizer in (meta.get("finalizers") or ())
-    return has_finalizer if meta.get("deletionTimestamp") else not has_finalizer
+    return (finalizer in finalizers_of(obj)) == is_terminating(obj)
 
 
 # -- claims
 
 
-def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (key_of(new),) if new is not None and _needs_update(new, CLAIM_PROTECTION) else ()
-
-
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The claims of a pod that is deleted, finished or without a node: only such a pod may have released a claim."""
-    pod = new if new is not None else old
-    assert pod is not None
-    if new is not None and pod["spec"].get("nodeName") and not is_finished(pod):
+    pod = new or old or {}
+    if new is not None and node_name_of(pod) and not is_finished(pod):
         return ()
-    namespace, keys = pod["metadata"]["namespace"], []
-    for name in claim_names(pod):
-        claim = reader.get("persistentvolumeclaims", namespace, name)
-        if claim is not None and _needs_update(claim, CLAIM_PROTECTION):
-            keys.append((namespace, name))
-    return keys
+    return keys_of(claim for claim in claims_of(reader, pod) if _needs_update(claim, CLAIM_PROTECTION))
 
 
 def take_claim_snapshot(reader: Reader, key: Key, _: Any) -> Protected | None:
-    claim = reader.get("persistentvolumeclaims", *key)
+    claim = reader.get(CLAIMS, *key)
     if claim is None:
         return None
     in_use = any(_uses_claim(pod, claim) for pod in reader.indexed("pods", "claim", f"{key[0]}/{key[1]}"))
-    return Protected("persistentvolumeclaims", CLAIM_PROTECTION, claim, in_use)
+    return Protected(CLAIMS, CLAIM_PROTECTION, claim, in_use)
 
 
 def _uses_claim(pod: Obj, claim: Obj) -> bool:
@@ -93,7 +95,7 @@ def _uses_claim(pod: Obj, claim: Obj) -> bool:
 
     An ephemeral claim is released as soon as the kubelet has shut its pod down.
     """
-    if not pod["spec"].get("nodeName"):
+    if not node_name_of(pod):
         return False
     meta, name = pod["metadata"], name_of(claim)
     shut_down = bool(meta.get("deletionTimestamp")) and meta.get("deletionGracePeriodSeconds") == 0
@@ -107,36 +109,28 @@ def _uses_claim(pod: Obj, claim: Obj) -> bool:
 
 CLAIM_PROTECTION_CONTROLLER = Controller(
     name="pvc-protection-controller",
-    watches=(Watch("persistentvolumeclaims", claim_changed), Watch("pods", pod_changed)),
+    watches=(Watch(CLAIMS, existing(partial(_needs_update, finalizer=CLAIM_PROTECTION))), Watch("pods", pod_changed)),
     take_snapshot=take_claim_snapshot,
     decide=decide_protection,
-    user="system:serviceaccount:kube-system:pvc-protection-controller",
 )
 
 
 # -- volumes
 
 
-def volume_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or not _needs_update(new, VOLUME_PROTECTION):
-        return ()
-    return (("", name_of(new)),)
-
-
 def take_pv_snapshot(reader: Reader, key: Key, _: Any) -> Protected | None:
-    volume = reader.get("persistentvolumes", *key)
+    volume = reader.get(VOLUMES, *key)
     if volume is None:
         return None
-    bound = status_of(volume).get("phase") == "Bound"
-    return Protected("persistentvolumes", VOLUME_PROTECTION, volume, bound)
+    bound = phase(volume) == "Bound"
+    return Protected(VOLUMES, VOLUME_PROTECTION, volume, bound)
 
 
 VOLUME_PROTECTION_CONTROLLER = Controller(
     name="pv-protection-controller",
-    watches=(Watch("persistentvolumes", volume_changed),),
+    watches=(Watch(VOLUMES, existing(partial(_needs_update, finalizer=VOLUME_PROTECTION))),),
     take_snapshot=take_pv_snapshot,
     decide=decide_protection,
-    user="system:serviceaccount:kube-system:pv-protection-controller",
 )
 
 
@@ -144,13 +138,6 @@ VOLUME_PROTECTION_CONTROLLER = Controller(
 
 CLASSES = "volumeattributesclasses.storage.k8s.io"
 CLASS_PROTECTION = "kubernetes.io/vac-protection"
-
-
-def class_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None:
-        return ()
-    has_finalizer = CLASS_PROTECTION in finalizers_of(new)
-    return (("", name_of(new)),) if has_finalizer == is_terminating(new) else ()
 
 
 def user_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -181,7 +168,7 @@ def take_class_snapshot(reader: Reader, key: Key, _: Any) -> Protected | None:
         return None
     in_use = False
     if is_terminating(attributes_class):
-        kinds = ("persistentvolumeclaims", "persistentvolumes")
+        kinds = (CLAIMS, VOLUMES)
         in_use = any(key[1] in referenced_classes(obj) for kind in kinds for obj in reader.list(kind))
     return Protected(CLASSES, CLASS_PROTECTION, attributes_class, in_use)
 
@@ -189,13 +176,12 @@ def take_class_snapshot(reader: Reader, key: Key, _: Any) -> Protected | None:
 CLASS_PROTECTION_CONTROLLER = Controller(
     name="volumeattributesclass-protection-controller",
     watches=(
-        Watch(CLASSES, class_changed),
-        Watch("persistentvolumeclaims", user_changed),
-        Watch("persistentvolumes", user_changed),
+        Watch(CLASSES, existing(partial(_needs_update, finalizer=CLASS_PROTECTION))),
+        Watch(CLAIMS, user_changed),
+        Watch(VOLUMES, user_changed),
     ),
     take_snapshot=take_class_snapshot,
     decide=decide_protection,
-    user="system:serviceaccount:kube-system:volumeattributesclass-protection-controller",
 )
 
 
@@ -211,33 +197,32 @@ def claim_grown(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 
 def take_expansion_snapshot(reader: Reader, key: Key, _: Any) -> Obj | None:
-    claim = reader.get("persistentvolumeclaims", *key)
+    claim = reader.get(CLAIMS, *key)
     return claim if claim is not None and phase(claim) == "Bound" else None
 
 
 def decide_expansion(claim: Obj, _: Instant) -> Plan:
     status = status_of(claim)
     capacity = (status.get("capacity") or {}).get("storage")
-    if status.get("phase") != "Bound" or capacity is None or compare(requested_storage(claim), capacity) <= 0:
+    if capacity is None or compare(requested_storage(claim), capacity) <= 0:
         return NOTHING
     message = "waiting for an external controller to expand this PVC"
-    return Plan((RecordEvent(claim, "Normal", "ExternalExpanding", message, component="volume_expand"),))
+    return Plan((normal(claim, "ExternalExpanding", message, component="volume_expand"),))
 
 
 EXPANSION_CONTROLLER = Controller(
     name="persistentvolume-expander-controller",
-    watches=(Watch("persistentvolumeclaims", claim_grown),),
+    watches=(Watch(CLAIMS, claim_grown),),
     take_snapshot=take_expansion_snapshot,
     decide=decide_expansion,
-    user="system:serviceaccount:kube-system:expand-controller",
+    account="expand-controller",
 )
 
 
 # Create the claims of generic ephemeral volumes, owned by their pod (Kubernetes: pkg/controller/volume/ephemeral).
 
 
-@dataclass(frozen=True, slots=True)
-class EphemeralSnapshot:
+class EphemeralSnapshot(NamedTuple):
     """`missing`: ephemeral volumes of the pod without a claim."""
 
     pod: Obj
@@ -271,9 +256,7 @@ def take_ephemeral_snapshot(reader: Reader, key: Key, _: Any) -> EphemeralSnapsh
     pod = reader.get("pods", *key)
     if pod is None or is_terminating(pod):
         return None
-    missing = [
-        v for v in _ephemeral_volumes(pod) if reader.get("persistentvolumeclaims", key[0], claim_name(pod, v)) is None
-    ]
+    missing = [v for v in _ephemeral_volumes(pod) if reader.get(CLAIMS, key[0], claim_name(pod, v)) is None]
     return EphemeralSnapshot(pod, tuple(missing)) if missing else None
 
 
@@ -281,21 +264,21 @@ def decide_ephemeral(snapshot: EphemeralSnapshot, _: Instant) -> Plan:
     actions = []
     for volume in snapshot.missing:
         template = volume["ephemeral"].get("volumeClaimTemplate") or {}
-        template_meta = metadata_of(template)
-        meta: Obj = {field: template_meta[field] for field in ("labels", "annotations") if template_meta.get(field)}
-        meta |= {
-            "name": claim_name(snapshot.pod, volume),
-            "namespace": snapshot.pod["metadata"]["namespace"],
-            "ownerReferences": [controller_reference(snapshot.pod)],
-        }
+        meta = non_empty(
+            labels=labels_of(template),
+            annotations=annotations_of(template),
+            name=claim_name(snapshot.pod, volume),
+            namespace=namespace_of(snapshot.pod),
+            ownerReferences=[controller_reference(snapshot.pod)],
+        )
         claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec_of(template)}
-        actions.append(Create("persistentvolumeclaims", claim))
+        actions.append(Create(CLAIMS, claim))
     return Plan(tuple(actions))
 
 
 EPHEMERAL_CONTROLLER = Controller(
     name="ephemeral-volume-controller",
-    watches=(Watch("pods", ephemeral_pod_created), Watch("persistentvolumeclaims", claim_deleted)),
+    watches=(Watch("pods", ephemeral_pod_created), Watch(CLAIMS, claim_deleted)),
     take_snapshot=take_ephemeral_snapshot,
     decide=decide_ephemeral,
 )

@@ -12,11 +12,11 @@ Other names below cluster.local do not exist. Names in other zones are refused, 
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from ipaddress import AddressValueError, IPv4Address, IPv6Address
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from quorate.kube import Obj
+from quorate.kube.names import SERVICE_NAME, SLICES
 from quorate.kube.objects import spec_of
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Index
@@ -24,8 +24,6 @@ from quorate.simulator.runtime.controller import Index
 # Indexes of Services and EndpointSlices, by name and by address.
 
 SERVICES = "services"
-ENDPOINT_SLICES = "endpointslices.discovery.k8s.io"
-SERVICE_NAME_LABEL = "kubernetes.io/service-name"
 
 
 def cluster_addresses(service: Obj) -> Iterable[str]:
@@ -38,7 +36,7 @@ def cluster_addresses(service: Obj) -> Iterable[str]:
 def service_of(endpoint_slice: Obj) -> Iterable[str]:
     """namespace/name of the Service that a slice belongs to."""
     meta = endpoint_slice["metadata"]
-    name = (meta.get("labels") or {}).get(SERVICE_NAME_LABEL)
+    name = (meta.get("labels") or {}).get(SERVICE_NAME)
     return (f"{meta['namespace']}/{name}",) if name else ()
 
 
@@ -49,8 +47,8 @@ def endpoint_addresses(endpoint_slice: Obj) -> Iterable[str]:
 
 
 BY_CLUSTER_ADDRESS = Index(SERVICES, "dns-address", cluster_addresses)
-BY_SERVICE = Index(ENDPOINT_SLICES, "dns-service", service_of)
-BY_ENDPOINT_ADDRESS = Index(ENDPOINT_SLICES, "dns-address", endpoint_addresses)
+BY_SERVICE = Index(SLICES, "dns-service", service_of)
+BY_ENDPOINT_ADDRESS = Index(SLICES, "dns-address", endpoint_addresses)
 INDEXES = (BY_CLUSTER_ADDRESS, BY_SERVICE, BY_ENDPOINT_ADDRESS)
 
 
@@ -70,8 +68,7 @@ Code = Literal["NOERROR", "NXDOMAIN", "REFUSED"]
 Type = Literal["A", "AAAA", "CNAME", "NS", "PTR", "SOA", "SRV", "TXT"]
 
 
-@dataclass(frozen=True, slots=True)
-class Record:
+class Record(NamedTuple):
     """`data` is as in a zone file: an address, a name, "0 33 5432 db-0.db.default.svc.cluster.local". Names have no final
     dot."""
 
@@ -81,8 +78,7 @@ class Record:
     ttl: int = TTL
 
 
-@dataclass(frozen=True, slots=True)
-class Answer:
+class Answer(NamedTuple):
     """The sections of a response. NOERROR without records is NODATA: the name exists, but nothing of that type."""
 
     code: Code
@@ -113,8 +109,7 @@ Port = tuple[str, str, int]
 """(name, protocol in lower case, number)."""
 
 
-@dataclass(frozen=True, slots=True)
-class ServiceTarget:
+class ServiceTarget(NamedTuple):
     """An address behind a name. `target` is its name in SRV records. `port` is None if the service has no ports."""
 
     target: str
@@ -122,8 +117,7 @@ class ServiceTarget:
     port: int | None
 
 
-@dataclass(frozen=True, slots=True)
-class Endpoint:
+class Endpoint(NamedTuple):
     """A ready endpoint, with the ports of its slice."""
 
     hostname: str
@@ -187,7 +181,7 @@ def service_targets(reader: Reader, namespace: str, name: str, rest: tuple[str, 
     port, protocol = (label.removeprefix("_") for label in rest) if len(rest) == 2 else ("", "")
     dns_name = service_name(service)
     if hostname or is_headless(service):
-        slices = reader.indexed(ENDPOINT_SLICES, BY_SERVICE.name, f"{namespace}/{name}")
+        slices = reader.indexed(SLICES, BY_SERVICE.name, f"{namespace}/{name}")
         targets = [
             ServiceTarget(f"{e.hostname}.{dns_name}", e.address, number)
             for e in endpoints(slices)
@@ -246,7 +240,7 @@ def names_of_address(reader: Reader, address: str) -> list[str]:
     for service in reader.indexed(SERVICES, BY_CLUSTER_ADDRESS.name, address):
         return [service_name(service)]
     names = []
-    for endpoint_slice in reader.indexed(ENDPOINT_SLICES, BY_ENDPOINT_ADDRESS.name, address):
+    for endpoint_slice in reader.indexed(SLICES, BY_ENDPOINT_ADDRESS.name, address):
         for service_key in service_of(endpoint_slice):
             namespace, _, name = service_key.partition("/")
             dns_name = f"{name}.{namespace}.svc.{ZONE}"

@@ -1,6 +1,6 @@
 """Faults of the control plane: controllers, their caches, leases, aggregated APIs and webhooks."""
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from quorate.kube.api_resources import API_SERVICES, is_remote
 from quorate.kube.clock import SECOND, Duration
@@ -106,8 +106,7 @@ RENEW_DEADLINE = 10 * SECOND
 """--leader-elect-renew-deadline"""
 
 
-@dataclass(frozen=True, slots=True)
-class LostLease:
+class LostLease(NamedTuple):
     """What ends the fault: the rule that rejects renewals, and the timer of the process exit."""
 
     component: str

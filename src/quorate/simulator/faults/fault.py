@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from inspect import getdoc
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from quorate.errors import QuorateError
 from quorate.kube.clock import Instant
@@ -18,8 +18,7 @@ class FaultNotFoundError(QuorateError, FaultError):
     """No fault has this name, or no active fault has this id."""
 
 
-@dataclass(frozen=True, slots=True)
-class Parameter:
+class Parameter(NamedTuple):
     """A parameter of a fault.
 
     default   None: the parameter is required
@@ -123,8 +122,7 @@ def fault(*parameters: Parameter, examples: tuple[str, ...], undo: Callable[...,
     return declare
 
 
-@dataclass(frozen=True, slots=True)
-class ActiveFault:
+class ActiveFault(NamedTuple):
     """An active fault, with the data that ends it.
 
     arguments   the arguments in the user's notation, durations as text

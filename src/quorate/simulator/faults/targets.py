@@ -1,7 +1,6 @@
 """Finds and changes the targets of faults: controllers, API resources, pods, nodes, storage classes and simulated webhooks."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import NamedTuple, Protocol
 
@@ -10,7 +9,7 @@ from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.claims import STORAGE_CLASSES
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import annotations_of, name_of, owners_of, spec_of, uid_of
+from quorate.kube.objects import annotations_of, name_of, namespace_of, owners_of, spec_of, uid_of
 from quorate.kube.ports import Reader, Writer
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER, AnnotateRule, RuleScope, WebhookRule
 from quorate.simulator.faults.fault import FaultError, unknown
@@ -161,8 +160,7 @@ Annotations = tuple[tuple[str, str | None], ...]
 """(key, value) each; None if the annotation is absent."""
 
 
-@dataclass(frozen=True, slots=True)
-class AnnotatedPods:
+class AnnotatedPods(NamedTuple):
     """What ends the fault.
 
     rule   annotates new pods
@@ -219,7 +217,7 @@ def _template_annotations(world: World, pod: Obj, keys: tuple[str, ...]) -> Anno
         resource = world.server.rest_mapper.by_kind(ref["apiVersion"], ref["kind"])
         if not ref.get("controller") or resource is None:
             continue
-        owner = world.reader.get(resource.group_resource, pod["metadata"]["namespace"], ref["name"]) or {}
+        owner = world.reader.get(resource.group_resource, namespace_of(pod), ref["name"]) or {}
         template = spec_of(owner).get("template") or {}
         values = annotations_of(template)
         return tuple((key, values.get(key)) for key in keys)

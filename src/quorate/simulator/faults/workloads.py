@@ -1,10 +1,11 @@
 """Faults of workloads and of what they run on: pods, nodes, registries and storage."""
 
 from quorate.kube import Obj
+from quorate.kube.claims import CLAIMS, VOLUMES
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.names import SERVER_FIELDS, ZONE
-from quorate.kube.objects import annotations_of, labels_of, name_of, uid_of
+from quorate.kube.objects import annotations_of, labels_of, name_of, uid_of, without
 from quorate.kube.times import duration_text
 from quorate.simulator.faults.fault import FaultError, Parameter, duration, fault, subject, unknown
 from quorate.simulator.faults.targets import (
@@ -245,11 +246,11 @@ def expansion_failing(world: World, *, storage_class: str) -> OldValues:
 
 def _undo_volume_lost(world: World, undo_data: Obj) -> None:
     ref = undo_data["spec"].get("claimRef") or {}
-    claim = world.reader.get("persistentvolumeclaims", ref.get("namespace", ""), ref.get("name", ""))
+    claim = world.reader.get(CLAIMS, ref.get("namespace", ""), ref.get("name", ""))
     if claim is None or uid_of(claim) != ref.get("uid"):
         return  # the claim was deleted meanwhile
     try:
-        writer(world).create("persistentvolumes", undo_data)
+        writer(world).create(VOLUMES, undo_data)
     except StatusError as error:
         if error.reason != "AlreadyExists":
             raise
@@ -267,16 +268,16 @@ def volume_lost(world: World, *, claim: str, namespace: str) -> Obj:
     This happens if the finalizers that protect the volume are removed before it is deleted. Running pods keep the mounted
     volume; new pods cannot mount it. When the fault ends, the volume is created again, and the claim becomes Bound.
     """
-    found = world.reader.get("persistentvolumeclaims", namespace, claim)
+    found = world.reader.get(CLAIMS, namespace, claim)
     if found is None:
-        known = [name_of(c) for c in world.reader.list("persistentvolumeclaims", namespace)]
+        known = [name_of(c) for c in world.reader.list(CLAIMS, namespace)]
         raise FaultError(f"{unknown('claim', claim, known)} in namespace {namespace}")
     name = found["spec"].get("volumeName")
-    volume = world.reader.get("persistentvolumes", "", name) if name else None
+    volume = world.reader.get(VOLUMES, "", name) if name else None
     if volume is None:
         raise FaultError(f"claim {claim} has no volume")
     client = writer(world)
-    client.patch("persistentvolumes", "", name, {"metadata": {"finalizers": None}})
-    client.delete("persistentvolumes", "", name)
+    client.patch(VOLUMES, "", name, {"metadata": {"finalizers": None}})
+    client.delete(VOLUMES, "", name)
     meta = {k: v for k, v in volume["metadata"].items() if k not in SERVER_FIELDS}
-    return {**{k: v for k, v in volume.items() if k != "status"}, "metadata": meta}
+    return {**without(volume, "status"), "metadata": meta}

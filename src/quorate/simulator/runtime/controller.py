@@ -2,10 +2,14 @@
 
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, field
-from typing import Any, Literal, Protocol
+from functools import partial
+from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import View
+from quorate.kube.objects import key_of, uid_of
+from quorate.kube.pod import node_name_of
 from quorate.kube.ports import Reader, Subresource
 from quorate.simulator.loop import Backoff
 
@@ -22,8 +26,7 @@ Key = tuple[str, str]
 """(namespace, name); namespace is "" for cluster-scoped objects. The items of a controller's work queue."""
 
 
-@dataclass(frozen=True, slots=True)
-class Ref:
+class Ref(NamedTuple):
     """A reference to an object."""
 
     resource: str
@@ -57,8 +60,7 @@ class RecordEvent:
     """For style "series": e.g. "Binding", "Scheduling"."""
 
 
-@dataclass(frozen=True, slots=True)
-class ActionEvents:
+class ActionEvents(NamedTuple):
     """The events to record after an action.
 
     on_success   `{name}` in its message becomes the name of the written object, which the server may have generated
@@ -104,8 +106,7 @@ class Patch:
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
-class Delete:
+class Delete(NamedTuple):
     ref: Ref
     uid: str | None = None
     resource_version: str | None = None
@@ -114,16 +115,14 @@ class Delete:
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
-class Evict:
+class Evict(NamedTuple):
     namespace: str
     name: str
     grace_seconds: int | None = None
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
-class Bind:
+class Bind(NamedTuple):
     """Put a pod on a node (the binding subresource)."""
 
     namespace: str
@@ -133,8 +132,7 @@ class Bind:
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
-class IssueToken:
+class IssueToken(NamedTuple):
     """Sign a service account token with these claims, and write `secret` with it as `data.token`."""
 
     secret: Obj
@@ -142,8 +140,7 @@ class IssueToken:
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
-class SignCertificate:
+class SignCertificate(NamedTuple):
     """Sign a CertificateSigningRequest with the cluster's CA, and write the certificate to its status."""
 
     request: Obj
@@ -187,13 +184,33 @@ class Plan:
 NOTHING = Plan()
 
 
+def normal(regarding: Obj, reason: str, message: str, component: str = "") -> RecordEvent:
+    return RecordEvent(regarding, "Normal", reason, message, component)
+
+
+def warning(regarding: Obj, reason: str, message: str, component: str = "") -> RecordEvent:
+    return RecordEvent(regarding, "Warning", reason, message, component)
+
+
+def update_status(resource: str, obj: Obj, status: Obj, events: ActionEvents = NO_EVENTS) -> Update:
+    return Update(resource, {**obj, "status": status}, "status", events)
+
+
+def delete_object(resource: str, obj: Obj, events: ActionEvents = IGNORE_NOT_FOUND, **options: Any) -> Delete:
+    """Delete this very object, not a later one of its name. `options`: further fields of `Delete`."""
+    return Delete(Ref.of(resource, obj), uid_of(obj), events=events, **options)
+
+
+def earliest(*instants: Instant | None) -> Instant | None:
+    return min((at for at in instants if at is not None), default=None)
+
+
 # A controller as data: its watches, the function that reads a snapshot, the function that decides.
 
 Keys = Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]
 
 
-@dataclass(frozen=True, slots=True)
-class Watch:
+class Watch(NamedTuple):
     """The keys to enqueue when an object of `resource` changes: `keys(reader, old, new)`.
 
     `old` is None for a created object, `new` is None for a deleted one. The reader already holds the change.
@@ -213,19 +230,6 @@ class Index:
     values: Callable[[Obj], Iterable[str]]
 
 
-class View(Protocol):
-    """Data derived from the cache and updated with it, e.g. sums per node.
-
-    `Controller.views` lists such classes; `reader.view(ThatClass)` returns the instance, which controllers may share. The
-    class takes no arguments and is picklable. `apply` is called for every change of its `resources` (`old` is None for a
-    created object, `new` is None for a deleted one), in cache order, before the change enqueues any key.
-    """
-
-    resources: tuple[str, ...]
-
-    def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None: ...
-
-
 @dataclass(frozen=True, slots=True)
 class Controller:
     """One controller. Its functions are pure, and module-level because a world is pickled.
@@ -236,13 +240,14 @@ class Controller:
                     drops the memory. `memory` is `Plan.memory` of the key's last sync.
     decide          (snapshot, now) -> Plan
     indexes         indexes it needs beside those that always exist
-    views           classes (see `View`) that it reads
+    views           the classes of the views that it reads; `reader.view(ThatClass)` returns the instance, which is shared
     expectations    "key": no sync of a key before the cache has the controller's last write for that key;
                     "controller": no sync of any key before the cache has its last write for any key
     backoff         the delays before a failed key is retried
     priority        (reader, key) -> sort key: the smallest is synced first, equal ones in order of arrival.
                     None: all in order of arrival
-    user            the user name of its requests; "" for the service account of its name in kube-system
+    user            the user name of its requests; "" for its service account
+    account         its service account in kube-system; "" for the one of its name
     field_manager   the manager of its writes in managedFields
     """
 
@@ -256,10 +261,40 @@ class Controller:
     backoff: Backoff = field(default=Backoff())
     priority: Callable[[Reader, Key], Any] | None = None
     user: str = ""
+    account: str = ""
     field_manager: str = "kube-controller-manager"
 
 
 def own_key(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the key of the object itself: the usual watch on a controller's own kind."""
-    meta = (new or old or {})["metadata"]
-    return ((meta.get("namespace", ""), meta["name"]),)
+    return (key_of(new or old or {}),)
+
+
+def existing(condition: Callable[[Obj], Any] = bool) -> Keys:
+    """Return a watch for the key of the object itself, unless it is deleted or does not meet the condition."""
+    return partial(_existing, condition)
+
+
+def _existing(condition: Callable[[Obj], Any], _: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    return (key_of(new),) if new is not None and condition(new) else ()
+
+
+def if_changed(part: Callable[[Obj], Any], keys: Keys = own_key) -> Keys:
+    """Return a watch that ignores the updates after which `part` of the object is the same."""
+    return partial(_if_changed, part, keys)
+
+
+def _if_changed(
+    part: Callable[[Obj], Any], keys: Keys, reader: Reader, old: Obj | None, new: Obj | None
+) -> Iterable[Key]:
+    return () if old is not None and new is not None and part(old) == part(new) else keys(reader, old, new)
+
+
+def keys_of(objects: Iterable[Obj]) -> list[Key]:
+    return [key_of(obj) for obj in objects]
+
+
+def bound_pod(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the key of a pod that is bound to a node."""
+    pod = new or old or {}
+    return (key_of(pod),) if node_name_of(pod) else ()

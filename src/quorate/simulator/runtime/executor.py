@@ -2,13 +2,12 @@
 
 from collections import OrderedDict
 from dataclasses import replace
-from functools import lru_cache
 from typing import Any, assert_never
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, non_empty
 from quorate.kube.ports import Writer
 from quorate.kube.times import micro_time_text, time_text
 from quorate.simulator.apiserver.admission.webhook_client import WebhookPending
@@ -41,8 +40,6 @@ MAX_ENTRIES = 4096
 class _Recorded:
     """An Event that may occur again."""
 
-    __slots__ = ("count", "first", "last", "name")
-
     def __init__(self, name: str, now: Instant) -> None:
         self.name, self.count, self.first, self.last = name, 1, now, now
 
@@ -73,7 +70,6 @@ class EventRecorder:
         self._tokens: Recent = OrderedDict()
         """(tokens left, when) of a source and an object."""
         self._last_stamp = 0
-        self._last_involved: tuple[Obj | None, str, Obj] = (None, "", {})
 
     def record(
         self, event: RecordEvent, writer: Writer, now: Instant, component: str = "", message: str | None = None
@@ -130,14 +126,8 @@ class EventRecorder:
         writer.create(
             "events",
             {
-                "kind": "Event",
-                "apiVersion": "v1",
-                "metadata": {"name": recorded.name, "namespace": namespace},
-                "involvedObject": self._involved(event),
-                "reason": event.reason,
-                "message": message,
-                "type": event.type,
-                "source": _source(component, event.host),
+                **_new_event(event, namespace, recorded.name, message),
+                "source": non_empty(component=component, host=event.host),
                 "firstTimestamp": time_text(recorded.first),
                 "lastTimestamp": last,
                 "count": recorded.count,
@@ -178,26 +168,6 @@ class EventRecorder:
         stamp = self._last_stamp = now * 1000 if now * 1000 > self._last_stamp else self._last_stamp + 1
         return stamp
 
-    def _involved(self, event: RecordEvent) -> Obj:
-        """Return the reference to the object. Events in a row about the same one share it."""
-        obj, field_path, involved = self._last_involved
-        if obj is not event.regarding or field_path != event.field_path:
-            obj, field_path, meta = event.regarding, event.field_path, event.regarding["metadata"]
-            involved = {
-                "kind": obj["kind"],
-                "namespace": meta.get("namespace"),
-                "name": meta["name"],
-                "uid": meta.get("uid"),
-                "apiVersion": obj["apiVersion"],
-                "resourceVersion": meta.get("resourceVersion"),
-            }
-            if not all(involved.values()):
-                involved = {name: value for name, value in involved.items() if value}
-            if field_path:
-                involved["fieldPath"] = field_path
-            self._last_involved = obj, field_path, involved
-        return involved
-
     def _record_series(self, event: RecordEvent, component: str, message: str, writer: Writer, now: Instant) -> None:
         meta = event.regarding["metadata"]
         key = (
@@ -215,18 +185,12 @@ class EventRecorder:
         writer.create(
             "events",
             {
-                "kind": "Event",
-                "apiVersion": "v1",
-                "metadata": {"name": name, "namespace": namespace},
-                "involvedObject": self._involved(event),
-                "reason": event.reason,
-                "message": message,
-                "type": event.type,
+                **_new_event(event, namespace, name, message),
                 "action": event.action,
                 "eventTime": micro_time_text(now),
                 "reportingComponent": component,
-                "reportingInstance": _instance(component),
-                "source": _NO_SOURCE,
+                "reportingInstance": f"{component}-quorate",
+                "source": {},
                 "firstTimestamp": None,
                 "lastTimestamp": None,
             },
@@ -235,19 +199,27 @@ class EventRecorder:
         _add(self._recorded, key, _Recorded(name, now))
 
 
-# All Events of one source share these parts.
-
-_NO_SOURCE: Obj = {}
-
-
-@lru_cache(maxsize=MAX_ENTRIES)
-def _source(component: str, host: str) -> Obj:
-    return {"component": component, "host": host} if host else {"component": component}
-
-
-@lru_cache(maxsize=16)
-def _instance(component: str) -> str:
-    return f"{component}-quorate"
+def _new_event(event: RecordEvent, namespace: str, name: str, message: str) -> Obj:
+    """Return the fields that both styles of Events have."""
+    obj, meta = event.regarding, event.regarding["metadata"]
+    involved = non_empty(
+        kind=obj["kind"],
+        namespace=meta.get("namespace"),
+        name=meta["name"],
+        uid=meta.get("uid"),
+        apiVersion=obj["apiVersion"],
+        resourceVersion=meta.get("resourceVersion"),
+        fieldPath=event.field_path,
+    )
+    return {
+        "kind": "Event",
+        "apiVersion": "v1",
+        "metadata": {"name": name, "namespace": namespace},
+        "involvedObject": involved,
+        "reason": event.reason,
+        "message": message,
+        "type": event.type,
+    }
 
 
 # Executes plans as API requests: the one place where a controller's decisions are written.
@@ -341,28 +313,21 @@ class PlanExecutor:
                     message = message.replace("{name}", name_of(written))
                 self.recorder.record(events.on_success, self.writer, now, self.component, message)
             if written:
-                revision = int(written["metadata"].get("resourceVersion") or 0)
-                if revision > self._written:
-                    self._written = revision
+                self._written = max(self._written, int(written["metadata"].get("resourceVersion") or 0))
         return None
 
     def _send(self, action: Request) -> Obj | None:
         writer = self.writer
-        # The frequent ones first, without `match`, which is slower.
-        if isinstance(action, Update):
-            return writer.update(action.resource, action.obj, action.subresource)
-        if isinstance(action, Patch):
-            ref = action.ref
-            return writer.patch(ref.resource, ref.namespace, ref.name, action.body, action.type, action.subresource)
-        if isinstance(action, Create):
-            return writer.create(action.resource, action.obj)
         match action:
+            case Update():
+                return writer.update(action.resource, action.obj, action.subresource)
+            case Patch():
+                return writer.patch(*action.ref, action.body, action.type, action.subresource)
+            case Create():
+                return writer.create(action.resource, action.obj)
             case Delete():
-                ref = action.ref
                 return writer.delete(
-                    ref.resource,
-                    ref.namespace,
-                    ref.name,
+                    *action.ref,
                     uid=action.uid,
                     resource_version=action.resource_version,
                     grace_seconds=action.grace_seconds,

@@ -9,11 +9,11 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.indexer import key_of
+from quorate.kube.objects import key_of
 from quorate.kube.ports import Writer
 from quorate.simulator.apiserver.admission.webhook_client import WebhookPending
 from quorate.simulator.loop import Backoff, SimulationLoop, TimerHandle
-from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Keys
+from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Keys, earliest
 from quorate.simulator.runtime.executor import EventRecorder, PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
 
@@ -43,10 +43,6 @@ class WorkQueue:
         self.by_priority: list[tuple[Any, int, Key]] = []
         self._arrivals = 0
         self.timers: dict[Key, TimerHandle] = {}
-
-    def add(self, key: Key) -> None:
-        """Queue a key, unless it is queued already."""
-        self.add_all((key,))
 
     def add_all(self, keys: Iterable[Key]) -> None:
         for key in keys:
@@ -120,13 +116,6 @@ class RateLimiter:
         self.failures[key] = failures + 1
         return now + self._backoff.delay(failures)
 
-    def forget(self, key: Key) -> None:
-        """The key no longer fails: its next failure is a first one."""
-        self.failures.pop(key, None)
-
-    def forget_all(self) -> None:
-        self.failures.clear()
-
 
 class ControllerWarning(RuntimeWarning):
     """A controller failed with an exception on one object. This is a defect of Quorate; everything else goes on.
@@ -160,18 +149,15 @@ class Runner:
 
     def enqueue(self, key: Key) -> None:
         """Queue a key for a sync; a key that is already queued is not queued twice."""
-        self.queue.add(key)
+        self.queue.add_all((key,))
 
     def enqueue_for(self, resource: str, old: Obj | None, new: Obj | None, keys: Keys) -> None:
         """Enqueue the keys that a watch returns for this change."""
         try:
-            self.queue.add_all(keys(self.informer.cache, old, new))
+            if found := keys(self.informer.cache, old, new):
+                self.queue.add_all(found)
         except Exception as error:
-            self.warn_of_watch(resource, new or old or {}, error)
-
-    def warn_of_watch(self, resource: str, obj: Obj, error: Exception) -> None:
-        """Report that a watch has failed on a change of this object."""
-        _warn(f"{self.controller.name} ignores a change of {resource}/{_name(key_of(obj))}", error)
+            _warn(f"{self.controller.name} ignores a change of {resource}/{_name(key_of(new or old or {}))}", error)
 
     # -- switches
 
@@ -201,7 +187,7 @@ class Runner:
     def restart(self) -> None:
         """Start as a new process does: without memory, and with all existing objects queued."""
         self.queue.cancel_timers()
-        self._limiter.forget_all()
+        self._limiter.failures.clear()
         self._memory.clear()
         self._expected_revisions.clear()
         self._expected_revision = 0
@@ -225,11 +211,12 @@ class Runner:
             key = queue.by_priority[0][2]
         if self._pause_reasons or key not in queue.keys:
             return
-        if self._expected_revisions or self._expected_revision:
-            expected = self._expected(key)
-            if expected > self.informer.revision:
-                self.informer.call_when_synced(expected, self.process_next, key)
-                return
+        # The cache must have the controller's own last write.
+        of_any_key = self.controller.expectations == "controller"
+        expected = self._expected_revision if of_any_key else self._expected_revisions.get(key, 0)
+        if expected > self.informer.revision:
+            self.informer.call_when_synced(expected, self.process_next, key)
+            return
         queue.remove(key)
         now = self.loop.clock.instant
         wait_until = self._limiter.count_sync(key, now)
@@ -242,39 +229,30 @@ class Runner:
             queue.add_at(key, self._limiter.next_retry(key, now))
             _warn(f"{self.controller.name} cannot sync {_name(key)} and retries with back-off", error)
 
-    def _expected(self, key: Key) -> int:
-        """Return the revision that the cache must have before this key is synced: that of the controller's own last write."""
-        if self.controller.expectations == "controller":
-            return self._expected_revision
-        return self._expected_revisions.get(key, 0)
-
     def _sync(self, key: Key, now: Instant) -> None:
         controller, informer = self.controller, self.informer
         snapshot = controller.take_snapshot(informer.cache, key, self._memory.get(key))
         plan = NOTHING if snapshot is None else controller.decide(snapshot, now)
-        if self._expected_revisions:
-            self._expected_revisions.pop(key, None)
+        self._expected_revisions.pop(key, None)
         error, requeue_at = None, plan.requeue_at
         if plan.actions or plan.status or plan.batches:
             written, error = self.executor.execute(plan, now)
             if written > informer.cache.revision:
                 self._expected_revisions[key] = self._expected_revision = written
-        if error is not None and isinstance(error, WebhookPending):
+        if isinstance(error, WebhookPending):
             # The plan was not executed to its end: its memory does not apply.
             error.on_answer(partial(self.enqueue, key))
             self.queue.add_at(key, requeue_at)
             return
         if plan.memory is not None:
             self._memory[key] = plan.memory
-        elif self._memory:
+        else:
             self._memory.pop(key, None)
         if error is not None or plan.retry:
-            retry_at = self._limiter.next_retry(key, now)
-            requeue_at = retry_at if requeue_at is None else min(retry_at, requeue_at)
-        elif self._limiter.failures:
-            self._limiter.forget(key)
-        if requeue_at is not None or self.queue.timers:
-            self.queue.add_at(key, requeue_at)
+            requeue_at = earliest(self._limiter.next_retry(key, now), requeue_at)
+        else:
+            self._limiter.failures.pop(key, None)
+        self.queue.add_at(key, requeue_at)
 
 
 def _name(key: Key) -> str:
@@ -331,14 +309,8 @@ class Manager:
                 self._on_change(resource, None, obj)
 
     def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
-        cache = self.informer.cache
         for runner, keys in (*self._watches.get(resource, ()), *self._watches.get("*", ())):
-            try:
-                found = keys(cache, old, new)
-                if found:
-                    runner.queue.add_all(found)
-            except Exception as error:
-                runner.warn_of_watch(resource, new or old or {}, error)
+            runner.enqueue_for(resource, old, new, keys)
 
     @property
     def is_idle(self) -> bool:

@@ -3,14 +3,13 @@
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass
 from itertools import repeat
 from typing import NamedTuple
 from zlib import crc32
 
 from quorate.kube import Obj
-from quorate.kube.objects import status_of
-from quorate.kube.pod import condition
+from quorate.kube.budgets import BUDGETS
+from quorate.kube.objects import condition_of, status_of
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
 from quorate.simulator.scheduler import filters as node_affinity
@@ -43,8 +42,6 @@ class Diagnosis(NamedTuple):
 
 class Cycle:
     """One pod, scheduled against the present state of the cluster. `first` is the position where the search began."""
-
-    __slots__ = ("_candidates", "_rejection", "checks", "cluster", "first", "pod", "table")
 
     def __init__(self, pod: PodInfo, cluster: Cluster) -> None:
         self.pod, self.cluster, self.table = pod, cluster, cluster.view.table()
@@ -172,14 +169,14 @@ def add_pod(checks: list[Check], node: NodeInfo, pod: PodInfo) -> None:
     """Add a pod to a copy of a node, and to the counts of all filters."""
     node.add(pod)
     for check in checks:
-        check.add_pod(pod, node)
+        check.count(pod, node, 1)
 
 
 def remove_pod(checks: list[Check], node: NodeInfo, pod: PodInfo) -> None:
     """Remove a pod from a copy of a node, and from the counts of all filters."""
     node.remove(pod)
     for check in checks:
-        check.remove_pod(pod, node)
+        check.count(pod, node, -1)
 
 
 def feasible_nodes_to_find(nodes: int) -> int:
@@ -253,7 +250,6 @@ def _totals(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points:
 
 # Preemption: which pods of lower priority to evict so that this one fits (Kubernetes: DefaultPreemption).
 
-BUDGETS = "poddisruptionbudgets.policy"
 MIN_CANDIDATES = 100
 """Search for at least this many candidate nodes (minCandidateNodesAbsolute), or a tenth of the nodes if that is more."""
 MIN_PRIORITY = -(1 << 31)
@@ -261,8 +257,7 @@ NOT_HELPFUL = FilterStatus((framework.NOT_HELPFUL,), unresolvable=True)
 NO_VICTIMS = FilterStatus((framework.NO_VICTIMS,), unresolvable=True)
 
 
-@dataclass(frozen=True, slots=True)
-class Preemption:
+class Preemption(NamedTuple):
     """The result of preemption.
 
     message    why it failed; "" if it succeeded
@@ -275,8 +270,7 @@ class Preemption:
     victims: tuple[PodInfo, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Candidate:
+class Candidate(NamedTuple):
     node: NodeInfo
     victims: tuple[PodInfo, ...]
     """Most important first."""
@@ -320,7 +314,7 @@ def _has_terminating_victim(cycle: Cycle, diagnosis: Diagnosis) -> bool:
         return False
     for other in node.pods.values():
         if other.priority < cycle.pod.priority and other.terminating:
-            target = condition(other.pod, "DisruptionTarget")
+            target = condition_of(other.pod, "DisruptionTarget")
             if target and target["status"] == "True" and target.get("reason") == "PreemptionByScheduler":
                 return True
     return False

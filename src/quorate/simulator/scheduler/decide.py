@@ -1,12 +1,10 @@
 """One scheduling attempt for one pod: bind it, assume it while its volumes are bound, or report why it is unschedulable."""
 
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import new_condition, updated_pod_condition
-from quorate.kube.pod import condition
+from quorate.kube.objects import condition_of, new_condition, updated_pod_condition
 from quorate.kube.ports import Reader
 from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.controller import (
@@ -49,8 +47,7 @@ from quorate.simulator.scheduler.volumes import (
 # The state for one scheduling attempt of a pod, and the scheduler's memory of the last attempt.
 
 
-@dataclass(frozen=True, slots=True)
-class UnschedulablePod:
+class UnschedulablePod(NamedTuple):
     """No node fitted when the view was at `version`. Without a change, the pod is not retried before `retry_at`.
 
     After an error (`errors` in a row) changes do not shorten the wait, and `version` is None.
@@ -61,8 +58,7 @@ class UnschedulablePod:
     errors: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class AssumedPod:
+class AssumedPod(NamedTuple):
     """A pod that is assumed on `node` until it is bound; its volumes must be bound by `until`."""
 
     node: str
@@ -70,8 +66,7 @@ class AssumedPod:
     errors: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     pod: PodInfo
     cluster: Cluster
     memory: UnschedulablePod | AssumedPod | None
@@ -187,14 +182,8 @@ def _preemption_actions(
         )
         if target is not None:
             actions.append(_patch_status(victim, {"conditions": [target]}, IGNORE_NOT_FOUND))
-        event = RecordEvent(
-            victim.pod,
-            "Normal",
-            "Preempted",
-            f"Preempted by pod {snapshot.pod.uid} on node {node}",
-            component=SCHEDULER,
-            style="series",
-            action="Preempting",
+        event = _event(
+            victim, "Normal", "Preempting", "Preempted", f"Preempted by pod {snapshot.pod.uid} on node {node}"
         )
         events = ActionEvents(event, ignore=NOT_FOUND)
         actions.append(Delete(Ref("pods", *victim.key), uid=victim.uid, events=events))
@@ -203,24 +192,8 @@ def _preemption_actions(
 
 def _bind(pod: PodInfo, node: str) -> Bind:
     namespace, name = pod.key
-    event = RecordEvent(
-        pod.pod,
-        "Normal",
-        "Scheduled",
-        f"Successfully assigned {namespace}/{name} to {node}",
-        component=SCHEDULER,
-        style="series",
-        action="Binding",
-    )
-    failed = RecordEvent(
-        pod.pod,
-        "Warning",
-        "FailedScheduling",
-        "binding rejected: {error}",
-        component=SCHEDULER,
-        style="series",
-        action="Scheduling",
-    )
+    event = _event(pod, "Normal", "Binding", "Scheduled", f"Successfully assigned {namespace}/{name} to {node}")
+    failed = _event(pod, "Warning", "Scheduling", "FailedScheduling", "binding rejected: {error}")
     return Bind(namespace, name, pod.uid, node, ActionEvents(event, failed, NOT_FOUND))
 
 
@@ -228,9 +201,7 @@ def _report(
     pod: PodInfo, reason: str, message: str, nominate: str | None, now: Instant
 ) -> tuple[RecordEvent, Patch | None]:
     """Return the event, and the status patch; None if the status already says the same."""
-    event = RecordEvent(
-        pod.pod, "Warning", "FailedScheduling", note(message), component=SCHEDULER, style="series", action="Scheduling"
-    )
+    event = _event(pod, "Warning", "Scheduling", "FailedScheduling", note(message))
     body: Obj = {}
     unscheduled = updated_pod_condition(pod.pod, "PodScheduled", "False", reason, message, now)
     if unscheduled is not None:
@@ -242,7 +213,7 @@ def _report(
 
 def _gated(pod: PodInfo, now: Instant) -> Plan:
     """The API server writes this condition when it creates a gated pod. It is missing if the pod was created otherwise."""
-    if condition(pod.pod, "PodScheduled") is not None:
+    if condition_of(pod.pod, "PodScheduled") is not None:
         return NOTHING
     message = "Scheduling is blocked due to non-empty scheduling gates"
     gated = new_condition("PodScheduled", "False", now, reason="SchedulingGated", message=message)
@@ -251,3 +222,7 @@ def _gated(pod: PodInfo, now: Instant) -> Plan:
 
 def _patch_status(pod: PodInfo, body: Obj, events: ActionEvents = NO_EVENTS) -> Patch:
     return Patch(Ref("pods", *pod.key), {"status": body}, "strategic", "status", events)
+
+
+def _event(pod: PodInfo, type: Literal["Normal", "Warning"], action: str, reason: str, message: str) -> RecordEvent:
+    return RecordEvent(pod.pod, type, reason, message, SCHEDULER, style="series", action=action)

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterable
 
-from quorate.kube.claims import storage_class_name
+from quorate.kube import Obj
+from quorate.kube.claims import CLAIMS, STORAGE_CLASSES, VOLUMES, storage_class_name
 from quorate.kube.names import REGION, ZONE
-from quorate.kube.objects import labels_of
+from quorate.kube.objects import field_at, labels_of
 from quorate.kube.ports import Reader
 from quorate.kube.taints import tolerated, untolerated
 from quorate.simulator.scheduler import framework
@@ -71,8 +72,6 @@ class Affinity(Check):
     existing        existing pods with an anti-affinity term that matches it
     """
 
-    __slots__ = ("affinity", "anti_affinity", "existing", "matches_itself", "namespace_labels", "pod")
-
     def __init__(
         self, pod: PodInfo, affinity: Counts, anti_affinity: Counts, existing: Counts, namespace_labels: NamespaceLabels
     ) -> None:
@@ -113,13 +112,7 @@ class Affinity(Check):
                 nodes &= _occupied({p: n for p, n in self.affinity.items() if p[0] == term.topology_key}, table)
         return nodes & ~_occupied(self.anti_affinity | self.existing, table)
 
-    def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        self._count(pod, node, 1)
-
-    def remove_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        self._count(pod, node, -1)
-
-    def _count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
+    def count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
         incoming, namespace_labels = self.pod, self.namespace_labels
         if incoming.affinity and _all_match(incoming.affinity, pod, namespace_labels):
             for term in incoming.affinity:
@@ -205,8 +198,6 @@ def node_ports(pod: PodInfo, cluster: Cluster) -> Check | None:
 
 
 class Ports(Check):
-    __slots__ = ("wanted",)
-
     def __init__(self, wanted: tuple[Port, ...]) -> None:
         self.wanted = wanted
 
@@ -218,7 +209,7 @@ class Ports(Check):
 
 
 def _are_free(wanted: tuple[Port, ...], node: NodeInfo) -> bool:
-    return not node.ports or not any(clash(want, taken) for want in wanted for taken in node.ports)
+    return not any(clash(want, taken) for want in wanted for taken in node.ports)
 
 
 def clash(a: Port, b: Port) -> bool:
@@ -233,8 +224,6 @@ def node_resources_fit(pod: PodInfo, cluster: Cluster) -> Check:
 
 
 class Fit(Check):
-    __slots__ = ("requests",)
-
     def __init__(self, requests: Requests) -> None:
         self.requests = requests
 
@@ -247,14 +236,7 @@ class Fit(Check):
 
 def _shortages(requests: Requests, node: NodeInfo) -> FilterStatus | None:
     cpu, memory, storage, scalars = requests[:4]
-    if (
-        len(node.pods) < node.max_pods
-        and cpu <= node.cpu - node.used_cpu
-        and memory <= node.memory - node.used_memory
-        and storage <= node.storage - node.used_storage
-        and not scalars
-    ):
-        return None
+
     messages: list[str] = []
     unresolvable = False
     if len(node.pods) >= node.max_pods:
@@ -294,38 +276,33 @@ def node_volume_limits(pod: PodInfo, cluster: Cluster) -> Check | None:
     return Limits(wanted, cluster.reader) if wanted else None
 
 
-def _limits(csi_node: dict[str, object] | None) -> dict[str, int]:
+def _limits(csi_node: Obj | None) -> dict[str, int]:
     """Return driver -> maximum number of volumes."""
-    spec = (csi_node or {}).get("spec") or {}
-    out = {}
-    for driver in spec.get("drivers") or ():  # type: ignore[attr-defined]
-        max_volumes = (driver.get("allocatable") or {}).get("count")
-        if max_volumes is not None:
-            out[driver["name"]] = max_volumes
-    return out
+    counts = {
+        d["name"]: field_at(d, "allocatable").get("count") for d in field_at(csi_node, "spec").get("drivers") or ()
+    }
+    return {driver: count for driver, count in counts.items() if count is not None}
 
 
 def _volumes(claims: Iterable[str], reader: Reader) -> Iterable[tuple[str, str]]:
     """Return (driver, unique volume id) of each claim; an unbound claim counts for the provisioner of its class."""
     for key in claims:
         namespace, _, name = key.partition("/")
-        claim = reader.get("persistentvolumeclaims", namespace, name)
+        claim = reader.get(CLAIMS, namespace, name)
         if claim is None:
             continue
-        volume = reader.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        volume = reader.get(VOLUMES, "", claim["spec"].get("volumeName") or "")
         if volume is not None:
             csi = volume["spec"].get("csi")
             if csi:
                 yield csi["driver"], csi["volumeHandle"]
             continue
-        found = reader.get("storageclasses.storage.k8s.io", "", storage_class_name(claim))
+        found = reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
         if found is not None:
             yield found["provisioner"], key
 
 
 class Limits(Check):
-    __slots__ = ("reader", "wanted")
-
     def __init__(self, wanted: set[tuple[str, str]], reader: Reader) -> None:
         self.wanted, self.reader = wanted, reader
 
@@ -378,8 +355,6 @@ def _domain(of: tuple[PodInfo, Constraint, tuple[str, ...]], node: NodeInfo) -> 
 
 
 class Spread(Check):
-    __slots__ = ("all_constraints", "min_match", "per_domain", "pod", "self_match")
-
     def __init__(self, pod: PodInfo, all_constraints: tuple[Constraint, ...], per_domain: list[dict[str, int]]) -> None:
         self.pod, self.all_constraints, self.per_domain = pod, all_constraints, per_domain
         self.self_match = [int(c.term.selector.matches(pod.labels)) for c in all_constraints]
@@ -407,13 +382,7 @@ class Spread(Check):
                     nodes &= ~domains[value]
         return nodes
 
-    def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        self._count(pod, node, 1)
-
-    def remove_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        self._count(pod, node, -1)
-
-    def _count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
+    def count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
         if pod.namespace != self.pod.namespace or not all(c.key in node.labels for c in self.all_constraints):
             return
         for number, constraint in enumerate(self.all_constraints):
@@ -461,18 +430,14 @@ def volume_binding(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | 
 class Binding(Check):
     """`volumes` are those of the bound claims (None for a deleted one); `options` those of the unbound claims."""
 
-    __slots__ = ("options", "volumes")
-
     def __init__(self, claims: Claims, reader: Reader) -> None:
         self.volumes = [volume for _, volume in claims.bound]
         self.options = claim_options(claims.delayed, reader)
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
         messages: list[str] = []
-        for volume in self.volumes:
-            if volume is not None and not reachable(volume, node):
-                messages.append(framework.VOLUME_ELSEWHERE)
-                break
+        if any(volume is not None and not reachable(volume, node) for volume in self.volumes):
+            messages.append(framework.VOLUME_ELSEWHERE)
         if self.options and self.pod_volumes(node) is None:
             messages.append(framework.NO_VOLUME)
         if None in self.volumes:
@@ -506,7 +471,7 @@ def volume_restrictions(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStat
         if "persistentVolumeClaim" not in volume:
             continue
         name = volume["persistentVolumeClaim"]["claimName"]
-        claim = cluster.reader.get("persistentvolumeclaims", pod.namespace, name)
+        claim = cluster.reader.get(CLAIMS, pod.namespace, name)
         if claim is None:
             return PreFilterStatus(framework.claim_missing(name))
         if "ReadWriteOncePod" in (claim["spec"].get("accessModes") or ()):
@@ -517,8 +482,6 @@ def volume_restrictions(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStat
 
 
 class OnePodOnly(Check):
-    __slots__ = ("claims", "users")
-
     def __init__(self, claims: frozenset[str], users: int) -> None:
         self.claims, self.users = claims, users
 
@@ -528,11 +491,8 @@ class OnePodOnly(Check):
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
         return 0 if self.users > 0 else nodes
 
-    def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        self.users += len(self.claims.intersection(pod.claims))
-
-    def remove_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        self.users -= len(self.claims.intersection(pod.claims))
+    def count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
+        self.users += by * len(self.claims.intersection(pod.claims))
 
     def copy(self) -> Check:
         return OnePodOnly(self.claims, self.users)
@@ -557,23 +517,20 @@ def volume_zone(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | Non
         source = volume.get("persistentVolumeClaim")
         if source is None:
             continue
-        claim = cluster.reader.get("persistentvolumeclaims", pod.namespace, source["claimName"])
+        claim = cluster.reader.get(CLAIMS, pod.namespace, source["claimName"])
         name = claim["spec"].get("volumeName") if claim is not None else None
         if not name:
             continue
-        bound = cluster.reader.get("persistentvolumes", "", name)
+        bound = cluster.reader.get(VOLUMES, "", name)
         if bound is None:
-            return PreFilterStatus(framework.volume_gone(name))
+            return PreFilterStatus(f'persistentvolume "{name}" not found')
         labels = labels_of(bound)
-        if labels:
-            # "a__b": a volume that several zones can reach.
-            wanted += [(key, frozenset(labels[key].split("__"))) for key in LABELS if key in labels]
+        # "a__b": a volume that several zones can reach.
+        wanted += [(key, frozenset(labels[key].split("__"))) for key in LABELS if key in labels]
     return Zones(tuple(wanted)) if wanted else None
 
 
 class Zones(Check):
-    __slots__ = ("wanted",)
-
     def __init__(self, wanted: tuple[tuple[str, frozenset[str]], ...]) -> None:
         self.wanted = wanted
 

@@ -1,26 +1,24 @@
 """What the plugins of the scheduler share: their interface, their results and the reasons that they give."""
 
-from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.pod import condition
+from quorate.kube.objects import condition_of
 from quorate.simulator.scheduler.nodeinfo import NodeInfo, NodeSet, NodeTable, node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
 
 # Why a node, or every node, does not fit a pod.
 
 
-@dataclass(frozen=True, slots=True)
-class FilterStatus:
+class FilterStatus(NamedTuple):
     """Why one node does not fit. `unresolvable`: preemption would not help (UnschedulableAndUnresolvable)."""
 
     reasons: tuple[str, ...]
     unresolvable: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class PreFilterStatus:
+class PreFilterStatus(NamedTuple):
     """Why no node fits, found by a PreFilter before the nodes are checked."""
 
     reason: str
@@ -32,7 +30,7 @@ class PreFilterStatus:
 class Check:
     """A filter for one pod.
 
-    Preemption tries out changes on a node: `add_pod` and `remove_pod` update the filter's counts (PreFilterExtensions).
+    Preemption tries out changes on a node: `count` updates the filter's counts (PreFilterExtensions).
     """
 
     __slots__ = ()
@@ -45,11 +43,8 @@ class Check:
         """Return those of the nodes that `check` accepts. Most filters can tell without going through them."""
         return node_set([node for node in table.members(nodes) if self.check(node) is None])
 
-    def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        """Count a pod that was added to the node. Filters that count no pods ignore it."""
-
-    def remove_pod(self, pod: PodInfo, node: NodeInfo) -> None:
-        """Stop counting a pod that was removed from the node."""
+    def count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
+        """Count a pod that was added to the node (`by` 1) or removed from it (-1). Filters that count no pods ignore it."""
 
     def copy(self) -> "Check":
         """Return a copy whose counts can change without changing these."""
@@ -104,26 +99,6 @@ def claim_missing(name: str) -> str:
     return f'persistentvolumeclaim "{name}" not found'
 
 
-def volume_gone(name: str) -> str:
-    return f'persistentvolume "{name}" not found'
-
-
-def claim_not_made(name: str) -> str:
-    return f'waiting for ephemeral volume controller to create the persistentvolumeclaim "{name}"'
-
-
-def claim_lost(name: str, volume: str) -> str:
-    return f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
-
-
-def claim_deleted(name: str) -> str:
-    return f'persistentvolumeclaim "{name}" is being deleted'
-
-
-def claim_of_another(namespace: str, name: str, pod: str) -> str:
-    return f"PVC {namespace}/{name} was not created for pod {namespace}/{pod} (pod is not owner)"
-
-
 # The plugins that rejected a pod, read back from the message of its PodScheduled condition.
 #
 # All copies of a world share the condition, and it survives a restart.
@@ -165,7 +140,7 @@ _NAMED = (
 
 def unschedulable_plugins(pod: Obj) -> frozenset[str]:
     """Return the plugins that rejected the pod; empty if none did."""
-    found = condition(pod, "PodScheduled")
+    found = condition_of(pod, "PodScheduled")
     if found is None or found["status"] != "False" or found.get("reason") == "SchedulingGated":
         return NO_PLUGINS
     if found.get("reason") != "Unschedulable":

@@ -1,19 +1,17 @@
 """Nodes as the scheduler sees them, and sets of them."""
 
 from collections.abc import Callable, Hashable, Iterable
+from copy import copy
 from itertools import compress
 from typing import Any, TypeVar
 
 from quorate.kube import Obj
-from quorate.kube.objects import status_of
+from quorate.kube.objects import labels_of, spec_of, status_of
 from quorate.kube.pod import Amounts, amounts
 from quorate.simulator.runtime.controller import Key
 from quorate.simulator.scheduler.podinfo import PodInfo, Port
 
 # A node as the scheduler sees it: its allocatable resources and running sums of its pods' requests.
-
-MAX_CACHED_SELECTORS = 512
-"""Distinct node selectors cached per node. A full cache is emptied."""
 
 
 class NodeInfo:
@@ -21,30 +19,6 @@ class NodeInfo:
 
     `bit` stands for the node in sets of nodes (see NodeTable); 0 if it does not exist.
     """
-
-    __slots__ = (
-        "bit",
-        "cpu",
-        "labels",
-        "max_pods",
-        "memory",
-        "name",
-        "node",
-        "nominated",
-        "pods",
-        "ports",
-        "scalars",
-        "score_cpu",
-        "score_memory",
-        "selector_cache",
-        "storage",
-        "taints",
-        "unschedulable",
-        "used_cpu",
-        "used_memory",
-        "used_scalars",
-        "used_storage",
-    )
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -61,7 +35,6 @@ class NodeInfo:
         self.pods: dict[Key, PodInfo] = {}
         self.nominated: dict[Key, PodInfo] = {}
         self.ports: dict[Port, int] = {}
-        self.selector_cache: dict[bytes, bool] = {}
 
     def set_node(self, node: Obj | None) -> None:
         """Apply a new version of the Node object; None if it was deleted."""
@@ -78,11 +51,9 @@ class NodeInfo:
     def set_labels_and_taints(self, node: Obj | None) -> None:
         """Apply the part of a Node object that is enough for NODE_PLUGINS."""
         self.node = node
-        spec = (node or {}).get("spec") or {}
-        self.labels = ((node or {}).get("metadata") or {}).get("labels") or {}
+        spec, self.labels = spec_of(node or {}), labels_of(node or {})
         self.taints = tuple(spec.get("taints") or ())
         self.unschedulable = bool(spec.get("unschedulable"))
-        self.selector_cache.clear()
 
     def add(self, pod: PodInfo) -> None:
         self.pods[pod.key] = pod
@@ -102,17 +73,11 @@ class NodeInfo:
         for name, amount in scalars:
             self.used_scalars[name] = self.used_scalars.get(name, 0) + by * amount
         for port in ports:
-            left = self.ports.get(port, 0) + by
-            if left:
-                self.ports[port] = left
-            else:
-                self.ports.pop(port, None)
+            add_count(self.ports, port, by)
 
     def copy(self) -> "NodeInfo":
         """Return a copy for trying out other pods; the Node object and results that depend only on it are shared."""
-        out = NodeInfo.__new__(NodeInfo)
-        for slot in NodeInfo.__slots__:
-            setattr(out, slot, getattr(self, slot))
+        out = copy(self)
         out.pods, out.nominated = dict(self.pods), dict(self.nominated)
         out.used_scalars, out.ports = dict(self.used_scalars), dict(self.ports)
         return out
@@ -126,6 +91,13 @@ class NodeInfo:
 
 def _allocatable(node: Obj | None) -> Obj | None:
     return None if node is None else status_of(node).get("allocatable")
+
+
+def add_count(counts: dict[Any, int], key: Hashable, by: int) -> None:
+    """Change a count. Counts of 0 are left out."""
+    counts[key] = counts.get(key, 0) + by
+    if not counts[key]:
+        del counts[key]
 
 
 # The nodes in order of their names, and sets of them as the bits of an integer.
@@ -142,15 +114,17 @@ NodeSet = int
 
 MAX_GROUPINGS = 256
 """Of those by Node object, and of those by usage. Beyond this number the oldest is dropped."""
+
+
 FEW_NODES = 8
 """Up to this number it is cheaper to pick the nodes of a set one by one than to go through the table."""
+
+
 _DIGITS = bytes.maketrans(b"01", b"\0\1")
 
 
 class Grouping:
     """The nodes by the result of a function. It has to be called again for the `stale` ones."""
-
-    __slots__ = ("groups", "stale")
 
     def __init__(self, stale: NodeSet) -> None:
         self.groups: dict[Any, NodeSet] = {}
@@ -159,8 +133,6 @@ class Grouping:
 
 class NodeTable:
     """Valid until a node is added or deleted. The view reports other changes: `node_changed`, `usage_changed`."""
-
-    __slots__ = ("_by_node", "_by_usage", "_used", "all", "encoded_names", "nodes")
 
     def __init__(self, nodes: list[NodeInfo]) -> None:
         self.nodes = nodes
@@ -202,10 +174,7 @@ class NodeTable:
 
         The result is shared, and only its nodes that are `among` the given ones count.
         """
-        grouping = self._by_node.get(key) or self._new(self._by_node, key)
-        if grouping.stale & among:
-            self._regroup(grouping, among, function, argument)
-        return grouping.groups
+        return self._groups(self._by_node, key, among, function, argument)
 
     def by_usage(self, among: NodeSet, function: Callable[[A, NodeInfo], V], argument: A) -> dict[V, NodeSet]:
         """Like `by_node`, for a function that also depends on the pods of the node. It is the key, with its argument."""
@@ -213,26 +182,29 @@ class NodeTable:
             for other in self._by_usage.values():
                 other.stale |= self._used
             self._used = 0
-        key = (function, argument)
-        grouping = self._by_usage.get(key) or self._new(self._by_usage, key)
-        if grouping.stale & among:
-            self._regroup(grouping, among, function, argument)
+        return self._groups(self._by_usage, (function, argument), among, function, argument)
+
+    def _groups(
+        self,
+        groupings: dict[Hashable, Grouping],
+        key: Hashable,
+        among: NodeSet,
+        function: Callable[[A, NodeInfo], V],
+        argument: A,
+    ) -> dict[V, NodeSet]:
+        grouping = groupings.get(key)
+        if grouping is None:
+            if len(groupings) >= MAX_GROUPINGS:
+                del groupings[next(iter(groupings))]
+            grouping = groupings[key] = Grouping(self.all)
+        if stale := grouping.stale & among:
+            groups = within(grouping.groups, self.all ^ stale)
+            for node in pick(self.nodes, stale):
+                result = function(argument, node)
+                groups[result] = groups.get(result, 0) | node.bit
+            grouping.groups = groups
+            grouping.stale ^= stale
         return grouping.groups
-
-    def _new(self, groupings: dict[Hashable, Grouping], key: Hashable) -> Grouping:
-        if len(groupings) >= MAX_GROUPINGS:
-            del groupings[next(iter(groupings))]
-        grouping = groupings[key] = Grouping(self.all)
-        return grouping
-
-    def _regroup(self, grouping: Grouping, among: NodeSet, function: Callable[[A, NodeInfo], V], argument: A) -> None:
-        stale = grouping.stale & among
-        groups = within(grouping.groups, self.all ^ stale)
-        for node in pick(self.nodes, stale):
-            result = function(argument, node)
-            groups[result] = groups.get(result, 0) | node.bit
-        grouping.groups = groups
-        grouping.stale ^= stale
 
 
 def _label(key: str, node: NodeInfo) -> str | None:

@@ -1,7 +1,6 @@
 """A pod as the scheduler sees it: requests, affinity terms and topology spread constraints."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Generic, NamedTuple, TypeVar
 
@@ -10,10 +9,10 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.caches import trimmed
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import controller_of, is_terminating, status_of
-from quorate.kube.pod import claim_names, condition, host_ports, is_finished, pod_requests, scoring_requests
+from quorate.kube.objects import condition_of, controller_of, field_at, is_terminating, namespace_of, status_of
+from quorate.kube.pod import claim_names, host_ports, is_active, node_name_of, pod_requests, scoring_requests
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import EVERYTHING, Requirement, Selector, selector
+from quorate.kube.selectors import EVERYTHING, PREFERRED, REQUIRED, Requirement, Selector, selector
 from quorate.kube.taints import untolerated
 from quorate.simulator.runtime.controller import Key
 
@@ -32,17 +31,11 @@ class Term:
     that differ only in the topology key have the same `selection`. `required_labels` are those of the selector.
     """
 
-    __slots__ = ("namespace_selector", "namespaces", "required_labels", "selection", "selector", "topology_key")
-
     def __init__(
         self, namespaces: frozenset[str], namespace_selector: Selector | None, selector: Selector, topology_key: str
     ) -> None:
-        self.namespaces, self.namespace_selector, self.selector, self.topology_key = (
-            namespaces,
-            namespace_selector,
-            selector,
-            topology_key,
-        )
+        self.namespaces, self.namespace_selector = namespaces, namespace_selector
+        self.selector, self.topology_key = selector, topology_key
         over = "-" if namespace_selector is None else _text(namespace_selector)
         self.selection = f"{','.join(sorted(namespaces))}|{over}|{_text(selector)}"
         self.required_labels = _required_labels(selector)
@@ -104,41 +97,24 @@ def narrowed(label_selector: Selector, requirements: list[Requirement]) -> Selec
 class SelectorIndex(Generic[T]):
     """Finds items by the labels that their term could match, without going through all of them."""
 
-    __slots__ = ("_pairs", "_rest")
-
     def __init__(self) -> None:
-        self._pairs: dict[tuple[str, str], dict[Any, T]] = {}
-        self._rest: dict[Any, T] = {}
+        self._pairs: dict[tuple[str, str] | None, dict[Any, T]] = {}
+        """By a label that the term requires; under None those that require none."""
 
     def put(self, key: Any, term: Term, item: T) -> None:
-        pairs = term.required_labels
-        if pairs is None:
-            self._rest[key] = item
-        else:
-            for pair in pairs:
-                self._pairs.setdefault(pair, {})[key] = item
+        for pair in (None,) if term.required_labels is None else term.required_labels:
+            self._pairs.setdefault(pair, {})[key] = item
 
     def drop(self, key: Any, term: Term) -> None:
-        pairs = term.required_labels
-        if pairs is None:
-            self._rest.pop(key, None)
-            return
-        for pair in pairs:
-            found = self._pairs.get(pair)
-            if found is not None:
-                found.pop(key, None)
-                if not found:
-                    del self._pairs[pair]
+        for pair in (None,) if term.required_labels is None else term.required_labels:
+            found = self._pairs.get(pair, {})
+            found.pop(key, None)
+            if not found:
+                self._pairs.pop(pair, None)
 
     def candidates(self, labels: Labels) -> list[T]:
         """Return the items whose term may match these labels, each once."""
-        out: list[T] = []
-        for pair in labels.items():
-            if pair in self._pairs:
-                out += self._pairs[pair].values()
-        if self._rest:
-            out += self._rest.values()
-        return out
+        return [item for pair in (*labels.items(), None) if pair in self._pairs for item in self._pairs[pair].values()]
 
 
 def _required_labels(label_selector: Selector) -> tuple[tuple[str, str], ...] | None:
@@ -210,24 +186,6 @@ class PodInfo:
     preferred_terms   preferred terms with their weight, which is negative for anti-affinity
     """
 
-    __slots__ = (
-        "_signature",
-        "affinity",
-        "anti_affinity",
-        "claims",
-        "key",
-        "labels",
-        "namespace",
-        "node_name",
-        "nominated",
-        "pod",
-        "preferred_terms",
-        "priority",
-        "requests",
-        "terminating",
-        "uid",
-    )
-
     def __init__(self, pod: Obj) -> None:
         meta, spec = pod["metadata"], pod["spec"]
         self.pod = pod
@@ -238,8 +196,7 @@ class PodInfo:
         self.terminating = is_terminating(pod)
         self.priority: int = spec.get("priority") or 0
         self.requests = requests_of(spec)
-        names = claim_names(pod)
-        self.claims = tuple([f"{self.namespace}/{name}" for name in names]) if names else ()
+        self.claims = tuple(f"{self.namespace}/{name}" for name in claim_names(pod))
         self.affinity: tuple[Term, ...] = ()
         self.anti_affinity: tuple[Term, ...] = ()
         self.preferred_terms: tuple[tuple[Term, int], ...] = ()
@@ -248,16 +205,6 @@ class PodInfo:
         affinity = spec.get("affinity")
         if affinity:
             self._read_affinity(affinity)
-
-    def take_binding(self, pod: Obj) -> bool:
-        """Take the next version of the pod if it only has a node, or labels that no term reads. Return whether it did."""
-        meta, spec = pod["metadata"], pod["spec"]
-        if spec.get("affinity") or self.terminating or is_terminating(pod) or meta.get("uid", "") != self.uid:
-            return False
-        if {**self.pod["spec"], "nodeName": spec.get("nodeName")} != spec:
-            return False
-        self.pod, self.labels, self._signature = pod, meta.get("labels") or {}, b""
-        return True
 
     def signature(self) -> bytes:
         """Return a text that only pods with the same tolerations and node selectors have."""
@@ -285,15 +232,9 @@ class PodInfo:
         return affinity_term(raw, self.namespace, self.labels)
 
 
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
-
-
 def required_node_selector(spec: Obj) -> Obj | None:
     """Return the required part of spec.affinity.nodeAffinity: a NodeSelector."""
-    affinity = spec.get("affinity")
-    node = affinity.get("nodeAffinity") if affinity else None
-    return node.get(REQUIRED) if node else None
+    return field_at(spec, "affinity", "nodeAffinity").get(REQUIRED)
 
 
 def selects_nodes(spec: Obj) -> bool:
@@ -304,12 +245,10 @@ def selects_nodes(spec: Obj) -> bool:
 def same_for_scheduling(old: Obj, new: Obj) -> bool:
     """Whether two versions of a pod differ at most in fields that do not affect scheduling (status, annotations)."""
     before, after = old["metadata"], new["metadata"]
-    if before.get("deletionTimestamp") != after.get("deletionTimestamp"):
-        return False
-    labels = before.get("labels")
-    if labels is not after.get("labels") and labels != after.get("labels"):
-        return False
-    return old["spec"] is new["spec"] or bool(old["spec"] == new["spec"])
+    return (
+        all(before.get(field) == after.get(field) for field in ("deletionTimestamp", "labels"))
+        and old["spec"] == new["spec"]
+    )
 
 
 def only_deletion_requested(old: Obj, new: Obj) -> bool:
@@ -329,10 +268,7 @@ def is_ours(pod: Obj) -> bool:
 
 def is_pending(pod: Obj) -> bool:
     """Whether a pod waits for this scheduler, if only behind a gate."""
-    spec = pod["spec"]
-    if spec.get("nodeName") or (spec.get("schedulerName") or SCHEDULER) != SCHEDULER:
-        return False
-    return not is_terminating(pod) and not is_finished(pod)
+    return not node_name_of(pod) and is_ours(pod) and is_active(pod)
 
 
 def is_gated(pod: Obj) -> bool:
@@ -344,7 +280,7 @@ def nominated_node(pod: Obj) -> str:
 
 
 def was_unschedulable(pod: Obj) -> bool:
-    found = condition(pod, "PodScheduled")
+    found = condition_of(pod, "PodScheduled")
     return found is not None and found["status"] == "False" and found.get("reason") == "Unschedulable"
 
 
@@ -357,8 +293,7 @@ OWNERS = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class Constraint:
+class Constraint(NamedTuple):
     """`term` matches the pods that count (namespace, selector, topology key)."""
 
     term: Term
@@ -443,7 +378,7 @@ def service_labels(service: Obj) -> tuple[str, ...]:
     if not wanted:
         return ()
     key, value = next(iter(wanted.items()))
-    return (f"{service['metadata']['namespace']}/{key}={value}",)
+    return (f"{namespace_of(service)}/{key}={value}",)
 
 
 def services_of(pod: PodInfo, reader: Reader) -> list[Obj]:

@@ -4,12 +4,13 @@
 """
 
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import name_of, status_of
-from quorate.kube.pod import amounts, is_finished
+from quorate.kube.claims import STORAGE_CLASSES
+from quorate.kube.objects import key_of, name_of, status_of
+from quorate.kube.pod import amounts, is_finished, node_name_of
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Index, Key, Watch
 from quorate.simulator.scheduler import filters
@@ -42,18 +43,6 @@ def _became_acceptable(
     if new is None or check(pod, _info(new)) is not None:
         return False
     return old is None or check(pod, _info(old)) is not None
-
-
-def _became_schedulable(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
-    return _became_acceptable(filters.node_unschedulable, pod, old, new)
-
-
-def _taints_changed(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
-    return _became_acceptable(filters.taint_toleration, pod, old, new)
-
-
-def _affinity_matches(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
-    return _became_acceptable(filters.node_affinity, pod, old, new)
 
 
 def _node_added(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
@@ -94,10 +83,10 @@ def _domains_changed(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
 
 
 NODE_HINTS: dict[str, Callable[..., bool]] = {
-    reasons.NODE_UNSCHEDULABLE: _became_schedulable,
+    reasons.NODE_UNSCHEDULABLE: partial(_became_acceptable, filters.node_unschedulable),
     reasons.NODE_NAME: _node_added,
-    reasons.TAINT_TOLERATION: _taints_changed,
-    reasons.NODE_AFFINITY: _affinity_matches,
+    reasons.TAINT_TOLERATION: partial(_became_acceptable, filters.taint_toleration),
+    reasons.NODE_AFFINITY: partial(_became_acceptable, filters.node_affinity),
     reasons.NODE_PORTS: _node_added,
     reasons.NODE_RESOURCES_FIT: _resources_added,
     reasons.VOLUME_BINDING: _labels_changed,
@@ -180,10 +169,10 @@ def _pods_to_requeue(view: ClusterView, hints: dict[str, Callable[..., bool]], *
 
 def _pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     keys: list[Key] = []
-    if new is not None and not new["spec"].get("nodeName"):
+    if new is not None and not node_name_of(new):
         if is_pending(new) and _needs_sync(old, new):
             keys = [key_of(new)]
-        if old is None or not old["spec"].get("nodeName"):
+        if old is None or not node_name_of(old):
             return keys
     view = reader.view(ClusterView)
     if not view.pending or not any(view.unschedulable_pods.values()):
@@ -270,7 +259,7 @@ WATCHES = (
     Watch("nodes", _node_keys),
     Watch("persistentvolumeclaims", _claim_keys),
     Watch("persistentvolumes", _volume_keys),
-    Watch("storageclasses.storage.k8s.io", _class_keys),
+    Watch(STORAGE_CLASSES, _class_keys),
     Watch("csinodes.storage.k8s.io", _csi_node_keys),
 )
 

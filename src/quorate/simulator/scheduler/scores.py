@@ -148,18 +148,12 @@ def least_allocated(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points:
 
 
 def _free_share(requests: Requests, node: NodeInfo) -> int:
-    total = parts = 0
-    if node.cpu:
-        parts = 1
-        free = node.cpu - node.score_cpu - requests.score_cpu
-        if free > 0:
-            total = free * 100 // node.cpu
-    if node.memory:
-        parts += 1
-        free = node.memory - node.score_memory - requests.score_memory
-        if free > 0:
-            total += free * 100 // node.memory
-    return total // parts if parts else 0
+    resources = (
+        (node.cpu, node.score_cpu + requests.score_cpu),
+        (node.memory, node.score_memory + requests.score_memory),
+    )
+    shares = [max(0, allocatable - used) * 100 // allocatable for allocatable, used in resources if allocatable]
+    return sum(shares) // len(shares) if shares else 0
 
 
 # NodeAffinity's score: the sum of the weights of the preferred terms that the node matches.

@@ -3,15 +3,14 @@
 from collections.abc import Iterable
 
 from quorate.kube import Obj
-from quorate.kube.claims import SELECTED_NODE, annotation, is_fully_bound
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import labels_of, name_of, spec_of, status_of
-from quorate.kube.pod import is_finished
+from quorate.kube.claims import CLAIMS, SELECTED_NODE, STORAGE_CLASSES, VOLUMES, annotation, is_fully_bound
+from quorate.kube.objects import key_of, labels_of, name_of, spec_of, status_of
+from quorate.kube.pod import is_finished, node_name_of
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import node_selector_matches
+from quorate.kube.selectors import fits_node
 from quorate.simulator.runtime.controller import Key
 from quorate.simulator.scheduler.framework import NO_PLUGINS, unschedulable_plugins
-from quorate.simulator.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo, NodeSet, NodeTable
+from quorate.simulator.scheduler.nodeinfo import NodeInfo, NodeSet, NodeTable, add_count
 from quorate.simulator.scheduler.podinfo import (
     Labels,
     NamespaceLabels,
@@ -22,7 +21,6 @@ from quorate.simulator.scheduler.podinfo import (
     is_ours,
     nominated_node,
     only_deletion_requested,
-    required_node_selector,
     same_for_scheduling,
     selects_nodes,
     was_unschedulable,
@@ -39,8 +37,6 @@ MAX_POD_COUNTS = 4096
 class PodCounts:
     """The number of pods on each node that all `terms` match; optionally without those being deleted."""
 
-    __slots__ = ("by_count", "counts", "exclude_terminating", "terms")
-
     def __init__(self, terms: tuple[Term, ...], exclude_terminating: bool) -> None:
         self.terms, self.exclude_terminating = terms, exclude_terminating
         self.counts: dict[str, int] = {}
@@ -50,20 +46,13 @@ class PodCounts:
     def matches(self, pod: PodInfo, namespace_labels: NamespaceLabels) -> bool:
         if self.exclude_terminating and pod.terminating:
             return False
-        for term in self.terms:  # noqa: SIM110 - a generator would cost more than the usual single match
-            if not term.matches(pod.namespace, pod.labels, namespace_labels):
-                return False
-        return True
+        return all(term.matches(pod.namespace, pod.labels, namespace_labels) for term in self.terms)
 
     def count(self, node: NodeInfo, by: int) -> None:
         before = self.counts.get(node.name, 0)
-        left = before + by
-        if left:
-            self.counts[node.name] = left
-        else:
-            self.counts.pop(node.name, None)
+        add_count(self.counts, node.name, by)
         if self.by_count is not None:
-            for count in (before, left):
+            for count in (before, before + by):
                 nodes = self.by_count.pop(count, 0) ^ node.bit
                 if nodes and count:
                     self.by_count[count] = nodes
@@ -135,7 +124,7 @@ class PodCountCache:
         namespace_labels: NamespaceLabels,
     ) -> PodCounts:
         """`assigned_pods` is for the first count."""
-        selection = terms[0].selection if len(terms) == 1 else "&".join([term.selection for term in terms])
+        selection = "&".join([term.selection for term in terms])
         key = (selection, exclude_terminating)
         found = self._all.get(key)
         if found is not None:
@@ -173,8 +162,6 @@ class PodCountCache:
 class TermCount:
     """A term with its weight, and the number of pods on each node that have it."""
 
-    __slots__ = ("nodes", "term", "weight")
-
     def __init__(self, term: Term, weight: int) -> None:
         self.term, self.weight = term, weight
         self.nodes: dict[str, int] = {}
@@ -193,19 +180,14 @@ class TermIndex:
         if term_count is None:
             term_count = self._all[key] = TermCount(term, weight)
             self._by_selector.put(key, term, term_count)
-        left = term_count.nodes.get(node, 0) + by
-        if left:
-            term_count.nodes[node] = left
-            return
-        term_count.nodes.pop(node, None)
+        add_count(term_count.nodes, node, by)
         if not term_count.nodes:
             del self._all[key]
             self._by_selector.drop(key, term)
 
     def terms_matching(self, namespace: str, labels: Labels, namespace_labels: NamespaceLabels) -> list[TermCount]:
         """Return the terms that match a pod of this namespace with these labels."""
-        if not self._all:
-            return []
+
         return [h for h in self._by_selector.candidates(labels) if h.term.matches(namespace, labels, namespace_labels)]
 
 
@@ -213,7 +195,7 @@ class TermIndex:
 #
 # `version` grows with every change that could affect a scheduling decision.
 
-VERSIONED = ("persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "csinodes.storage.k8s.io")
+VERSIONED = (CLAIMS, VOLUMES, STORAGE_CLASSES, "csinodes.storage.k8s.io")
 
 
 class ClusterView:
@@ -276,7 +258,7 @@ class ClusterView:
                 self._namespace(old, new)
             case _:
                 self.version += 1
-                if resource == "persistentvolumeclaims":
+                if resource == CLAIMS:
                     self._claim(old, new)
 
     def _namespace(self, old: Obj | None, new: Obj | None) -> None:
@@ -295,7 +277,7 @@ class ClusterView:
         if old is not None and new is not None and same_node(old, new):
             self.node_infos[name_of(new)].node = new
             return
-        name = (new or old or {})["metadata"]["name"]
+        name = name_of(new or old or {})
         node_info = self._node_info(name)
         if new is None or node_info.node is None:
             self._table = None
@@ -342,7 +324,7 @@ class ClusterView:
         if known is not None and known.uid == meta.get("uid", ""):
             if same_for_scheduling(known.pod, new):
                 known.pod = new
-                if not known.node_name or not new["spec"].get("nodeName"):
+                if not known.node_name or not node_name_of(new):
                     self._update_assignment(known)
                 return
             if not known.node_name:
@@ -351,7 +333,7 @@ class ClusterView:
         if known is not None:
             only_terminating = "deletionTimestamp" in meta and only_deletion_requested(known.pod, new)
             self._forget(known)
-        pod = known if known is not None and known.take_binding(new) else PodInfo(new)
+        pod = PodInfo(new)
         self.pods[pod.key] = pod
         self._update_assignment(pod)
         if only_terminating:
@@ -365,7 +347,7 @@ class ClusterView:
 
     def _update_assignment(self, pod: PodInfo) -> None:
         """Count the pod as its object says: on its node, as nominated, or as pending."""
-        node = pod.pod["spec"].get("nodeName") or ""
+        node = node_name_of(pod.pod)
         if node:
             self._move(pod, node, "")
             self._unqueue(pod.key)
@@ -434,11 +416,7 @@ class ClusterView:
         else:
             self._assigned_pods.remove(pod)
         for claim in pod.claims:
-            left = self.claim_users.get(claim, 0) + by
-            if left:
-                self.claim_users[claim] = left
-            else:
-                del self.claim_users[claim]
+            add_count(self.claim_users, claim, by)
         for term in pod.anti_affinity:
             self.anti_affinity_terms.count(term, 0, pod.node_name, by)
         for term in pod.affinity:
@@ -451,20 +429,17 @@ class ClusterView:
 
 def same_node(old: Obj, new: Obj) -> bool:
     """Whether two versions of a node differ at most in fields that do not affect scheduling (heartbeats, conditions)."""
-    if old["metadata"].get("labels") != new["metadata"].get("labels"):
-        return False
-    before, after = spec_of(old), spec_of(new)
-    if before is not after and before != after:
-        return False
-    return bool(status_of(old).get("allocatable") == status_of(new).get("allocatable"))
+    return (
+        labels_of(old) == labels_of(new)
+        and spec_of(old) == spec_of(new)
+        and status_of(old).get("allocatable") == status_of(new).get("allocatable")
+    )
 
 
 # What filters and scores read: the scheduler's running sums, and the cache for claims, volumes and services.
 
 
 class Cluster:
-    __slots__ = ("reader", "view")
-
     def __init__(self, view: ClusterView, reader: Reader) -> None:
         self.view, self.reader = view, reader
 
@@ -482,21 +457,5 @@ class Cluster:
 
 
 def fits_selector(pod: PodInfo, node: NodeInfo) -> bool:
-    """Whether the node matches spec.nodeSelector and the required node affinity; cached per node."""
-    if not selects_nodes(pod.pod["spec"]):
-        return True
-    known = node.selector_cache.get(pod.signature())
-    if known is None:
-        known = _fits_selector(pod, node)
-        if len(node.selector_cache) >= MAX_CACHED_SELECTORS:
-            node.selector_cache.clear()
-        node.selector_cache[pod.signature()] = known
-    return known
-
-
-def _fits_selector(pod: PodInfo, node: NodeInfo) -> bool:
-    spec = pod.pod["spec"]
-    wanted = spec.get("nodeSelector")
-    if wanted and any(node.labels.get(k) != v for k, v in wanted.items()):
-        return False
-    return node_selector_matches(required_node_selector(spec), node.existing)
+    """Whether the node matches spec.nodeSelector and the required node affinity."""
+    return not selects_nodes(pod.pod["spec"]) or fits_node(pod.pod, node.existing)

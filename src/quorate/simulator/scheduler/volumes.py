@@ -1,14 +1,17 @@
 """Volume binding: which nodes can satisfy a pod's claims, and the wait until they are bound."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
 import orjson
 
 from quorate.kube import Obj
 from quorate.kube.claims import (
+    CLAIMS,
+    NO_PROVISIONER,
     SELECTED_NODE,
+    STORAGE_CLASSES,
+    VOLUMES,
     access_modes_match,
     annotation,
     capacity,
@@ -22,15 +25,15 @@ from quorate.kube.claims import (
     with_claim_ref,
 )
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import annotations_of, is_controlled_by, is_terminating, name_of, status_of
+from quorate.kube.objects import annotations_of, field_at, is_controlled_by, is_terminating, key_of, key_text, name_of
+from quorate.kube.pod import phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
 from quorate.kube.selectors import node_selector_matches
 from quorate.simulator.runtime.controller import Action, Patch, Ref, Update
 from quorate.simulator.scheduler import framework as reasons
 from quorate.simulator.scheduler.framework import PreFilterStatus
-from quorate.simulator.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo, NodeSet, NodeTable
+from quorate.simulator.scheduler.nodeinfo import NodeInfo, NodeSet, NodeTable
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import ClusterView
 
@@ -40,11 +43,8 @@ from quorate.simulator.scheduler.view import ClusterView
 
 # A pod's claims, grouped by what the scheduler has to do for them (Kubernetes: volumebinding, GetPodVolumeClaims).
 
-CLASSES = "storageclasses.storage.k8s.io"
 
-
-@dataclass(frozen=True, slots=True)
-class Claims:
+class Claims(NamedTuple):
     """The claims of a pod by state.
 
     bound       with their volumes; None if the volume is deleted
@@ -67,15 +67,19 @@ def claims_of(pod: PodInfo, reader: Reader) -> Claims | PreFilterStatus:
             name, ephemeral = f"{pod.key[1]}-{volume['name']}", True
         else:
             continue
-        claim = reader.get("persistentvolumeclaims", pod.namespace, name)
+        claim = reader.get(CLAIMS, pod.namespace, name)
         if claim is None:
-            return PreFilterStatus(reasons.claim_not_made(name) if ephemeral else reasons.claim_missing(name))
-        if status_of(claim).get("phase") == "Lost":
-            return PreFilterStatus(reasons.claim_lost(name, claim["spec"].get("volumeName") or ""))
+            not_made = f'waiting for ephemeral volume controller to create the persistentvolumeclaim "{name}"'
+            return PreFilterStatus(not_made if ephemeral else reasons.claim_missing(name))
+        if phase(claim) == "Lost":
+            lost = claim["spec"].get("volumeName") or ""
+            return PreFilterStatus(f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{lost}"')
         if is_terminating(claim):
-            return PreFilterStatus(reasons.claim_deleted(name))
+            return PreFilterStatus(f'persistentvolumeclaim "{name}" is being deleted')
         if ephemeral and not is_controlled_by(claim, pod.pod):
-            return PreFilterStatus(reasons.claim_of_another(pod.namespace, name, pod.key[1]))
+            return PreFilterStatus(
+                f"PVC {key_text(claim)} was not created for pod {key_text(pod.pod)} (pod is not owner)"
+            )
         found.append(claim)
     return _sorted(found, reader)
 
@@ -84,9 +88,9 @@ def _sorted(claims: list[Obj], reader: Reader) -> Claims:
     bound, delayed, immediate = [], [], []
     for claim in claims:
         if is_fully_bound(claim):
-            bound.append((claim, reader.get("persistentvolumes", "", claim["spec"]["volumeName"])))
+            bound.append((claim, reader.get(VOLUMES, "", claim["spec"]["volumeName"])))
         elif not claim["spec"].get("volumeName") and waits_for_consumer(
-            reader.get(CLASSES, "", storage_class_name(claim))
+            reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
         ):
             delayed.append(claim)
         else:
@@ -94,11 +98,7 @@ def _sorted(claims: list[Obj], reader: Reader) -> Claims:
     return Claims(tuple(bound), tuple(delayed), tuple(immediate))
 
 
-NO_PROVISIONER = "kubernetes.io/no-provisioner"
-
-
-@dataclass(frozen=True, slots=True)
-class PodVolumes:
+class PodVolumes(NamedTuple):
     """`static_bindings`: pairs of claim and existing volume to bind; `dynamic_provisions`: claims to provision volumes for."""
 
     static_bindings: tuple[tuple[Obj, Obj], ...] = ()
@@ -139,18 +139,12 @@ def volume_claim(volume: Obj) -> Iterable[str]:
 
 
 def reachable(volume: Obj, node: NodeInfo) -> bool:
-    """Whether the volume's node affinity allows the node; cached per node."""
-    required = (volume["spec"].get("nodeAffinity") or {}).get("required")
-    if not required:
-        return True
-    text = orjson.dumps(required, option=orjson.OPT_SORT_KEYS)
-    known = node.selector_cache.get(text)
-    if known is None:
-        known = node_selector_matches(required, node.existing)
-        if len(node.selector_cache) >= MAX_CACHED_SELECTORS:
-            node.selector_cache.clear()
-        node.selector_cache[text] = known
-    return known
+    """Whether the volume's node affinity allows the node."""
+    return _is_selected(field_at(volume, "spec", "nodeAffinity").get("required") or None, node)
+
+
+def _is_selected(node_selector: Obj | None, node: NodeInfo) -> bool:
+    return node_selector_matches(node_selector, node.existing)
 
 
 def reaching_nodes(volume: Obj, nodes: NodeSet, table: NodeTable) -> NodeSet:
@@ -161,22 +155,17 @@ def reaching_nodes(volume: Obj, nodes: NodeSet, table: NodeTable) -> NodeSet:
     return nodes & table.by_node(("volume", orjson.dumps(required)), nodes, _is_selected, required).get(True, 0)
 
 
-def _is_selected(node_selector: Obj, node: NodeInfo) -> bool:
-    return node_selector_matches(node_selector, node.existing)
-
-
 def claim_options(claims: tuple[Obj, ...], reader: Reader) -> list[ClaimOptions]:
     """Return the options in the order in which claims get volumes: those with a selected node, then the smallest first."""
     found = [_options(claim, reader) for claim in claims]
-    if len(found) < 2:
-        return found
+
     unselected = sorted((o for o in found if o.selected is None), key=lambda o: value(requested_storage(o.claim)))
     return [o for o in found if o.selected is not None] + unselected
 
 
 def _options(claim: Obj, reader: Reader) -> ClaimOptions:
     class_name, selected = storage_class_name(claim), annotation(claim, SELECTED_NODE)
-    storage_class = reader.get(CLASSES, "", class_name)
+    storage_class = reader.get(STORAGE_CLASSES, "", class_name)
     topologies = None
     if storage_class is not None and storage_class.get("provisioner") not in (None, "", NO_PROVISIONER):
         topologies = storage_class.get("allowedTopologies") or []
@@ -184,12 +173,12 @@ def _options(claim: Obj, reader: Reader) -> ClaimOptions:
         return ClaimOptions(claim, selected, [], [], topologies)
     reserved = [
         volume
-        for volume in reader.indexed("persistentvolumes", "claim", "/".join(key_of(claim)))
+        for volume in reader.indexed(VOLUMES, "claim", "/".join(key_of(claim)))
         if storage_class_name(volume) == class_name and satisfies_claim(volume, claim)
     ]
     available = [
         volume
-        for volume in reader.indexed("persistentvolumes", "unclaimed", class_name)
+        for volume in reader.indexed(VOLUMES, "unclaimed", class_name)
         if satisfies_claim(volume, claim) and is_available_for(volume, claim) and access_modes_match(claim, volume)
     ]
     available.sort(key=lambda volume: value(capacity(volume)))
@@ -252,16 +241,15 @@ def binding_requests(pod_volumes: PodVolumes, node: str) -> tuple[Action, ...]:
     for claim, volume in pod_volumes.static_bindings:
         bound_volume = with_claim_ref(volume, claim)
         if bound_volume is not volume:
-            actions.append(Update("persistentvolumes", bound_volume))
+            actions.append(Update(VOLUMES, bound_volume))
     for claim in pod_volumes.dynamic_provisions:
         if annotation(claim, SELECTED_NODE) != node:
             body = {"metadata": {"annotations": {SELECTED_NODE: node}}}
-            actions.append(Patch(Ref.of("persistentvolumeclaims", claim), body))
+            actions.append(Patch(Ref.of(CLAIMS, claim), body))
     return tuple(actions)
 
 
-@dataclass(frozen=True, slots=True)
-class BindingStatus:
+class BindingStatus(NamedTuple):
     """The state of a pod's volume binding; `reason` says why it failed."""
 
     state: Literal["bound", "waiting", "failed"]
@@ -276,13 +264,13 @@ def binding_status(pod: PodInfo, node: str, view: ClusterView, reader: Reader) -
     unbound = False
     for key in pod.claims:
         namespace, _, name = key.partition("/")
-        claim = reader.get("persistentvolumeclaims", namespace, name)
+        claim = reader.get(CLAIMS, namespace, name)
         if claim is None:
             return BindingStatus(
                 "failed", f'failed to check provisioning pvc: could not find v1.PersistentVolumeClaim "{key}"'
             )
         annotations = annotations_of(claim)
-        volume = reader.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        volume = reader.get(VOLUMES, "", claim["spec"].get("volumeName") or "")
         if volume is not None and annotations.get(SELECTED_NODE) and not reachable(volume, node_info):
             volume_meta = name_of(volume)
             return BindingStatus(
@@ -292,10 +280,10 @@ def binding_status(pod: PodInfo, node: str, view: ClusterView, reader: Reader) -
         if is_fully_bound(claim):
             continue
         unbound = True
-        storage_class = reader.get(CLASSES, "", storage_class_name(claim))
+        storage_class = reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
         if volume is not None or not waits_for_consumer(storage_class):
             continue
-        reserved = reader.indexed("persistentvolumes", "claim", key)
+        reserved = reader.indexed(VOLUMES, "claim", key)
         if any(is_volume_bound_to(v, claim) for v in reserved):
             continue
         if not annotations:

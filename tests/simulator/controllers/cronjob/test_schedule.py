@@ -10,7 +10,6 @@ from quorate.simulator.controllers.cronjob import (
     job_name,
     local_text,
     most_recent_schedule_time,
-    next_schedule_time,
     next_sync,
     rfc1123,
 )
@@ -37,7 +36,7 @@ def cron(created: str = "2026-01-01T00:00:00Z", last: str | None = None, **spec:
     ],
 )
 def test_most_recent_schedule_time(line: str, found: Any, now: str, latest: str | None, times: int) -> None:
-    snapshot = next_schedule_time(found, parse(line), parse_time(now))
+    snapshot = most_recent_schedule_time(found, parse(line), parse_time(now), with_deadline=True)
     assert (time_text(snapshot.latest) if snapshot.latest is not None else None, snapshot.times) == (latest, times)
 
 

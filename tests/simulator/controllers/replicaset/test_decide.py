@@ -4,7 +4,7 @@ import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.replicaset import CONTROLLERS, REPLICA_SET, of_pod
+from quorate.simulator.controllers.replicaset import CONTROLLERS
 from quorate.simulator.runtime.controller import NOTHING, Create, Delete, Patch
 
 STATUS = {
@@ -135,7 +135,7 @@ def test_which_orphans_enqueue_the_set(make: Any, pod: Any, labels: Any, old: An
         cache.add_index(index.resource, index.name, index.values)
     cache.apply("replicasets.apps", None, make(), 1)
     before = pod("o", owned=False, labels=old) if old is not None else None
-    keys = list(of_pod(REPLICA_SET, cache, before, pod("o", owned=False, labels=labels)))
+    keys = list(CONTROLLERS[0].watches[1].keys(cache, before, pod("o", owned=False, labels=labels)))
     assert keys == ([("default", "web")] if woken else [])
-    assert list(of_pod(REPLICA_SET, cache, pod("p"), None)) == [("default", "web")]
-    assert list(of_pod(REPLICA_SET, cache, pod("o", owned=False), None)) == []
+    assert list(CONTROLLERS[0].watches[1].keys(cache, pod("p"), None)) == [("default", "web")]
+    assert list(CONTROLLERS[0].watches[1].keys(cache, pod("o", owned=False), None)) == []

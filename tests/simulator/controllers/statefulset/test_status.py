@@ -3,8 +3,9 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
+from quorate.kube.objects import status_of
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.statefulset.decide import Counts, count, status_of, write
+from quorate.simulator.controllers.statefulset.decide import Counts, count, write
 from quorate.simulator.controllers.statefulset.pods import Replica, replica_from_pod
 
 

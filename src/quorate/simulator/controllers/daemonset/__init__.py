@@ -27,6 +27,6 @@ CONTROLLERS = (
         decide=_decide,
         indexes=INDEXES,
         views=(DaemonSetIndex, DaemonSetSelectors),
-        user="system:serviceaccount:kube-system:daemon-set-controller",
+        account="daemon-set-controller",
     ),
 )

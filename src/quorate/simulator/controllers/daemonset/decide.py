@@ -5,16 +5,16 @@ adopt and release -> write the template's revision -> create and delete pods by 
 
 from collections.abc import Iterable, Sequence
 from heapq import nsmallest
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from quorate.kube import Obj, selectors
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.kube.objects import labels_of, name_of, status_of
-from quorate.kube.pod import is_available, is_ready, is_terminating, next_available, phase
+from quorate.kube.objects import field_at, generation_of, is_terminating, labels_of, name_of, status_of, without
+from quorate.kube.pod import is_available, is_ready, next_available, phase
 from quorate.kube.quantity import scaled_value
 from quorate.kube.stateful_sets import REVISIONS
 from quorate.simulator.controllers import pod_control as slowstart
-from quorate.simulator.controllers.adoption import adopt, claim_objects, release
+from quorate.simulator.controllers.adoption import adopt, claim_objects, release, selector_of
 from quorate.simulator.controllers.daemonset import snapshot as revisions
 from quorate.simulator.controllers.daemonset.snapshot import (
     DAEMONSETS,
@@ -32,7 +32,16 @@ from quorate.simulator.controllers.daemonset.snapshot import (
 )
 from quorate.simulator.controllers.pod_control import delete_pod
 from quorate.simulator.loop import Backoff
-from quorate.simulator.runtime.controller import Action, Chain, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import (
+    Action,
+    Chain,
+    Plan,
+    RecordEvent,
+    Update,
+    normal,
+    update_status,
+    warning,
+)
 
 # Create missing and delete surplus pods of a DaemonSet, node by node (Kubernetes: podsShouldBeOnNode).
 
@@ -62,7 +71,7 @@ class PodChanges:
         # An unscheduled pod for a deleted node would stay Pending forever.
         for node_pods in nodes:
             if not node_pods.node_exists:
-                self.delete += [_name(pod) for pod in node_pods.live if not pod["spec"].get("nodeName")]
+                self.delete += [name_of(pod) for pod in node_pods.live if not pod["spec"].get("nodeName")]
 
     def _add_node(self, node_pods: NodePods) -> None:
         if not node_pods.node_exists:
@@ -75,13 +84,13 @@ class PodChanges:
                 pod for pod in pods if not is_terminating(pod) and self._should_continue_running(node_pods.node, pod)
             ]
             if not self._surges:
-                self.delete += map(_name, running[1:])
+                self.delete += map(name_of, running[1:])
             elif len(running) > 1:
                 self._surge(running)
             elif not running and node_pods.placement.runs:
                 self.create.append(node_pods.node)
         else:
-            self.delete += [_name(pod) for pod in pods if not is_terminating(pod)]
+            self.delete += [name_of(pod) for pod in pods if not is_terminating(pod)]
 
     def _should_continue_running(self, node: str, pod: Obj) -> bool:
         """Whether a pod is kept. Finished pods are deleted and replaced, failed ones after a back-off."""
@@ -91,13 +100,11 @@ class PodChanges:
             if self._is_in_backoff(node):
                 return False
             self.events.append(
-                RecordEvent(
-                    self._daemon_set, "Warning", "FailedDaemonPod", f"Found failed {description}, will try to kill it"
-                )
+                warning(self._daemon_set, "FailedDaemonPod", f"Found failed {description}, will try to kill it")
             )
         elif state == "Succeeded":
             message = f"Found succeeded {description}, will try to delete it"
-            self.events.append(RecordEvent(self._daemon_set, "Normal", "SucceededDaemonPod", message))
+            self.events.append(normal(self._daemon_set, "SucceededDaemonPod", message))
         else:
             return True
         self.delete.append(meta["name"])
@@ -117,18 +124,14 @@ class PodChanges:
         """During a surge keep one new and one old pod. Delete the old one once it is unready or the new one is available."""
         new = [pod for pod in running if template_labels(pod)[0] == self._revision_hash]
         old = [pod for pod in running if template_labels(pod)[0] != self._revision_hash]
-        extra = {_name(pod) for pod in (*new[1:], *old[1:])}
-        self.delete += [name for pod in running if (name := _name(pod)) in extra]
+        extra = {name_of(pod) for pod in (*new[1:], *old[1:])}
+        self.delete += [name for pod in running if (name := name_of(pod)) in extra]
         if new and old and (not is_ready(old[0]) or is_available(new[0], self._min_ready, self._now)):
-            self.delete.append(_name(old[0]))
+            self.delete.append(name_of(old[0]))
 
     def memory(self) -> Memory | None:
         failed = tuple(f for f in self.failed.values() if self._now - f.since <= 2 * BACKOFF.max)
         return Memory(self.generation, failed) if failed else None
-
-
-def _name(pod: Obj) -> Any:
-    return name_of(pod)
 
 
 # Rolling update of a DaemonSet: replace old pods, or surge new ones beside them (Kubernetes: daemon/update.go).
@@ -176,7 +179,7 @@ def is_rolling(daemon_set: Obj) -> bool:
 
 
 def _rolling_limit(daemon_set: Obj, field: str, desired: int) -> int:
-    rolling: Obj = (daemon_set["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}
+    rolling: Obj = field_at(daemon_set["spec"], "updateStrategy", "rollingUpdate")
     return scaled_value(rolling.get(field) or 0, desired, round_up=True) if is_rolling(daemon_set) else 0
 
 
@@ -208,13 +211,9 @@ def rolling_update(context: SyncContext) -> tuple[list[str], list[str]]:
 
 def _new_and_old_pod(context: SyncContext, node_pods: NodePods) -> tuple[Obj | None, Obj | None] | None:
     """Return the (new, old) pod of a node; None if it has several of either, which `PodChanges` deletes first."""
-    by_revision: list[list[Obj]] = [[], []]
-    for pod in node_pods.live:
-        if not is_terminating(pod):
-            by_revision[not context.updated(pod)].append(pod)
-    if len(by_revision[0]) > 1 or len(by_revision[1]) > 1:
-        return None
-    return by_revision[0][0] if by_revision[0] else None, by_revision[1][0] if by_revision[1] else None
+    live = [pod for pod in node_pods.live if not is_terminating(pod)]
+    new, old = [pod for pod in live if context.updated(pod)], [pod for pod in live if not context.updated(pod)]
+    return None if len(new) > 1 or len(old) > 1 else (next(iter(new), None), next(iter(old), None))
 
 
 def _replace_pods(context: SyncContext, max_unavailable: int) -> list[str]:
@@ -234,9 +233,9 @@ def _replace_pods(context: SyncContext, max_unavailable: int) -> list[str]:
         elif old is not None and context.available(old):
             candidates.append((node_pods.node, old))
         elif old is not None:
-            unavailable_pods.append(_name(old))
+            unavailable_pods.append(name_of(old))
             unavailable += 1
-    return unavailable_pods + [_name(pod) for _, pod in context.first_old(max_unavailable - unavailable, candidates)]
+    return unavailable_pods + [name_of(pod) for _, pod in context.first_old(max_unavailable - unavailable, candidates)]
 
 
 def _surge_pods(context: SyncContext, max_surge: int, desired: int) -> tuple[list[str], list[str]]:
@@ -261,16 +260,16 @@ def _surge_pods(context: SyncContext, max_surge: int, desired: int) -> tuple[lis
             continue
         if new is not None:
             if context.available(new):
-                delete.append(_name(old))
+                delete.append(name_of(old))
             else:
                 surging += 1
         elif not context.available(old):
             if node_pods.placement.runs:
                 create.append(node_pods.node)
             else:
-                delete.append(_name(old))
+                delete.append(name_of(old))
         elif not node_pods.placement.runs:
-            leaving.append(_name(old))
+            leaving.append(name_of(old))
         else:
             candidates.append((node_pods.node, old))
     delete += leaving[: max(0, available - desired)]
@@ -313,15 +312,15 @@ def counts(context: SyncContext) -> dict[str, int]:
 
 def write(daemon_set: Obj, counts: dict[str, int]) -> Update | None:
     """Return the status update, None if nothing changes. Optional fields that are 0 are left out."""
-    old_status, generation = status_of(daemon_set), daemon_set["metadata"].get("generation", 0)
+    old_status, generation = status_of(daemon_set), generation_of(daemon_set)
     if (
         all((old_status.get(field) or 0) == value for field, value in counts.items())
         and old_status.get("observedGeneration", 0) >= generation
     ):
         return None
-    status = {k: v for k, v in old_status.items() if k not in counts and k != "observedGeneration"}
+    status = without(old_status, *counts, "observedGeneration")
     status |= {field: value for field, value in counts.items() if value or field in _ALWAYS}
-    return Update(DAEMONSETS, {**daemon_set, "status": {**status, "observedGeneration": generation}}, "status")
+    return update_status(DAEMONSETS, daemon_set, {**status, "observedGeneration": generation})
 
 
 BURST = 250
@@ -332,8 +331,8 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     daemon_set = snapshot.daemon_set
     if daemon_set["spec"].get("selector") == {}:
         message = "This daemon set is selecting all pods. A non-empty selector is required."
-        return Plan((RecordEvent(daemon_set, "Warning", "SelectingAll", message),))
-    selector = selectors.selector(daemon_set["spec"].get("selector"))
+        return Plan((warning(daemon_set, "SelectingAll", message),))
+    selector = selector_of(daemon_set)
     claims, owned = claim_objects(daemon_set, REVISIONS, snapshot.revisions, selector)
     claims += [adopt(daemon_set, PODS, pod) for pod in snapshot.orphans]
     claims += [release(daemon_set, PODS, pod) for pods in snapshot.nodes.to_release.values() for pod in pods]

@@ -1,31 +1,54 @@
 """The nodes, pods and revisions of a DaemonSet, and their snapshot."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from functools import lru_cache, partial
+from functools import partial
 from typing import NamedTuple
 
-from quorate.kube import Obj, selectors
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import annotations_of, controller_of, labels_of, name_of, spec_of, status_of, uid_of
-from quorate.kube.pod import is_finished, is_ready, is_terminating
+from quorate.kube.objects import (
+    annotations_of,
+    controller_of,
+    field_at,
+    is_terminating,
+    key_of,
+    labels_of,
+    name_of,
+    spec_of,
+    status_of,
+    uid_of,
+    with_metadata,
+    without,
+)
+from quorate.kube.pod import is_active, is_finished, is_ready, node_name_of
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import Selector, node_selector_matches, of_labels
+from quorate.kube.selectors import REQUIRED, fits_node, required_affinity
 from quorate.kube.stateful_sets import REVISIONS
 from quorate.kube.taints import untolerated
 from quorate.simulator.controllers import history
 from quorate.simulator.controllers.adoption import (
     ORPHAN_PODS,
     Selectors,
-    concerned_keys,
     orphan_namespace,
     orphan_pods,
+    owner_keys,
     selecting_keys,
+    selector_of,
 )
 from quorate.simulator.controllers.history import template_hash, template_patch
 from quorate.simulator.controllers.pod_control import create_pod, pod_metadata
-from quorate.simulator.runtime.controller import Action, Create, Index, Key, Patch, Ref, Update, Watch, own_key
+from quorate.simulator.runtime.controller import (
+    Action,
+    Create,
+    Index,
+    Key,
+    Patch,
+    Ref,
+    Update,
+    Watch,
+    own_key,
+    update_status,
+)
 
 # Pods of a DaemonSet: creation, deletion, target node (Kubernetes: daemon/util/daemonset_util.go).
 
@@ -101,14 +124,7 @@ def _same_toleration(left: Obj, right: Obj) -> bool:
 
 def should_run_on(spec: Obj, tolerated: Sequence[Obj], node: Obj) -> Placement:
     """Return whether a node should run a pod of this template spec with these tolerations."""
-    meta = node["metadata"]
-    if spec.get("nodeName") and spec["nodeName"] != meta["name"]:
-        return NOWHERE
-    selector = spec.get("nodeSelector")
-    if selector and not of_labels(selector).matches(meta.get("labels")):
-        return NOWHERE
-    affinity = (spec.get("affinity") or {}).get("nodeAffinity") or {}
-    if not node_selector_matches(affinity.get("requiredDuringSchedulingIgnoredDuringExecution"), node):
+    if spec.get("nodeName") not in (None, "", name_of(node)) or not fits_node({"spec": spec}, node):
         return NOWHERE
     taints = spec_of(node).get("taints")
     effects = {taint["effect"] for taint in untolerated(taints or (), tolerated)}
@@ -117,17 +133,14 @@ def should_run_on(spec: Obj, tolerated: Sequence[Obj], node: Obj) -> Placement:
     return STAYS if effects else RUNS
 
 
-_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _FIELD = "metadata.name"
 
 
 def target_node(pod: Obj) -> str:
     """Return the pod's node, or else the node of its affinity; "" if that names none or several."""
-    name: str = pod["spec"].get("nodeName") or ""
-    if name:
+    if name := node_name_of(pod):
         return name
-    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
-    for term in (affinity.get(_REQUIRED) or {}).get("nodeSelectorTerms") or ():
+    for term in (required_affinity(pod) or {}).get("nodeSelectorTerms") or ():
         for field in term.get("matchFields") or ():
             if field.get("key") == _FIELD and field.get("operator") == "In":
                 values: list[str] = field.get("values") or []
@@ -153,15 +166,10 @@ class PodFactory:
 
     def create(self, node: str) -> Create:
         """Create the pod of a node. The scheduler binds it, but its affinity allows only this node."""
-        template_affinity = self._spec.get("affinity") or {}
-        other_terms = {k: v for k, v in (template_affinity.get("nodeAffinity") or {}).items() if k != _REQUIRED}
-        affinity = {**template_affinity, "nodeAffinity": {_REQUIRED: _node_name_selector(node), **other_terms}}
+        required = {"nodeSelectorTerms": [{"matchFields": [{"key": _FIELD, "operator": "In", "values": [node]}]}]}
+        other_terms = without(field_at(self._spec, "affinity", "nodeAffinity"), REQUIRED)
+        affinity = {**field_at(self._spec, "affinity"), "nodeAffinity": {REQUIRED: required, **other_terms}}
         return create_pod(self.daemon_set, self._meta, {**self._spec, "affinity": affinity})
-
-
-@lru_cache(maxsize=8192)
-def _node_name_selector(node: str) -> Obj:
-    return {"nodeSelectorTerms": [{"matchFields": [{"key": _FIELD, "operator": "In", "values": [node]}]}]}
 
 
 # The ControllerRevisions of a DaemonSet (Kubernetes: daemon/update.go).
@@ -200,8 +208,12 @@ def construct_history(
     """
     writes: list[Action] = []
     for revision in revisions:
-        if not hash_of(revision):
-            writes.append(Update(REVISIONS, _with_hash_label(revision)))
+        if not hash_of(revision):  # its name takes the place of the missing hash
+            writes.append(
+                Update(
+                    REVISIONS, with_metadata(revision, labels={**labels_of(revision), HASH_LABEL: name_of(revision)})
+                )
+            )
     data = template_patch(daemon_set["spec"]["template"])
     same = [r for r in revisions if r.get("data") == data]
     old = history.sort_revisions(r for r in revisions if r.get("data") != data)
@@ -211,27 +223,14 @@ def construct_history(
     # Of duplicates the last one with the highest number is kept.
     current = max(enumerate(same), key=lambda one: (one[1]["revision"], one[0]))[1]
     if len(same) > 1:
-        writes += _relabel_pods(pods(), hash_of(current))
+        body = {"metadata": {"labels": {HASH_LABEL: hash_of(current)}}}
+        writes += [
+            Patch(Ref.of(PODS, pod), body) for pod in pods() if labels_of(pod).get(HASH_LABEL) != hash_of(current)
+        ]
         writes += history.delete_revisions(r for r in same if r is not current)
     if current["revision"] < number:
         writes.append(Update(REVISIONS, {**current, "revision": number}))
     return History(current, old, writes)
-
-
-def _with_hash_label(revision: Obj) -> Obj:
-    """Use the revision's name in place of a missing hash label."""
-    meta = revision["metadata"]
-    return {**revision, "metadata": {**meta, "labels": {**(meta.get("labels") or {}), HASH_LABEL: meta["name"]}}}
-
-
-def _relabel_pods(pods: Iterable[Obj], revision_hash: str) -> list[Action]:
-    out: list[Action] = []
-    for pod in pods:
-        meta = pod["metadata"]
-        if (meta.get("labels") or {}).get(HASH_LABEL) != revision_hash:
-            body = {"metadata": {"labels": {HASH_LABEL: revision_hash}}}
-            out.append(Patch(Ref.of(PODS, pod), body))
-    return out
 
 
 def _create_revision(
@@ -243,7 +242,7 @@ def _create_revision(
     if name_conflict is not None:
         old_status = status_of(daemon_set)
         status = {**old_status, "collisionCount": (old_status.get("collisionCount") or 0) + 1}
-        writes.append(Update(DAEMONSETS, {**daemon_set, "status": status}, "status"))
+        writes.append(update_status(DAEMONSETS, daemon_set, status))
         return History(None, old, writes)
     name, revision_hash = revision_name(daemon_set)
     writes.append(Create(REVISIONS, history.new_revision(daemon_set, number, name, HASH_LABEL, revision_hash)))
@@ -291,7 +290,7 @@ class DaemonSetNodes:
         self.to_release: dict[str, tuple[Obj, ...]] = {}
         self._spec = spec["template"]["spec"]
         self._tolerations = tolerations(self._spec)
-        self._selector = selectors.selector(spec.get("selector"))
+        self._selector = selector_of(daemon_set)
         # With minReadySeconds a pod becomes available by time alone, without a change that updates this index.
         self._has_min_ready = bool(spec.get("minReadySeconds"))
         self._placements: dict[str, Placement] = {}
@@ -337,7 +336,13 @@ class DaemonSetNodes:
                 self.to_release[name] = to_release
             if not name:
                 pods = ()  # Not created by this controller: they target no single node.
-        if len(pods) == 1 and placement == RUNS and not self._has_min_ready and _is_in_sync(pods[0]):
+        if (
+            len(pods) == 1
+            and placement == RUNS
+            and not self._has_min_ready
+            and is_active(pods[0])
+            and is_ready(pods[0])
+        ):
             labels = self._labels_by_node[name] = template_labels(pods[0])
             self.in_sync.setdefault(labels, {})[name] = pods[0]
         elif pods or (placement is not None and placement.runs):
@@ -351,12 +356,8 @@ class DaemonSetNodes:
         return tuple(sorted(selected, key=age)), tuple(to_release)
 
 
-def _is_in_sync(pod: Obj) -> bool:
-    return not is_terminating(pod) and not is_finished(pod) and is_ready(pod)
-
-
 class DaemonSetIndex:
-    """A view (see contract.controller.View): the nodes of each DaemonSet, by its uid."""
+    """A view (see kube.indexer.View): the nodes of each DaemonSet, by its uid."""
 
     resources: tuple[str, ...] = (DAEMONSETS, NODES, PODS)
 
@@ -396,7 +397,7 @@ class DaemonSetIndex:
         if old is not None and new is not None and same_scheduling_fields(old, new):
             self._nodes[name_of(new)] = new
             return
-        name = (new or old or {})["metadata"]["name"]
+        name = name_of(new or old or {})
         if new is None:
             self._nodes.pop(name, None)
         else:
@@ -406,9 +407,7 @@ class DaemonSetIndex:
             nodes.update_node(name, (self._pods.get(uid) or {}).get(name))
 
     def _apply_pod(self, old: Obj | None, new: Obj | None) -> None:
-        # The old pod can only have a place if there are pods of DaemonSets.
-        if not self._pods and old is not None and (new is None or _same_owners(old, new)):
-            return
+
         old_place = _owner_and_node(old) if old is not None and self._pods else None
         new_place = _owner_and_node(new) if new is not None else None
         if old_place is not None and old_place != new_place:
@@ -432,10 +431,6 @@ class DaemonSetIndex:
         nodes = self._daemon_sets.get(uid)
         if nodes is not None:
             nodes.update_node(node, (self._pods.get(uid) or {}).get(node))
-
-
-def _same_owners(old: Obj, new: Obj) -> bool:
-    return old["metadata"].get("ownerReferences") is new["metadata"].get("ownerReferences")
 
 
 def _owner_and_node(pod: Obj) -> tuple[str, str] | None:
@@ -475,8 +470,7 @@ class Memory(NamedTuple):
 BLANK = Memory()
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """orphans        pods that it may adopt
     revisions      owned ones, and orphans of its namespace
     name_conflict  an existing revision with the name of the template's revision
@@ -499,12 +493,10 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
     if daemon_set is None or is_terminating(daemon_set):
         # Its revisions may be deleted before its pods, so a terminating DaemonSet has no reliable status.
         return None
-    selector = selectors.selector(daemon_set["spec"].get("selector"))
+    selector = selector_of(daemon_set)
     orphans = orphan_pods(reader, namespace, selector)
-    owned, orphan_revisions = (
-        reader.indexed(REVISIONS, "owner", uid_of(daemon_set)),
-        reader.indexed(REVISIONS, ORPHAN_REVISIONS, namespace),
-    )
+    owned = reader.indexed(REVISIONS, "owner", uid_of(daemon_set))
+    orphan_revisions = reader.indexed(REVISIONS, ORPHAN_REVISIONS, namespace)
     name_conflict = reader.get(REVISIONS, namespace, revision_name(daemon_set)[0])
     return Snapshot(
         daemon_set,
@@ -524,16 +516,6 @@ class DaemonSetSelectors(Selectors):
 
     resources: tuple[str, ...] = (DAEMONSETS,)
 
-    def selector_of(self, obj: Obj) -> Selector:
-        return selectors.selector(obj["spec"].get("selector"))
-
-
-_selecting_daemon_sets = partial(selecting_keys, DaemonSetSelectors)
-
-
-def of_owned(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return concerned_keys(reader, old, new, DAEMONSETS, "DaemonSet", _selecting_daemon_sets)
-
 
 def of_node(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The DaemonSets that should run on a new node, or whose placement on a changed node differs.
@@ -552,4 +534,5 @@ def of_node(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return keys
 
 
+of_owned = owner_keys(DAEMONSETS, "DaemonSet", partial(selecting_keys, DaemonSetSelectors))
 WATCHES = (Watch(DAEMONSETS, own_key), Watch(PODS, of_owned), Watch(REVISIONS, of_owned), Watch(NODES, of_node))

@@ -5,11 +5,6 @@ from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS = (
     Controller(
-        name="deployment-controller",
-        watches=WATCHES,
-        take_snapshot=take_snapshot,
-        decide=decide,
-        indexes=INDEXES,
-        user="system:serviceaccount:kube-system:deployment-controller",
+        name="deployment-controller", watches=WATCHES, take_snapshot=take_snapshot, decide=decide, indexes=INDEXES
     ),
 )

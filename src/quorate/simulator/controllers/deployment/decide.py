@@ -8,23 +8,40 @@ of that sync fail with a conflict, and the sync is retried. Here the sync ends a
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj, selectors
+from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, find_condition, name_of, status_of, uid_of
-from quorate.kube.pod import condition, is_finished, is_terminating
+from quorate.kube.objects import (
+    annotations_of,
+    condition_of,
+    conditions_of,
+    created_at,
+    find_condition,
+    generation_of,
+    is_controlled_by,
+    is_terminating,
+    key_of,
+    name_of,
+    non_empty,
+    status_of,
+    uid_of,
+    unconditional,
+    with_metadata,
+    without,
+)
+from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
-from quorate.simulator.controllers.adoption import claim_objects, concerned_keys, orphan_namespace, owner_of
+from quorate.simulator.controllers.adoption import claim_objects, orphan_namespace, owner_keys, owner_of, selector_of
 from quorate.simulator.controllers.deployment import replicasets as annotations
 from quorate.simulator.controllers.deployment import replicasets as conditions
 from quorate.simulator.controllers.deployment.replicasets import (
     AVAILABLE,
     FAILURE,
     PROGRESSING,
+    REVISION,
     Condition,
     active,
     available_replicas_of,
@@ -42,6 +59,7 @@ from quorate.simulator.controllers.deployment.replicasets import (
     oldest_first,
     proportion,
     replicas_of,
+    revision_of,
     set_condition,
     total_replicas,
 )
@@ -59,7 +77,10 @@ from quorate.simulator.runtime.controller import (
     Ref,
     Update,
     Watch,
+    normal,
     own_key,
+    update_status,
+    warning,
 )
 
 # A Deployment's status, summed up from its ReplicaSets (Kubernetes: pkg/controller/deployment/sync.go, progress.go).
@@ -69,7 +90,6 @@ _AVAILABLE = Condition(AVAILABLE, "True", "MinimumReplicasAvailable", "Deploymen
 _UNAVAILABLE = Condition(
     AVAILABLE, "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability."
 )
-COUNTS = ("replicas", "updatedReplicas", "readyReplicas", "availableReplicas", "unavailableReplicas")
 
 
 def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: Instant) -> Obj:
@@ -79,18 +99,17 @@ def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: I
     are scaled to 0, it is 0.
     """
     old_status = status_of(deployment)
-    replicas = ready = available = desired = 0
-    for replica_set in replica_sets:
-        reported = _status(replica_set)
-        replicas += reported.get("replicas", 0)
-        ready += reported.get("readyReplicas", 0)
-        available += reported.get("availableReplicas", 0)
-        desired += replicas_of(replica_set)
-    updated = _status(new).get("replicas", 0) if new is not None else 0
-    status: Obj = {"observedGeneration": deployment["metadata"].get("generation", 0)}
-    for field, value in zip(COUNTS, (replicas, updated, ready, available, max(0, desired - available)), strict=True):
-        if value:
-            status[field] = value
+    replicas, ready, available = (
+        sum(status_of(replica_set).get(field, 0) for replica_set in replica_sets)
+        for field in ("replicas", "readyReplicas", "availableReplicas")
+    )
+    status: Obj = {"observedGeneration": generation_of(deployment)} | non_empty(
+        replicas=replicas,
+        updatedReplicas=status_of(new or {}).get("replicas"),
+        readyReplicas=ready,
+        availableReplicas=available,
+        unavailableReplicas=max(0, total_replicas(replica_sets) - available),
+    )
     terminating = _terminating(replica_sets)
     if terminating is not None:
         status["terminatingReplicas"] = terminating
@@ -103,15 +122,11 @@ def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: I
     return status
 
 
-def _status(replica_set: Obj) -> Obj:
-    return status_of(replica_set)
-
-
 def _terminating(replica_sets: Sequence[Obj]) -> int | None:
     """Return the sum of terminatingReplicas; None if an observed ReplicaSet does not report them."""
     total = 0
     for replica_set in replica_sets:
-        status = _status(replica_set)
+        status = status_of(replica_set)
         terminating = status.get("terminatingReplicas")
         if terminating is None and status.get("observedGeneration", 0):
             return None
@@ -127,8 +142,8 @@ def write(deployment: Obj, status: Obj) -> Update | None:
     if old_status == status:
         return None
     if not status["conditions"]:
-        status = {k: v for k, v in status.items() if k != "conditions"}
-    return Update(DEPLOYMENTS, {**deployment, "status": status}, "status")
+        status = without(status, "conditions")
+    return update_status(DEPLOYMENTS, deployment, status)
 
 
 # The snapshot of one Deployment, its ReplicaSets, and for Recreate their pods.
@@ -137,8 +152,7 @@ REPLICA_SETS, PODS = "replicasets.apps", "pods"
 ORPHANS = "deployment-orphan-replicasets"
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """replica_sets   owned ones, and orphans that match its selector
     pods           uid of a ReplicaSet -> its pods; only for Recreate
     name_conflict  an existing ReplicaSet with the name of the new one
@@ -179,14 +193,10 @@ PAUSED_REASON, RESUMED_REASON = "DeploymentPaused", "DeploymentResumed"
 def is_complete(deployment: Obj, status: Obj) -> bool:
     """Whether all replicas are updated and available, no old pods exist, and the current spec is observed."""
     desired = replicas_of(deployment)
-    if (
-        not status.get("availableReplicas", 0)
-        == status.get("updatedReplicas", 0)
-        == status.get("replicas", 0)
-        == desired
-    ):
-        return False
-    return status.get("observedGeneration", 0) >= deployment["metadata"].get("generation", 0)
+    counted = (status.get(field, 0) for field in ("availableReplicas", "updatedReplicas", "replicas"))
+    return all(count == desired for count in counted) and status.get("observedGeneration", 0) >= deployment[
+        "metadata"
+    ].get("generation", 0)
 
 
 def _is_progressing(old: Obj, new: Obj) -> bool:
@@ -234,7 +244,7 @@ def with_rollout_conditions(
 def _progressing_conditions(deployment: Obj, status: Obj, new: Obj | None, now: Instant) -> list[Obj]:
     """Update the Progressing condition. After a complete rollout, changes of pods no longer affect it."""
     old_status = status_of(deployment)
-    old_condition = condition(deployment, PROGRESSING)
+    old_condition = condition_of(deployment, PROGRESSING)
     current: list[Obj] = status["conditions"]
     all_updated = status.get("replicas", 0) == status.get("updatedReplicas", 0)
     if all_updated and old_condition is not None and old_condition.get("reason") == AVAILABLE_REASON:
@@ -256,7 +266,7 @@ def _progressing_conditions(deployment: Obj, status: Obj, new: Obj | None, now: 
 def _replica_set_failure(replica_sets: Sequence[Obj], new: Obj | None) -> Obj | None:
     """Return the ReplicaFailure condition of the new ReplicaSet, or else of any."""
     for replica_set in ([new] if new is not None else []) + list(replica_sets):
-        failure = condition(replica_set, FAILURE)
+        failure = condition_of(replica_set, FAILURE)
         if failure is not None:
             return failure
     return None
@@ -267,7 +277,7 @@ def requeue_at(deployment: Obj, status: Obj, now: Instant) -> Instant | None:
 
     A complete rollout never times out.
     """
-    progressing = condition(deployment, PROGRESSING)
+    progressing = condition_of(deployment, PROGRESSING)
     if not has_progress_deadline(deployment) or progressing is None:
         return None
     if is_complete(deployment, status) or progressing.get("reason") in (TIMED_OUT, AVAILABLE_REASON):
@@ -282,22 +292,20 @@ def requeue_at(deployment: Obj, status: Obj, now: Instant) -> Instant | None:
 def scaling_event(deployment: Obj, name: str, old: int, new: int, direction: str = "") -> RecordEvent:
     direction = direction or ("up" if old < new else "down")
     message = f"Scaled {direction} replica set {name} from {old} to {new}"
-    return RecordEvent(deployment, "Normal", "ScalingReplicaSet", message)
+    return normal(deployment, "ScalingReplicaSet", message)
 
 
 def scale_replica_set(deployment: Obj, replica_set: Obj, replicas: int, direction: str = "") -> list[Action]:
     """Update spec.replicas and the replicas annotations of a ReplicaSet; [] if nothing changes."""
     desired, old = replicas_of(deployment), replicas_of(replica_set)
     size_annotations = annotations.replicas_annotations(desired, desired + max_surge(deployment))
-    existing = annotations.annotations_of(replica_set)
+    existing = annotations_of(replica_set)
     if old == replicas and all(existing.get(k) == v for k, v in size_annotations.items()):
         return []
     meta = {**replica_set["metadata"], "annotations": {**existing, **size_annotations}}
     updated = {**replica_set, "metadata": meta, "spec": {**replica_set["spec"], "replicas": replicas}}
-    events = (
-        ActionEvents(scaling_event(deployment, meta["name"], old, replicas, direction))
-        if old != replicas
-        else ActionEvents()
+    events = ActionEvents(
+        scaling_event(deployment, meta["name"], old, replicas, direction) if old != replicas else None
     )
     return [Update(REPLICA_SETS, updated, events=events)]
 
@@ -320,7 +328,7 @@ def scale(deployment: Obj, new: Obj | None, old: Sequence[Obj]) -> list[Action]:
     if only is not None:
         return [] if replicas_of(only) == desired else scale_replica_set(deployment, only, desired)
     if is_saturated(deployment, new):
-        return [action for replica_set in active(old) for action in scale_replica_set(deployment, replica_set, 0)]
+        return scale_down_old(deployment, old)
     if not is_rolling(deployment):
         return []
     replica_sets = active([*old, new])
@@ -360,16 +368,16 @@ def _proportional_sizes(
 # Recreate: delete all old pods before creating new ones (Kubernetes: deployment/recreate.go).
 
 
-def scale_down_old(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
-    return [action for replica_set in active(old) for action in scale_replica_set(deployment, replica_set, 0)]
-
-
 def old_pods_running(new: Obj | None, old: Sequence[Obj], pods: Mapping[str, Sequence[Obj]]) -> bool:
     """Whether an old pod still exists. Terminating pods count, finished ones do not."""
     if any(status_of(replica_set).get("replicas", 0) > 0 for replica_set in old):
         return True
     new_uid = uid_of(new) if new is not None else None
     return any(not is_finished(pod) for uid, owned in pods.items() if uid != new_uid for pod in owned)
+
+
+def scale_down_old(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
+    return [action for replica_set in active(old) for action in scale_replica_set(deployment, replica_set, 0)]
 
 
 # RollingUpdate: scale the new ReplicaSet up and the old ones down.
@@ -408,7 +416,8 @@ def reconcile_old_replica_sets(deployment: Obj, old: Sequence[Obj], new: Obj) ->
         if unhealthy > 0:
             actions += scale_replica_set(deployment, replica_set, replicas_of(replica_set) - unhealthy)
             cleaned_up += unhealthy
-            replica_set = _with_replicas(replica_set, replicas_of(replica_set) - unhealthy)
+            spec = {**replica_set["spec"], "replicas": replicas_of(replica_set) - unhealthy}
+            replica_set = {**unconditional(replica_set), "spec": spec}
         remaining.append(replica_set)
     available_surplus = sum(available_replicas_of(replica_set) for replica_set in (*remaining, new)) - min_available
     for replica_set in remaining:
@@ -417,12 +426,6 @@ def reconcile_old_replica_sets(deployment: Obj, old: Sequence[Obj], new: Obj) ->
             actions += scale_replica_set(deployment, replica_set, replicas_of(replica_set) - scale_down)
             available_surplus -= scale_down
     return actions
-
-
-def _with_replicas(replica_set: Obj, replicas: int) -> Obj:
-    """Return the ReplicaSet after a first update in this sync, without resourceVersion, so that a second one does not conflict."""
-    meta = {k: v for k, v in replica_set["metadata"].items() if k != "resourceVersion"}
-    return {**replica_set, "metadata": meta, "spec": {**replica_set["spec"], "replicas": replicas}}
 
 
 _PAUSED = Condition(PROGRESSING, "Unknown", PAUSED_REASON, "Deployment is paused")
@@ -434,20 +437,16 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     if deployment["spec"].get("selector") == {}:
         return _reject_empty_selector(deployment)
     terminating = is_terminating(deployment)
-    selector = selectors.selector(deployment["spec"].get("selector"))
+    selector = selector_of(deployment)
     claims, replica_sets = claim_objects(deployment, REPLICA_SETS, snapshot.replica_sets, selector)
     if claims:
         return Plan(tuple(claims))
     new = find_new_replica_set(deployment, replica_sets)
     old = [replica_set for replica_set in replica_sets if replica_set is not new]
-    if not terminating:
-        plan = _update_paused_condition(deployment, now)
-        if plan is not None:
-            return plan
-    if new is not None:
-        plan = _update_new_replica_set(deployment, old, new, now)
-        if plan is not None:
-            return plan
+    if not terminating and (plan := _update_paused_condition(deployment, now)):
+        return plan
+    if new is not None and (plan := _update_new_replica_set(deployment, old, new, now)):
+        return plan
     if terminating:
         return _plan([], write(deployment, counts(deployment, replica_sets, new, now)))
     if deployment["spec"].get("paused"):
@@ -461,46 +460,41 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 def _reject_empty_selector(deployment: Obj) -> Plan:
     message = "This deployment is selecting all pods. A non-empty selector is required."
-    old_status, generation = status_of(deployment), deployment["metadata"].get("generation", 0)
+    old_status, generation = status_of(deployment), generation_of(deployment)
     status_update = None
     if old_status.get("observedGeneration", 0) < generation:
-        status_update = Update(
-            DEPLOYMENTS, {**deployment, "status": {**old_status, "observedGeneration": generation}}, "status"
-        )
-    return Plan((RecordEvent(deployment, "Warning", "SelectingAll", message),), status_update)
+        status_update = update_status(DEPLOYMENTS, deployment, {**old_status, "observedGeneration": generation})
+    return Plan((warning(deployment, "SelectingAll", message),), status_update)
 
 
 def _update_paused_condition(deployment: Obj, now: Instant) -> Plan | None:
     """Record a pause or resume in the Progressing condition first, so that the pause does not count as a lack of progress."""
     if not has_progress_deadline(deployment):
         return None
-    old_status = status_of(deployment)
-    old_conditions = old_status.get("conditions") or []
-    progressing = condition(deployment, PROGRESSING)
+    progressing = condition_of(deployment, PROGRESSING)
     reason = progressing.get("reason") if progressing is not None else None
     paused = bool(deployment["spec"].get("paused"))
     if reason == TIMED_OUT or paused == (reason == PAUSED_REASON):
         return None
-    new_status = {
-        **old_status,
-        "conditions": conditions.set_condition(old_conditions, _PAUSED if paused else _RESUMED, now),
-    }
-    return _plan([], Update(DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
+    return _plan([], _set_condition(deployment, _PAUSED if paused else _RESUMED, now))
+
+
+def _set_condition(deployment: Obj, new: Condition, now: Instant) -> Update:
+    updated = set_condition(conditions_of(deployment), new, now)
+    return update_status(DEPLOYMENTS, deployment, {**status_of(deployment), "conditions": updated})
 
 
 def _update_new_replica_set(deployment: Obj, old: Sequence[Obj], new: Obj, now: Instant) -> Plan | None:
     """Update annotations, revision and Progressing condition before scaling; None if they are up to date."""
-    existing = annotations.annotations_of(new)
+    existing = annotations_of(new)
     desired = annotations.new_replica_set_annotations(deployment, existing, annotations.max_revision(old) + 1)
     min_ready = deployment["spec"].get("minReadySeconds", 0)
     if desired != existing or new["spec"].get("minReadySeconds", 0) != min_ready:
-        spec = {k: v for k, v in new["spec"].items() if k != "minReadySeconds"}
-        if min_ready:
-            spec["minReadySeconds"] = min_ready
-        updated = {**new, "metadata": {**new["metadata"], "annotations": desired}, "spec": spec}
+        spec = without(new["spec"], "minReadySeconds") | non_empty(minReadySeconds=min_ready)
+        updated = {**with_metadata(new, annotations=desired), "spec": spec}
         return Plan((Update(REPLICA_SETS, updated),))
     progressing = None
-    if has_progress_deadline(deployment) and condition(deployment, PROGRESSING) is None:
+    if has_progress_deadline(deployment) and condition_of(deployment, PROGRESSING) is None:
         message = f'Found new replica set "{name_of(new)}"'
         progressing = Condition(PROGRESSING, "True", FOUND_REASON, message)
     status_update = _status_with_revision(deployment, desired.get(annotations.REVISION, ""), progressing, now)
@@ -509,16 +503,14 @@ def _update_new_replica_set(deployment: Obj, old: Sequence[Obj], new: Obj, now: 
 
 def _status_with_revision(deployment: Obj, revision: str, progressing: Condition | None, now: Instant) -> Update | None:
     """Return the status update that also sets the Deployment's revision annotation; None if nothing changes."""
-    meta, new_status = deployment["metadata"], status_of(deployment)
-    if progressing is None and annotations.annotations_of(deployment).get(annotations.REVISION, "") == revision:
+    if progressing is None and annotations_of(deployment).get(REVISION, "") == revision:
         return None
-    if progressing is not None:
-        new_status = {
-            **new_status,
-            "conditions": conditions.set_condition(new_status.get("conditions") or [], progressing, now),
-        }
-    meta = {**meta, "annotations": {**annotations.annotations_of(deployment), annotations.REVISION: revision}}
-    return Update(DEPLOYMENTS, {**deployment, "metadata": meta, "status": new_status}, "status")
+    deployment = with_annotations(deployment, {REVISION: revision})
+    return (
+        _set_condition(deployment, progressing, now)
+        if progressing
+        else update_status(DEPLOYMENTS, deployment, status_of(deployment))
+    )
 
 
 def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant) -> Plan:
@@ -529,7 +521,7 @@ def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant
     name, replicas = name_of(new), replicas_of(new)
     if name_conflict is not None and not _is_own(deployment, name_conflict):
         new_status = {**old_status, "collisionCount": old_status.get("collisionCount", 0) + 1}
-        return _plan([], Update(DEPLOYMENTS, {**deployment, "status": new_status}, "status"))
+        return _plan([], update_status(DEPLOYMENTS, deployment, new_status))
     created = Condition(PROGRESSING, "True", CREATED_REASON, f'Created new replica set "{name}"')
     failure = f'Failed to create new replica set "{name}": {{error}}'
     not_created = Condition(PROGRESSING, "False", NOT_CREATED_REASON, failure)
@@ -537,25 +529,19 @@ def _create_new_replica_set(snapshot: Snapshot, old: Sequence[Obj], now: Instant
     revision = new["metadata"]["annotations"][annotations.REVISION]
     events = ActionEvents(
         scaling_event(deployment, name, 0, replicas) if replicas > 0 else None,
-        RecordEvent(deployment, "Warning", NOT_CREATED_REASON, failure),
+        warning(deployment, NOT_CREATED_REASON, failure),
     )
-    failed_status = {
-        **old_status,
-        "conditions": conditions.set_condition(old_status.get("conditions") or [], not_created, now),
-    }
+
     return Plan(
         (Create(REPLICA_SETS, new, events),),
         _status_with_revision(deployment, revision, created if deadline else None, now),
-        status_on_error=Update(DEPLOYMENTS, {**deployment, "status": failed_status}, "status") if deadline else "none",
+        status_on_error=_set_condition(deployment, not_created, now) if deadline else "none",
     )
 
 
 def _is_own(deployment: Obj, existing: Obj) -> bool:
-    owner = controller_of(existing)
-    return (
-        owner is not None
-        and owner["uid"] == uid_of(deployment)
-        and equal_ignoring_hash(deployment["spec"]["template"], existing["spec"]["template"])
+    return is_controlled_by(existing, deployment) and equal_ignoring_hash(
+        deployment["spec"]["template"], existing["spec"]["template"]
     )
 
 
@@ -618,8 +604,7 @@ def _cleanup(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
 
 
 def _by_revision(replica_set: Obj) -> tuple[int, str, str]:
-    meta = replica_set["metadata"]
-    return annotations.revision_of(replica_set) or 0, meta.get("creationTimestamp") or "", meta["name"]
+    return revision_of(replica_set) or 0, created_at(replica_set), name_of(replica_set)
 
 
 def _plan(actions: Sequence[Action], status_update: Update | None, requeue_at: Instant | None = None) -> Plan:
@@ -629,10 +614,6 @@ def _plan(actions: Sequence[Action], status_update: Update | None, requeue_at: I
 
 
 # Watches of the Deployment controller: Deployments, ReplicaSets, and for Recreate the deletion of old pods.
-
-
-def of_replica_set(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return concerned_keys(reader, old, new, DEPLOYMENTS, "Deployment", _selecting_deployments)
 
 
 def _selecting_deployments(reader: Reader, replica_set: Obj) -> Iterable[Key]:
@@ -654,4 +635,8 @@ def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return () if left else (key_of(owner),)
 
 
-WATCHES = (Watch(DEPLOYMENTS, own_key), Watch(REPLICA_SETS, of_replica_set), Watch(PODS, of_pod))
+WATCHES = (
+    Watch(DEPLOYMENTS, own_key),
+    Watch(REPLICA_SETS, owner_keys(DEPLOYMENTS, "Deployment", _selecting_deployments)),
+    Watch(PODS, of_pod),
+)

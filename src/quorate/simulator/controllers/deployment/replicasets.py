@@ -9,7 +9,19 @@ from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_reference, find_condition, metadata_of, name_of, new_condition, status_of
+from quorate.kube.objects import (
+    annotations_of,
+    controller_reference,
+    created_at,
+    field_at,
+    find_condition,
+    metadata_of,
+    name_of,
+    new_condition,
+    non_empty,
+    status_of,
+    without,
+)
 from quorate.kube.quantity import scaled_value
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.history import template_hash
@@ -38,10 +50,6 @@ _MAX_HISTORY_LENGTH = 2000
 Annotations = dict[str, str]
 
 
-def annotations_of(obj: Obj) -> Annotations:
-    return obj["metadata"].get("annotations") or {}
-
-
 @lru_cache(maxsize=1024)
 def _number(text: str | None) -> int | None:
     """Parse a number as Go's ParseInt does; None if it is invalid."""
@@ -67,7 +75,7 @@ def max_replicas_of(replica_set: Obj) -> int | None:
 
 def max_revision(replica_sets: Sequence[Obj]) -> int:
     """Return the highest revision of these ReplicaSets; 0 for none."""
-    return max([revision_of(replica_set) or 0 for replica_set in replica_sets]) if replica_sets else 0
+    return max((revision_of(replica_set) or 0 for replica_set in replica_sets), default=0)
 
 
 def replicas_annotations(desired: int, max_replicas: int) -> Annotations:
@@ -119,15 +127,15 @@ def is_rolling(deployment: Obj) -> bool:
     return (deployment["spec"].get("strategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
 
 
-def _rolling(deployment: Obj) -> Obj:
-    return (deployment["spec"].get("strategy") or {}).get("rollingUpdate") or {}
-
-
 def max_surge(deployment: Obj) -> int:
     """Number of pods that an update may run beyond spec.replicas; percentages are rounded up."""
     if not is_rolling(deployment):
         return 0
-    return scaled_value(_rolling(deployment).get("maxSurge") or 0, replicas_of(deployment), round_up=True)
+    return scaled_value(
+        field_at(deployment, "spec", "strategy", "rollingUpdate").get("maxSurge") or 0,
+        replicas_of(deployment),
+        round_up=True,
+    )
 
 
 def max_unavailable(deployment: Obj) -> int:
@@ -135,7 +143,9 @@ def max_unavailable(deployment: Obj) -> int:
     desired = replicas_of(deployment)
     if not is_rolling(deployment) or desired == 0:
         return 0
-    unavailable = scaled_value(_rolling(deployment).get("maxUnavailable") or 0, desired, round_up=False)
+    unavailable = scaled_value(
+        field_at(deployment, "spec", "strategy", "rollingUpdate").get("maxUnavailable") or 0, desired, round_up=False
+    )
     if unavailable == 0 and max_surge(deployment) == 0:
         unavailable = 1
     return min(unavailable, desired)
@@ -178,12 +188,7 @@ HASH_LABEL = "pod-template-hash"
 
 
 def oldest_first(replica_sets: Iterable[Obj]) -> list[Obj]:
-    return sorted(replica_sets, key=_age)
-
-
-def _age(replica_set: Obj) -> tuple[str, str]:
-    meta = replica_set["metadata"]
-    return meta.get("creationTimestamp") or "", meta["name"]
+    return sorted(replica_sets, key=lambda replica_set: (created_at(replica_set), name_of(replica_set)))
 
 
 def equal_ignoring_hash(left: Obj, right: Obj) -> bool:
@@ -195,13 +200,8 @@ def equal_ignoring_hash(left: Obj, right: Obj) -> bool:
 
 def _without_hash(meta: Obj) -> Obj:
     """Return a template's metadata without the hash label and without empty fields."""
-    labels = dict(meta.get("labels") or ())
-    labels.pop(HASH_LABEL, None)
-    compared = {"labels": labels}
-    for field, value in meta.items():
-        if field not in ("labels", "creationTimestamp") and value not in (None, {}, []):
-            compared[field] = value
-    return compared
+    others = {k: v for k, v in meta.items() if k not in ("labels", "creationTimestamp") and v not in (None, {}, [])}
+    return {"labels": without(meta.get("labels") or {}, HASH_LABEL), **others}
 
 
 def find_new_replica_set(deployment: Obj, replica_sets: Iterable[Obj]) -> Obj | None:
@@ -233,8 +233,7 @@ def new_replica_set(deployment: Obj, old: Sequence[Obj]) -> Obj:
         "selector": {**selector, "matchLabels": {**(selector.get("matchLabels") or {}), HASH_LABEL: pod_template_hash}},
         "template": {**template, "metadata": {**template_meta, "labels": labels}},
     }
-    if spec.get("minReadySeconds"):
-        body["minReadySeconds"] = spec["minReadySeconds"]
+    body |= non_empty(minReadySeconds=spec.get("minReadySeconds"))
     replica_set: Obj = {
         "apiVersion": "apps/v1",
         "kind": "ReplicaSet",
@@ -269,11 +268,9 @@ def find_active_or_latest(new: Obj | None, old: Sequence[Obj]) -> Obj | None:
 
 def is_saturated(deployment: Obj, new: Obj | None) -> bool:
     """Whether the new ReplicaSet has all replicas of the Deployment, and all are available."""
-    if new is None:
-        return False
-    desired = replicas_of(deployment)
-    available = status_of(new).get("availableReplicas", 0)
-    return replicas_of(new) == desired == desired_replicas_of(new) == available
+    return new is not None and replicas_of(new) == replicas_of(deployment) == desired_replicas_of(
+        new
+    ) == available_replicas_of(new)
 
 
 # A Deployment's conditions. The one that changed last is at the end.

@@ -23,7 +23,6 @@ CONTROLLERS = (
         indexes=(ORPHAN_PODS,),
         views=(JobSelectors,),
         backoff=Backoff(SECOND, MINUTE),
-        user="system:serviceaccount:kube-system:job-controller",
     ),
     orphans.ORPHAN_CONTROLLER,
 )

@@ -11,13 +11,23 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import NamedTuple
 
-from quorate.kube import Obj, selectors
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import conditions_of, name_of, status_of, uid_of
-from quorate.kube.pod import is_finished, is_ready, is_terminating, phase
+from quorate.kube.objects import (
+    conditions_of,
+    generation_of,
+    is_terminating,
+    name_of,
+    non_empty,
+    status_of,
+    uid_of,
+    unconditional,
+    without,
+)
+from quorate.kube.pod import is_finished, is_ready, phase
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.controllers import pod_control as slowstart
-from quorate.simulator.controllers.adoption import claim_objects
+from quorate.simulator.controllers.adoption import claim_objects, selector_of
 from quorate.simulator.controllers.job import pods
 from quorate.simulator.controllers.job import pods as backoff
 from quorate.simulator.controllers.job import pods as conditions
@@ -51,7 +61,18 @@ from quorate.simulator.controllers.job.pods import (
 )
 from quorate.simulator.controllers.job.snapshot import Memory, Snapshot
 from quorate.simulator.controllers.pod_control import delete_pod
-from quorate.simulator.runtime.controller import Action, ActionEvents, Create, Plan, RecordEvent, Update
+from quorate.simulator.runtime.controller import (
+    Action,
+    ActionEvents,
+    Create,
+    Plan,
+    RecordEvent,
+    Update,
+    earliest,
+    normal,
+    update_status,
+    warning,
+)
 
 # The pods of a Job and their counts in one sync (Kubernetes: syncJobCtx).
 
@@ -75,7 +96,7 @@ class SyncContext:
         self.stopping = [pod for pod in pods if not is_finished(pod) and is_terminating(pod)]
         self.terminating = len(self.stopping)
         self.ready = sum(is_ready(pod) for pod in self.active)
-        succeeded = self._newly_finished(self.uncounted_succeeded, _has_succeeded)
+        succeeded = self._newly_finished(self.uncounted_succeeded, lambda pod: phase(pod) == "Succeeded")
         failed = self._newly_finished(self.uncounted_failed, self._has_failed)
         self.succeeded: int = status.get("succeeded", 0) + len(succeeded) + len(self.uncounted_succeeded)
         counting = sum(match_pod_failure_policy(job, pod).counts_as_failure for pod in failed)
@@ -115,7 +136,7 @@ class SyncContext:
         job, tracked = self.job, [pod for pod in self.pods if is_tracked(pod) and self.is_valid_index(index_of(pod))]
         self.previously_succeeded_indexes = indexes.parse(status.get("completedIndexes") or "", self.completions)
         self.succeeded_indexes = self.previously_succeeded_indexes | indexes.of(
-            index_of(pod) for pod in tracked if _has_succeeded(pod)
+            index_of(pod) for pod in tracked if phase(pod) == "Succeeded"
         )
         self.succeeded = len(self.succeeded_indexes)
         if not is_per_index(job):
@@ -133,10 +154,6 @@ class SyncContext:
                 and backoff.finish_time(pod) >= backoff.finish_time(last)
             ):
                 self.pods_with_delayed_deletion[index] = pod
-
-
-def _has_succeeded(pod: Obj) -> bool:
-    return phase(pod) == "Succeeded"
 
 
 # Whether a Job has succeeded or failed, and why (Kubernetes: syncJob).
@@ -338,31 +355,28 @@ def track_job_status(
     changed = changed or counted
     finished_pods, new_indexes, is_full = _count_finished(context, finished_condition, succeeded, failed)
     changed = changed or len(succeeded) + len(failed) > len(context.uncounted_succeeded) + len(context.uncounted_failed)
-    status = {**status, "uncountedTerminatedPods": _uids(succeeded, failed)}
+    status = {**status, "uncountedTerminatedPods": non_empty(succeeded=list(succeeded), failed=list(failed))}
     if is_indexed(job):
         status = _with_indexes(status, context, new_indexes)
         old_status = status_of(job)
         changed = changed or any(old_status.get(f) != status.get(f) for f in ("completedIndexes", "failedIndexes"))
     conditions = status.get("conditions") or []
     final_condition = finished_condition
-    if finished_condition is not None and finished_condition["type"] == TARGET:
-        conditions, changed = [*conditions, finished_condition], True
-        final_condition = new_condition(
-            FAILED, "True", finished_condition.get("reason", ""), finished_condition.get("message", ""), now
-        )
-    elif finished_condition is not None and finished_condition["type"] == MET:
-        if find_true_condition(conditions, MET) is None:
+    if finished_condition is not None and (kind := finished_condition["type"]) in (TARGET, MET):
+        if kind == TARGET or find_true_condition(conditions, MET) is None:
             conditions, changed = [*conditions, finished_condition], True
-        final_condition = new_condition(
-            COMPLETE, "True", finished_condition.get("reason", ""), finished_condition.get("message", ""), now
-        )
+        why = finished_condition.get("reason", ""), finished_condition.get("message", "")
+        final_condition = new_condition(FAILED if kind == TARGET else COMPLETE, "True", *why, now)
     if conditions:
         status = {**status, "conditions": conditions}
     untracked_uids = {uid_of(pod) for pod in finished_pods}
     final_status, succeeded, failed, counted_more = _count_untracked(
         status, succeeded, failed, tracked - untracked_uids
     )
-    final_status = {**final_status, "uncountedTerminatedPods": _uids(succeeded, failed)}
+    final_status = {
+        **final_status,
+        "uncountedTerminatedPods": non_empty(succeeded=list(succeeded), failed=list(failed)),
+    }
     if final_condition is None or is_full or succeeded or failed or final_status.get("terminating"):
         return StatusStep(status if changed else None, finished_pods, final_status if counted_more else None, None)
     final_status = {**final_status, "conditions": ensure_condition(conditions, final_condition)}
@@ -381,10 +395,6 @@ def _count_untracked(
         if len(before) != len(now):
             out[field] = out.get(field, 0) + len(before) - len(now)
     return out, *still_tracked, (len(succeeded), len(failed)) != (len(still_tracked[0]), len(still_tracked[1]))
-
-
-def _uids(succeeded: Sequence[str], failed: Sequence[str]) -> Obj:
-    return {field: list(uids) for field, uids in (("succeeded", succeeded), ("failed", failed)) if uids}
 
 
 def _count_finished(
@@ -423,6 +433,11 @@ def _count_finished(
     return finished_pods, new_indexes, False
 
 
+def _by_index(pod: Obj) -> int:
+    index = index_of(pod)
+    return -1 if index is None else index
+
+
 def _counts_as_failed(context: SyncContext, pod: Obj, failed: bool) -> bool:
     job = context.job
     return (
@@ -430,11 +445,6 @@ def _counts_as_failed(context: SyncContext, pod: Obj, failed: bool) -> bool:
         and (not is_indexed(job) or context.is_valid_index(index_of(pod)))
         and match_pod_failure_policy(job, pod).counts_as_failure
     )
-
-
-def _by_index(pod: Obj) -> int:
-    index = index_of(pod)
-    return -1 if index is None else index
 
 
 def _can_remove_finalizer(context: SyncContext, pod: Obj, failed: bool, finished_condition: Obj | None) -> bool:
@@ -450,7 +460,7 @@ def _can_remove_finalizer(context: SyncContext, pod: Obj, failed: bool, finished
 
 def _with_indexes(status: Obj, context: SyncContext, succeeded: Sequence[int]) -> Obj:
     done = context.succeeded_indexes | of(succeeded)
-    out = {k: v for k, v in status.items() if k not in ("completedIndexes", "succeeded")}
+    out = without(status, "completedIndexes", "succeeded")
     if len(done):
         out |= {"completedIndexes": str(done), "succeeded": len(done)}
     if context.failed_indexes is not None:
@@ -466,7 +476,7 @@ _COMPLETION_MODES = ("NonIndexed", "Indexed")
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     job, memory = snapshot.job, snapshot.memory
-    generation = job["metadata"].get("generation", 0)
+    generation = generation_of(job)
     if generation == memory.generation:
         due = now + SYNC_BATCH_PERIOD if memory.due is None else memory.due
         at = due if memory.timer is None else min(due, memory.timer)
@@ -474,10 +484,8 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
             return Plan(requeue_at=at, memory=memory._replace(due=due))
     if job["spec"].get("completionMode", "NonIndexed") not in _COMPLETION_MODES:
         message = "Skipped Job sync because completion mode is unknown"
-        return Plan(
-            (RecordEvent(job, "Warning", "UnknownCompletionMode", message),), memory=_after_sync(memory, generation)
-        )
-    selector = selectors.selector(job["spec"].get("selector"))
+        return Plan((warning(job, "UnknownCompletionMode", message),), memory=_after_sync(memory, generation))
+    selector = selector_of(job)
     claims, owned = claim_objects(job, PODS, snapshot.pods(), selector, finalizer=TRACKING)
     if claims:
         return Plan(tuple(claims), memory=memory._replace(generation=-1))
@@ -497,7 +505,9 @@ def _sync_job(job: Obj, owned: Sequence[Obj], memory: Memory, now: Instant) -> P
     condition = finished_condition(context, status.get("startTime"), now)
     changes, events = PodChanges(), list[Action]()
     if condition is not None:
-        changes = _delete_active_pods(context)
+        # The active pods of a finished Job are deleted. They still count as succeeded or failed.
+        deletions = [delete_pod(job, name_of(pod)) for pod in context.active]
+        changes = PodChanges((), deletions, len(deletions), context.ready)
     else:
         if not is_terminating(job):
             changes = manage_job(context, now)
@@ -513,17 +523,11 @@ def _sync_job(job: Obj, owned: Sequence[Obj], memory: Memory, now: Instant) -> P
         step_without_new_pods = track_job_status(
             context, *_with_pod_counts(job, status, context, PodChanges()), condition, now
         )
-    timers = [changes.retry_at, deadline(job, status.get("startTime")) if condition is None else None]
-    memory = memory._replace(timer=min((at for at in timers if at is not None), default=None))
+    due = deadline(job, status.get("startTime")) if condition is None else None
+    memory = memory._replace(timer=earliest(changes.retry_at, due))
     if step.status is not None:
         memory = memory._replace(record=context.record)
     return _plan(_SyncResult(job, step, step_without_new_pods, changes, events, len(owned)), memory, now)
-
-
-def _delete_active_pods(context: SyncContext) -> PodChanges:
-    """Delete the active pods of a finished Job. They still count as succeeded or failed."""
-    deletions: list[Action] = [delete_pod(context.job, name_of(pod)) for pod in context.active]
-    return PodChanges((), deletions, len(deletions), sum(is_ready(pod) for pod in context.active))
 
 
 def _update_suspended(job: Obj, status: Obj, now: Instant) -> tuple[Obj, list[Action]]:
@@ -533,13 +537,13 @@ def _update_suspended(job: Obj, status: Obj, now: Instant) -> tuple[Obj, list[Ac
         updated = conditions.ensure_condition(
             current, new_condition(SUSPENDED, "True", "JobSuspended", "Job suspended", now)
         )
-        status = {k: v for k, v in status.items() if k != "startTime"}
-        event = RecordEvent(job, "Normal", "Suspended", "Job suspended")
+        status = without(status, "startTime")
+        event = normal(job, "Suspended", "Job suspended")
     else:
         updated = conditions.ensure_condition(
             current, new_condition(SUSPENDED, "False", "JobResumed", "Job resumed", now)
         )
-        event = RecordEvent(job, "Normal", "Resumed", "Job resumed")
+        event = normal(job, "Resumed", "Job resumed")
         if updated is not current:
             status = {**status, "startTime": time_text(now)}
     if updated is current:
@@ -550,7 +554,7 @@ def _update_suspended(job: Obj, status: Obj, now: Instant) -> tuple[Obj, list[Ac
 def _with_pod_counts(job: Obj, status: Obj, context: SyncContext, changes: PodChanges) -> tuple[Obj, bool]:
     """Return the status with the counts of active, ready and terminating pods, and whether it differs from the stored one."""
     old_status = status_of(job)
-    out = {k: v for k, v in status.items() if k != "active"}
+    out = without(status, "active")
     active = len(context.active) + len(changes.creations) - changes.deleted
     if active:
         out["active"] = active
@@ -598,9 +602,7 @@ def _plan(result: _SyncResult, memory: Memory, now: Instant) -> Plan:
         memory.timer,
         memory,
         batches=batches,
-        status_on_error=Update(JOBS, {**job, "status": status_on_error}, "status")
-        if status_on_error is not None
-        else "none",
+        status_on_error=update_status(JOBS, job, status_on_error) if status_on_error is not None else "none",
     )
 
 
@@ -608,11 +610,11 @@ def _status_writes(job: Obj, step: StatusStep) -> list[Action]:
     """Return the writes of status, finalizers, final status. The last has no resourceVersion, as the first changes it."""
     actions: list[Action] = []
     if step.status is not None:
-        actions.append(Update(JOBS, {**job, "status": step.status}, "status"))
+        actions.append(update_status(JOBS, job, step.status))
     actions += [pods.remove_tracking_finalizer(pod) for pod in step.finished_pods]
     if step.final_status is None:
         return actions
-    meta = {k: v for k, v in job["metadata"].items() if k != "resourceVersion"}
+
     events = ActionEvents()
     if step.finished is not None:
         completions = job["spec"].get("completions")
@@ -622,12 +624,12 @@ def _status_writes(job: Obj, step: StatusStep) -> list[Action]:
             and step.final_status.get("succeeded", 0) > completions
         ):
             message = "Too many succeeded pods running after completion count reached"
-            actions.append(RecordEvent(job, "Warning", "TooManySucceededPods", message))
+            actions.append(warning(job, "TooManySucceededPods", message))
         events = ActionEvents(_finished_event(job, step.finished))
-    return [*actions, Update(JOBS, {**job, "metadata": meta, "status": step.final_status}, "status", events)]
+    return [*actions, update_status(JOBS, unconditional(job), step.final_status, events)]
 
 
 def _finished_event(job: Obj, finished: Obj) -> RecordEvent:
     if finished["type"] == COMPLETE:
-        return RecordEvent(job, "Normal", "Completed", "Job completed")
-    return RecordEvent(job, "Warning", finished.get("reason", ""), finished.get("message", ""))
+        return normal(job, "Completed", "Job completed")
+    return warning(job, finished.get("reason", ""), finished.get("message", ""))

@@ -8,16 +8,22 @@ from quorate.kube import Obj, objects
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.objects import (
     annotations_of,
+    condition_of,
     conditions_of,
     controller_references,
+    created_at,
+    field_at,
     finalizers_of,
+    is_terminating,
+    key_text,
     metadata_of,
     name_of,
+    non_empty,
     status_of,
 )
-from quorate.kube.pod import condition, is_ready, is_terminating, phase
+from quorate.kube.pod import container_statuses, is_ready, phase, sidecar_statuses
 from quorate.kube.times import parse_time, time_text
-from quorate.simulator.controllers.pod_control import create_pod, delete_pod
+from quorate.simulator.controllers.pod_control import create_pod, delete_pod, most_restarts
 from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.controller import IGNORE_NOT_FOUND, Action, Create, Patch, Ref
 
@@ -39,11 +45,7 @@ def pod_prefix(job: str, index: int | None) -> str:
     if index is None:
         return f"{job}-"
     suffix = f"-{index}-"
-    return (
-        job[: _MAX_PREFIX_LENGTH - len(suffix)] + suffix
-        if len(job) + len(suffix) > _MAX_PREFIX_LENGTH
-        else job + suffix
-    )
+    return job[: _MAX_PREFIX_LENGTH - len(suffix)] + suffix
 
 
 def is_tracked(pod: Obj) -> bool:
@@ -121,8 +123,7 @@ def has_failed(pod: Obj, job: Obj) -> bool:
 def match_pod_failure_policy(job: Obj, pod: Obj) -> PolicyMatch:
     """Return the result of the first matching rule for a failed pod."""
     policy = job["spec"].get("podFailurePolicy")
-    meta = pod["metadata"]
-    name = f"{meta['namespace']}/{meta['name']}"
+    name = key_text(pod)
     for i, rule in enumerate((policy or {}).get("rules") or ()):
         action = rule.get("action", "")
         if rule.get("onExitCodes") is not None:
@@ -149,7 +150,7 @@ def _matching_container(pod: Obj, requirement: Obj) -> Obj | None:
     values, name = requirement.get("values") or (), requirement.get("containerName")
     for field in ("containerStatuses", "initContainerStatuses"):
         for container in status.get(field) or ():
-            code = ((container.get("state") or {}).get("terminated") or {}).get("exitCode", 0)
+            code = field_at(container, "state", "terminated").get("exitCode", 0)
             if (
                 code != 0
                 and name in (None, container["name"])
@@ -217,15 +218,14 @@ def create(job: Obj, index: int | None, replaced: Obj | None) -> Create:
         for field in ("initContainers", "containers"):
             if spec.get(field):
                 spec[field] = [_with_index_env(container) for container in spec[field]]
-    if annotations:
-        metadata["annotations"] = annotations
-    metadata |= {"labels": labels, "finalizers": _with_tracking(template_meta.get("finalizers") or [])}
-    metadata["ownerReferences"] = controller_references(job)
+    finalizers = template_meta.get("finalizers") or []
+    metadata |= {
+        **non_empty(annotations=annotations),
+        "labels": labels,
+        "finalizers": [*finalizers] if TRACKING in finalizers else [*finalizers, TRACKING],
+        "ownerReferences": controller_references(job),
+    }
     return create_pod(job, metadata, spec)
-
-
-def _with_tracking(finalizers: Sequence[str]) -> list[str]:
-    return [*finalizers] if TRACKING in finalizers else [*finalizers, TRACKING]
 
 
 def _failure_annotations(job: Obj, replaced: Obj | None) -> dict[str, str]:
@@ -264,21 +264,16 @@ def delete_uncounted(job: Obj, pods: Sequence[Obj]) -> list[Action]:
 
 def sort_for_deletion(pods: Sequence[Obj]) -> list[Obj]:
     """Sort pods by deletion order (ActivePods): unscheduled, not running, unready, recently ready, restarted, young."""
-    return sorted(sorted(pods, key=_created_at, reverse=True), key=_deletion_rank)
+    return sorted(sorted(pods, key=created_at, reverse=True), key=_deletion_rank)
 
 
 def _deletion_rank(pod: Obj) -> tuple[bool, int, bool, tuple[int, ...], int]:
-    ready = condition(pod, "Ready") if is_ready(pod) else None
+    ready = condition_of(pod, "Ready") if is_ready(pod) else None
     ready_since = (ready or {}).get("lastTransitionTime") or ""
-    statuses = status_of(pod).get("containerStatuses") or ()
-    restarts = max((c.get("restartCount", 0) for c in statuses), default=0)
+    restarts = most_restarts(container_statuses(pod))
     # RFC 3339 texts sort like their times; this reverses the order.
     newest_first = tuple(-ord(letter) for letter in ready_since)
     return bool(pod["spec"].get("nodeName")), _PHASES.get(phase(pod), 0), ready is not None, newest_first, -restarts
-
-
-def _created_at(pod: Obj) -> str:
-    return pod["metadata"].get("creationTimestamp") or ""
 
 
 # The back-off before a Job replaces failed pods (Kubernetes: job/backoff_utils.go).
@@ -327,14 +322,10 @@ def finish_time(pod: Obj) -> Instant:
     status, meta = status_of(pod), pod["metadata"]
     finished = _finish_times(status.get("containerStatuses") or ())
     if finished:
-        sidecar_names = {
-            c["name"] for c in pod["spec"].get("initContainers") or () if c.get("restartPolicy") == "Always"
-        }
-        sidecars = [c for c in status.get("initContainerStatuses") or () if c["name"] in sidecar_names]
-        sidecars_finished = _finish_times(sidecars)
+        sidecars_finished = _finish_times(sidecar_statuses(pod))
         if sidecars_finished is not None:
             return max((*finished, *sidecars_finished))
-    ready = condition(pod, "Ready")
+    ready = condition_of(pod, "Ready")
     if ready is not None and ready["status"] == "False" and ready.get("lastTransitionTime"):
         return parse_time(ready["lastTransitionTime"])
     if meta.get("deletionTimestamp"):
@@ -346,7 +337,7 @@ def _finish_times(containers: Iterable[Obj]) -> list[Instant] | None:
     """Return the finish times of these containers; None if one has not finished."""
     out = []
     for container in containers:
-        at = ((container.get("state") or {}).get("terminated") or {}).get("finishedAt")
+        at = field_at(container, "state", "terminated").get("finishedAt")
         if not at:
             return None
         out.append(parse_time(at))
@@ -361,8 +352,6 @@ Interval = tuple[int, int]
 
 class Indexes:
     """A set of indexes as sorted intervals that neither touch nor overlap."""
-
-    __slots__ = ("intervals",)
 
     def __init__(self, intervals: Iterable[Interval] = ()) -> None:
         self.intervals = tuple(intervals)
@@ -392,18 +381,12 @@ class Indexes:
         pairs = ((max(a[0], b[0]), min(a[1], b[1])) for a in self.intervals for b in other.intervals)
         return Indexes(sorted(pair for pair in pairs if pair[0] <= pair[1]))
 
-    def __repr__(self) -> str:
-        return f"Indexes({self})"
-
     def __str__(self) -> str:
         """Two consecutive indexes are listed: "1,2"; three and more are a range: "1-3"."""
-        out = []
-        for first, last in self.intervals:
-            out.append(str(first))
-            if last > first:
-                out.append(f"{',' if last == first + 1 else '-'}{last}")
-            out.append(",")
-        return "".join(out[:-1])
+        return ",".join(
+            str(first) if first == last else f"{first}{',' if last == first + 1 else '-'}{last}"
+            for first, last in self.intervals
+        )
 
     def missing(self, total: int) -> Iterator[int]:
         """Yield the indexes below `total` that are not in the set, in order."""
@@ -472,7 +455,7 @@ FAILED, COMPLETE, SUSPENDED = "Failed", "Complete", "Suspended"
 
 
 def new_condition(type: str, status: str, reason: str, message: str, now: Instant) -> Obj:
-    texts = {field: text for field, text in (("reason", reason), ("message", message)) if text}
+    texts = non_empty(reason=reason, message=message)
     return objects.new_condition(type, status, now, lastProbeTime=time_text(now), **texts)
 
 

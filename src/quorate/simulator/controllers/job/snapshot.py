@@ -1,19 +1,22 @@
 """The snapshot of a Job, and what is left to do after its end: orphaned pods, ttlSecondsAfterFinished."""
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
 from functools import partial
 from typing import Any, NamedTuple
 
-from quorate.kube import Obj, selectors
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, uid_of
-from quorate.kube.pod import is_terminating
+from quorate.kube.objects import controller_of, is_terminating, key_of, uid_of
 from quorate.kube.ports import Reader
-from quorate.kube.selectors import Selector
 from quorate.kube.times import parse_time
-from quorate.simulator.controllers.adoption import Selectors, concerned_keys, orphan_pods, owner_of, selecting_keys
+from quorate.simulator.controllers.adoption import (
+    Selectors,
+    orphan_pods,
+    owner_keys,
+    owner_of,
+    selecting_keys,
+    selector_of,
+)
 from quorate.simulator.controllers.job.pods import (
     JOBS,
     PODS,
@@ -26,11 +29,10 @@ from quorate.simulator.controllers.job.pods import (
 from quorate.simulator.runtime.controller import (
     IGNORE_MISSING_OR_CHANGED,
     Controller,
-    Delete,
     Key,
     Plan,
-    Ref,
     Watch,
+    delete_object,
     own_key,
 )
 
@@ -56,8 +58,7 @@ class Memory(NamedTuple):
 BLANK = Memory()
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`pods()` reads the owned pods and the orphans that the Job may adopt."""
 
     job: Obj
@@ -74,7 +75,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
 
 
 def _pods(reader: Reader, job: Obj) -> list[Obj]:
-    meta, selector = job["metadata"], selectors.selector(job["spec"].get("selector"))
+    meta, selector = job["metadata"], selector_of(job)
     return [*reader.indexed(PODS, "owner", meta["uid"]), *orphan_pods(reader, meta["namespace"], selector)]
 
 
@@ -85,16 +86,6 @@ class JobSelectors(Selectors):
     """The selectors of Jobs."""
 
     resources: tuple[str, ...] = (JOBS,)
-
-    def selector_of(self, obj: Obj) -> Selector:
-        return selectors.selector(obj["spec"].get("selector"))
-
-
-_selecting_jobs = partial(selecting_keys, JobSelectors)
-
-
-def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return concerned_keys(reader, old, new, JOBS, "Job", _selecting_jobs)
 
 
 def orphan_pod(reader: Reader, _: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -119,19 +110,14 @@ def uncounted_pods(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     return [key_of(p) for p in pods if is_tracked(p)]
 
 
-WATCHES = (Watch(JOBS, own_key), Watch(PODS, of_pod))
+WATCHES = (Watch(JOBS, own_key), Watch(PODS, owner_keys(JOBS, "Job", partial(selecting_keys, JobSelectors))))
 ORPHAN_WATCHES = (Watch(PODS, orphan_pod), Watch(JOBS, uncounted_pods))
 
 
 # Remove the tracking finalizer from pods that no Job will count (Kubernetes: syncOrphanPod). The key is the pod.
 
 
-@dataclass(frozen=True, slots=True)
-class OrphanSnapshot:
-    pod: Obj
-
-
-def take_orphan_snapshot(reader: Reader, key: Key, memory: Any) -> OrphanSnapshot | None:
+def take_orphan_snapshot(reader: Reader, key: Key, memory: Any) -> Obj | None:
     pod = reader.get(PODS, *key)
     if pod is None or not is_tracked(pod):
         return None
@@ -142,11 +128,11 @@ def take_orphan_snapshot(reader: Reader, key: Key, memory: Any) -> OrphanSnapsho
         job = owner_of(reader, pod, JOBS, "Job")
         if job is not None and (is_managed_externally(job) or finished(job) is None):
             return None
-    return OrphanSnapshot(pod)
+    return pod
 
 
-def decide_orphan(snapshot: OrphanSnapshot, now: Instant) -> Plan:
-    return Plan((remove_tracking_finalizer(snapshot.pod),))
+def decide_orphan(pod: Obj, now: Instant) -> Plan:
+    return Plan((remove_tracking_finalizer(pod),))
 
 
 ORPHAN_CONTROLLER = Controller(
@@ -154,15 +140,14 @@ ORPHAN_CONTROLLER = Controller(
     watches=ORPHAN_WATCHES,
     take_snapshot=take_orphan_snapshot,
     decide=decide_orphan,
-    user="system:serviceaccount:kube-system:job-controller",
+    account="job-controller",
 )
 
 
 # Delete finished Jobs after ttlSecondsAfterFinished (Kubernetes: pkg/controller/ttlafterfinished).
 
 
-@dataclass(frozen=True, slots=True)
-class TtlSnapshot:
+class TtlSnapshot(NamedTuple):
     """A finished Job. `due`: when to delete it."""
 
     job: Obj
@@ -183,8 +168,7 @@ def decide_ttl(snapshot: TtlSnapshot, now: Instant) -> Plan:
     """Delete the Job with foreground propagation: its pods are deleted first."""
     if now < snapshot.due:
         return Plan(requeue_at=snapshot.due)
-    ref, uid = Ref.of(JOBS, snapshot.job), uid_of(snapshot.job)
-    return Plan((Delete(ref, uid, propagation="Foreground", events=IGNORE_MISSING_OR_CHANGED),))
+    return Plan((delete_object(JOBS, snapshot.job, IGNORE_MISSING_OR_CHANGED, propagation="Foreground"),))
 
 
 TTL_CONTROLLERS = (
@@ -193,6 +177,5 @@ TTL_CONTROLLERS = (
         watches=(Watch(JOBS, own_key),),
         take_snapshot=take_ttl_snapshot,
         decide=decide_ttl,
-        user="system:serviceaccount:kube-system:ttl-after-finished-controller",
     ),
 )

@@ -6,11 +6,6 @@ from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS = (
     Controller(
-        name="statefulset-controller",
-        watches=WATCHES,
-        take_snapshot=take_snapshot,
-        decide=decide,
-        indexes=INDEXES,
-        user="system:serviceaccount:kube-system:statefulset-controller",
+        name="statefulset-controller", watches=WATCHES, take_snapshot=take_snapshot, decide=decide, indexes=INDEXES
     ),
 )

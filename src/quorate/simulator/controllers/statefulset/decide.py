@@ -7,18 +7,18 @@ steps update the status, even if a request for a pod fails.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from functools import partial
+from operator import attrgetter
 from typing import NamedTuple
 
-from quorate.kube import Obj, selectors
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_of, name_of, uid_of
-from quorate.kube.pod import is_available, is_terminating, next_available
+from quorate.kube.objects import controller_of, generation_of, is_terminating, name_of, namespace_of, non_empty, uid_of
+from quorate.kube.pod import is_available, next_available
 from quorate.kube.quantity import scaled_value
 from quorate.kube.stateful_sets import PODS, REVISIONS, STATEFULSETS, pod_name
 from quorate.simulator.controllers import pod_control as slowstart
-from quorate.simulator.controllers.adoption import adopt, claim_objects
+from quorate.simulator.controllers.adoption import adopt, claim_objects, selector_of
 from quorate.simulator.controllers.history import template_of
 from quorate.simulator.controllers.statefulset import pods as claims
 from quorate.simulator.controllers.statefulset import pods as events
@@ -33,7 +33,17 @@ from quorate.simulator.controllers.statefulset.pods import (
     updated_pod,
 )
 from quorate.simulator.controllers.statefulset.snapshot import History, Snapshot, belongs_to
-from quorate.simulator.runtime.controller import NOTHING, Action, Batch, Create, Delete, Plan, Ref, Update
+from quorate.simulator.runtime.controller import (
+    NOTHING,
+    Action,
+    Batch,
+    Create,
+    Delete,
+    Plan,
+    Ref,
+    Update,
+    update_status,
+)
 
 # The pods that a rolling update deletes, once all replicas exist and none is condemned.
 
@@ -155,8 +165,7 @@ def run_for_all(
     if context.ordered:
         for replica in replicas:
             step = process(context, replica)
-            if step is DONE:
-                continue
+
             if step.actions:
                 batches.append((tuple(step.actions),))
             if step.stop or step.failed:
@@ -254,15 +263,14 @@ def process_condemned(context: SyncContext, replica: Replica, first_unavailable:
 
 
 def delete(stateful_set: Obj, replica: Replica) -> Delete:
-    ref = Ref(PODS, stateful_set["metadata"]["namespace"], replica.name)
+    ref = Ref(PODS, namespace_of(stateful_set), replica.name)
     return Delete(ref, events=events.pod_events(stateful_set, "Delete", replica.name, _NOT_FOUND))
 
 
 # A StatefulSet's status.
 
 
-@dataclass(frozen=True, slots=True)
-class Counts:
+class Counts(NamedTuple):
     """Numbers of existing, Ready and available pods, and of non-terminating pods at the current and update revision.
 
     A terminating pod counts as Ready until its Ready condition changes.
@@ -291,7 +299,7 @@ def count(pods: Iterable[Replica], current: str, update: str) -> Counts:
     return Counts(replicas, ready, available, current_replicas, updated_replicas)
 
 
-def status_of(stateful_set: Obj, counts: Counts, current: str, update: str, collisions: int) -> Obj:
+def status_from(stateful_set: Obj, counts: Counts, current: str, update: str, collisions: int) -> Obj:
     """Return the new status. Optional fields that are 0 are left out, as in Kubernetes.
 
     A rolling update is complete, and its revision becomes the current one, when all desired replicas are updated and Ready.
@@ -303,18 +311,15 @@ def status_of(stateful_set: Obj, counts: Counts, current: str, update: str, coll
     complete = counts.updated == counts.ready == counts.replicas == desired
     if complete and (spec.get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate":
         current, current_replicas = update, counts.updated
-    status: Obj = {"observedGeneration": stateful_set["metadata"].get("generation", 0), "replicas": counts.replicas}
-    if counts.ready:
-        status["readyReplicas"] = counts.ready
-    if current_replicas:
-        status["currentReplicas"] = current_replicas
-    if counts.updated:
-        status["updatedReplicas"] = counts.updated
-    status["currentRevision"] = current
-    status["updateRevision"] = update
-    status["collisionCount"] = collisions
-    status["availableReplicas"] = counts.available
-    return status
+    return {
+        "observedGeneration": generation_of(stateful_set),
+        "replicas": counts.replicas,
+        **non_empty(readyReplicas=counts.ready, currentReplicas=current_replicas, updatedReplicas=counts.updated),
+        "currentRevision": current,
+        "updateRevision": update,
+        "collisionCount": collisions,
+        "availableReplicas": counts.available,
+    }
 
 
 _COMPARED = (
@@ -339,7 +344,7 @@ def write(stateful_set: Obj, status: Obj) -> Update | None:
     changed = status["observedGeneration"] > old.get("observedGeneration", 0)
     for field in _COMPARED:
         changed = changed or (old.get(field) or 0) != (status.get(field) or 0)
-    return Update(STATEFULSETS, {**stateful_set, "status": status}, "status") if changed else None
+    return update_status(STATEFULSETS, stateful_set, status) if changed else None
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -363,7 +368,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 
 def _adopt_and_release(stateful_set: Obj, orphan_revisions: Sequence[Obj], pods: Sequence[Obj]) -> tuple[Action, ...]:
-    selector = selectors.selector(stateful_set["spec"].get("selector"))
+    selector = selector_of(stateful_set)
     patches, _ = claim_objects(stateful_set, PODS, pods, selector, belongs=partial(belongs_to, stateful_set))
     return (*(adopt(stateful_set, REVISIONS, revision) for revision in orphan_revisions), *patches)
 
@@ -442,15 +447,10 @@ def _desired_and_condemned(
             continue
         desired.append(_missing_replica(context, ordinal, history))
         if context.ordered:
-            desired += sorted(existing.values(), key=_ordinal)
+            desired += sorted(existing.values(), key=attrgetter("ordinal"))
             break
-    if condemned:
-        condemned.sort(key=_ordinal, reverse=True)
+    condemned.sort(key=attrgetter("ordinal"), reverse=True)
     return desired, condemned
-
-
-def _ordinal(replica: Replica) -> int:
-    return replica.ordinal
 
 
 def _missing_replica(context: SyncContext, ordinal: int, history: History) -> Replica:
@@ -487,9 +487,8 @@ def _new_status(stateful_set: Obj, history: History, replicas: Sequence[Replica]
     """`deleted`: pods deleted in this sync, which no longer count as current."""
     current, update = name_of(history.current), name_of(history.update)
     counts = count(replicas, current, update)
-    if deleted:
-        counts = Counts(counts.replicas, counts.ready, counts.available, counts.current - deleted, counts.updated)
-    return status_of(stateful_set, counts, current, update, history.collisions)
+    counts = counts._replace(current=counts.current - deleted)
+    return status_from(stateful_set, counts, current, update, history.collisions)
 
 
 def _truncate_history(snapshot: Snapshot, history: History) -> list[Action]:

@@ -1,16 +1,28 @@
 """Pods of a StatefulSet and their claims: creation, state, identity, owners (Kubernetes: stateful_set_utils.go)."""
 
 from collections.abc import Mapping
-from functools import lru_cache
 from typing import Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import is_terminating, labels_of, name_of, owners_of, status_of, uid_of
+from quorate.kube.errors import aggregate
+from quorate.kube.objects import (
+    controller_reference,
+    field_at,
+    is_terminating,
+    labels_of,
+    name_of,
+    namespace_of,
+    non_empty,
+    owners_of,
+    status_of,
+    uid_of,
+    without,
+)
 from quorate.kube.pod import is_available, is_ready
 from quorate.kube.stateful_sets import CLAIMS, claim_name, parse_pod_name, pod_name
 from quorate.simulator.controllers.pod_control import pod_metadata
-from quorate.simulator.runtime.controller import Action, ActionEvents, Create, RecordEvent, Update
+from quorate.simulator.runtime.controller import Action, ActionEvents, Create, RecordEvent, Update, normal, warning
 
 # Pods of a StatefulSet: creation, state and identity (Kubernetes: stateful_set_utils.go).
 
@@ -72,15 +84,9 @@ def new_pod(stateful_set: Obj, template: Obj, ordinal: int, revision: str) -> Ob
     name = pod_name(meta["name"], ordinal)
     labels = {**_identity(name, ordinal), REVISION_LABEL: revision}
     metadata = {"name": name, **pod_metadata(stateful_set, template, labels)}
-    body = dict(template["spec"])
-    for field in ("hostname", "subdomain", "volumes"):
-        body.pop(field, None)
-    body["hostname"] = name
-    if spec.get("serviceName"):
-        body["subdomain"] = spec["serviceName"]
-    volumes = _volumes(stateful_set, template["spec"], ordinal)
-    if volumes:
-        body["volumes"] = volumes
+    body = without(template["spec"], "hostname", "subdomain", "volumes") | non_empty(
+        hostname=name, subdomain=spec.get("serviceName"), volumes=_volumes(stateful_set, template["spec"], ordinal)
+    )
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": body}
 
 
@@ -139,13 +145,13 @@ _ALREADY_EXISTS = frozenset({"AlreadyExists"})
 
 def success_event(stateful_set: Obj, verb: Verb, pod: str) -> RecordEvent:
     message = f"{verb} Pod {pod} in StatefulSet {name_of(stateful_set)} successful"
-    return RecordEvent(stateful_set, "Normal", f"Successful{verb}", message)
+    return normal(stateful_set, f"Successful{verb}", message)
 
 
 def failure_event(stateful_set: Obj, verb: Verb, pod: str, error: str = "{error}") -> RecordEvent:
     """`error`: by default a placeholder for the error of the request."""
     message = f"{verb} Pod {pod} in StatefulSet {name_of(stateful_set)} failed error: {error}"
-    return RecordEvent(stateful_set, "Warning", f"Failed{verb}", message)
+    return warning(stateful_set, f"Failed{verb}", message)
 
 
 def pod_events(stateful_set: Obj, verb: Verb, pod: str, ignore: frozenset[str] = _NOTHING) -> ActionEvents:
@@ -158,11 +164,9 @@ def claim_events(stateful_set: Obj, claim: str, pod: str, verb: Verb | None) -> 
     If it fails while the pod is created or updated (`verb`), there is a second event for the pod.
     """
     name = name_of(stateful_set)
-    success = RecordEvent(
-        stateful_set, "Normal", "SuccessfulCreate", f"Create Claim {claim} Pod {pod} in StatefulSet {name} success"
-    )
+    success = normal(stateful_set, "SuccessfulCreate", f"Create Claim {claim} Pod {pod} in StatefulSet {name} success")
     message = f"Create Claim {claim} for Pod {pod} in StatefulSet {name} failed error: {{error}}"
-    failures: tuple[RecordEvent, ...] = (RecordEvent(stateful_set, "Warning", "FailedCreate", message),)
+    failures: tuple[RecordEvent, ...] = (warning(stateful_set, "FailedCreate", message),)
     if verb is not None:
         failures += (failure_event(stateful_set, verb, pod, f"failed to create PVC {claim}: {{error}}"),)
     return ActionEvents(success, failures, _ALREADY_EXISTS)
@@ -174,7 +178,7 @@ def conflicting_controller_event(stateful_set: Obj, claim: str) -> RecordEvent:
         f"PersistentVolumeClaim {claim} has a conflicting OwnerReference that acts as a manging controller, "
         "the retention policy is ignored for this claim"
     )
-    return RecordEvent(stateful_set, "Warning", "ConflictingController", message)
+    return warning(stateful_set, "ConflictingController", message)
 
 
 # Create a pod's claims, and set their owners by the retention policy (Kubernetes: stateful_pod_control.go).
@@ -207,16 +211,17 @@ class ClaimOwners(NamedTuple):
 
 def policy_of(stateful_set: Obj) -> Policy:
     policy = stateful_set["spec"].get("persistentVolumeClaimRetentionPolicy") or {}
-    when_scaled, when_deleted = policy.get("whenScaled") == "Delete", policy.get("whenDeleted") == "Delete"
-    return Policy(when_scaled, when_deleted) if when_scaled or when_deleted else _RETAIN
+    return Policy(policy.get("whenScaled") == "Delete", policy.get("whenDeleted") == "Delete")
 
 
 def claim_templates(stateful_set: Obj, ordinal: int) -> dict[str, Obj]:
     """Return the claim templates by the names of this ordinal's claims. Of two templates with one name the last counts."""
-    templates = {}
-    for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
-        templates[claim_name(template["metadata"].get("name", ""), name_of(stateful_set), ordinal)] = template
-    return templates
+    templates = stateful_set["spec"].get("volumeClaimTemplates") or ()
+    return {claim_name(t["metadata"].get("name", ""), name_of(stateful_set), ordinal): t for t in templates}
+
+
+def _existing_claims(owners: ClaimOwners, existing: Mapping[str, Obj]) -> list[Obj]:
+    return [existing[name] for name in claim_templates(owners.stateful_set, owners.ordinal) if name in existing]
 
 
 def create_missing_claims(
@@ -236,65 +241,45 @@ def create_missing_claims(
             )
         elif is_terminating(claim):
             errors.append(f"pvc {name} is being deleted")
-    return actions, errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]" if errors else ""
+    return actions, aggregate(errors)
 
 
 def _new_claim(stateful_set: Obj, template: Obj, name: str) -> Obj:
     """Return a claim with its template's metadata and the matchLabels of the set."""
-    template_meta, meta = template["metadata"], stateful_set["metadata"]
-    labels = {
-        **(template_meta.get("labels") or {}),
-        **((stateful_set["spec"].get("selector") or {}).get("matchLabels") or {}),
+    labels = {**labels_of(template), **field_at(stateful_set, "spec", "selector", "matchLabels")}
+    metadata = {
+        **template["metadata"],
+        "name": name,
+        "namespace": namespace_of(stateful_set),
+        **non_empty(labels=labels),
     }
-    metadata = {**template_meta, "name": name, "namespace": meta["namespace"]}
-    if labels:
-        metadata["labels"] = _shared_labels(tuple(labels.items()))
     return {**template, "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata}
-
-
-@lru_cache(maxsize=4096)
-def _shared_labels(labels: tuple[tuple[str, str], ...]) -> dict[str, str]:
-    """Return one map for all claims with these labels."""
-    return dict(labels)
 
 
 def has_stale_claim(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
     """Whether a claim is owned by an earlier pod of the same name. The new pod waits for its deletion (PodClaimIsStale)."""
-    if not policy_of(owners.stateful_set).when_scaled:
-        return False
-    claims = (existing.get(name) for name in claim_templates(owners.stateful_set, owners.ordinal))
-    return any(claim is not None and _stale_pod(claim, owners) for claim in claims)
+    return policy_of(owners.stateful_set).when_scaled and any(
+        _stale_pod(claim, owners) for claim in _existing_claims(owners, existing)
+    )
 
 
 def claim_owners_match(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
     """Whether the existing claims have the owners that the retention policy requires."""
-    for name in claim_templates(owners.stateful_set, owners.ordinal):
-        claim = existing.get(name)
-        if claim is not None and not _owners_match(claim, owners):
-            return False
-    return True
+    return all(_owners_match(claim, owners) for claim in _existing_claims(owners, existing))
 
 
 def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> list[Action]:
     """Return the actions that give the existing claims the owners that the retention policy requires."""
     actions: list[Action] = []
-    for name in claim_templates(owners.stateful_set, owners.ordinal):
-        claim = existing.get(name)
-        if claim is None:
-            continue
-        if _refs(claim) and _foreign_controller(claim, owners):
-            actions.append(conflicting_controller_event(owners.stateful_set, name))
+    for claim in _existing_claims(owners, existing):
+        if _foreign_controller(claim, owners):
+            actions.append(conflicting_controller_event(owners.stateful_set, name_of(claim)))
         if not _owners_match(claim, owners):
-            meta = {k: v for k, v in claim["metadata"].items() if k != "ownerReferences"}
-            references = _desired_references(claim, owners)
-            if references:
-                meta["ownerReferences"] = references
+            meta = without(claim["metadata"], "ownerReferences") | non_empty(
+                ownerReferences=_desired_references(claim, owners)
+            )
             actions.append(Update(CLAIMS, {**claim, "metadata": meta}))
     return actions
-
-
-def _refs(claim: Obj) -> list[Obj]:
-    return owners_of(claim)
 
 
 def _is_set(ref: Obj, owners: ClaimOwners) -> bool:
@@ -307,12 +292,12 @@ def _is_pod(ref: Obj, owners: ClaimOwners) -> bool:
 
 
 def _stale_pod(claim: Obj, owners: ClaimOwners) -> bool:
-    ref = next((r for r in _refs(claim) if _is_pod(r, owners)), None)
+    ref = next((r for r in owners_of(claim) if _is_pod(r, owners)), None)
     return ref is not None and ref["uid"] != owners.pod_uid
 
 
 def _stale_set(claim: Obj, owners: ClaimOwners) -> bool:
-    ref = next((r for r in _refs(claim) if _is_set(r, owners)), None)
+    ref = next((r for r in owners_of(claim) if _is_set(r, owners)), None)
     return ref is not None and ref["uid"] != uid_of(owners.stateful_set)
 
 
@@ -320,7 +305,7 @@ def _foreign_controller(claim: Obj, owners: ClaimOwners) -> bool:
     """Whether the claim has another controller, although the policy requires the set or the pod to own it."""
     if policy_of(owners.stateful_set) == _RETAIN:
         return False
-    for ref in _refs(claim):
+    for ref in owners_of(claim):
         if _is_set(ref, owners):
             if ref["uid"] != uid_of(owners.stateful_set):
                 return True
@@ -334,7 +319,7 @@ def _foreign_controller(claim: Obj, owners: ClaimOwners) -> bool:
 
 def _owners_match(claim: Obj, owners: ClaimOwners) -> bool:
     """Whether a claim needs no update. One owned by an earlier set or pod is left to the garbage collector."""
-    references = _refs(claim)
+    references = owners_of(claim)
     by_set, by_pod = _desired_owners(policy_of(owners.stateful_set), owners)
     if not references:
         return not (by_set or by_pod)
@@ -356,24 +341,14 @@ def _desired_owners(policy: Policy, owners: ClaimOwners) -> tuple[bool, bool]:
 
 
 def _desired_references(claim: Obj, owners: ClaimOwners) -> list[Obj]:
-    kept = [ref for ref in _refs(claim) if not _is_set(ref, owners) and not _is_pod(ref, owners)]
+    kept = [ref for ref in owners_of(claim) if not _is_set(ref, owners) and not _is_pod(ref, owners)]
     if _foreign_controller(claim, owners):
         return kept
     by_set, by_pod = _desired_owners(policy_of(owners.stateful_set), owners)
     meta = owners.stateful_set["metadata"]
     if by_pod and all(ref["uid"] != owners.pod_uid for ref in kept):
-        kept.append(_controller_reference("v1", "Pod", owners.pod, owners.pod_uid))
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": owners.pod, "uid": owners.pod_uid}}
+        kept.append(controller_reference(pod))
     if by_set and all(ref["uid"] != meta["uid"] for ref in kept):
-        kept.append(_controller_reference("apps/v1", "StatefulSet", meta["name"], meta["uid"]))
+        kept.append(controller_reference(owners.stateful_set))
     return kept
-
-
-def _controller_reference(version: str, kind: str, name: str, uid: str) -> Obj:
-    return {
-        "apiVersion": version,
-        "kind": kind,
-        "name": name,
-        "uid": uid,
-        "controller": True,
-        "blockOwnerDeletion": True,
-    }

@@ -6,10 +6,17 @@ from typing import NamedTuple
 
 import orjson
 
-from quorate.kube import Obj, selectors
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, labels_of, name_of, status_of, uid_of
-from quorate.kube.pod import is_terminating
+from quorate.kube import Obj
+from quorate.kube.objects import (
+    controller_of,
+    is_terminating,
+    key_of,
+    labels_of,
+    name_of,
+    namespace_of,
+    status_of,
+    uid_of,
+)
 from quorate.kube.ports import Reader
 from quorate.kube.stateful_sets import (
     CLAIMS,
@@ -22,7 +29,7 @@ from quorate.kube.stateful_sets import (
     split_claim_name,
 )
 from quorate.simulator.controllers import history
-from quorate.simulator.controllers.adoption import concerned_keys, orphan_namespace, owner_of
+from quorate.simulator.controllers.adoption import orphan_namespace, owner_keys, owner_of, selector_of
 from quorate.simulator.controllers.history import fnv1, safe_encode, sort_revisions, template_patch
 from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordinals, replica_from_pod
 from quorate.simulator.runtime.controller import Action, Create, Index, Key, Update, Watch, own_key
@@ -208,7 +215,7 @@ def belongs_to(stateful_set: Obj, pod: Obj) -> bool:
     meta = pod["metadata"]
     if parse_pod_name(meta["name"])[0] != name_of(stateful_set):
         return False
-    return selectors.selector(stateful_set["spec"].get("selector")).matches(meta.get("labels"))
+    return selector_of(stateful_set).matches(meta.get("labels"))
 
 
 def _prefix_of(claim: Obj) -> Iterable[str]:
@@ -223,7 +230,7 @@ def orphan_parent(pod: Obj) -> Iterable[str]:
     if controller_of(pod) is not None:
         return ()
     parent, _ = parse_pod_name(name_of(pod))
-    return (f"{pod['metadata']['namespace']}/{parent}",) if parent else ()
+    return (f"{namespace_of(pod)}/{parent}",) if parent else ()
 
 
 INDEXES = (
@@ -253,7 +260,7 @@ def take_snapshot(reader: Reader, key: Key, collisions: int | None) -> Snapshot 
         for prefix in prefixes
         for claim in reader.indexed(CLAIMS, CLAIMS_BY_PREFIX, f"{namespace}/{prefix}")
     }
-    selector = selectors.selector(spec.get("selector"))
+    selector = selector_of(stateful_set)
     found = (*reader.indexed(REVISIONS, "owner", uid), *reader.indexed(REVISIONS, ORPHAN_REVISIONS, namespace))
     revisions = sort_revisions(r for r in found if selector.matches(labels_of(r)))
     new_name = None
@@ -284,16 +291,8 @@ def _foreign_pods(reader: Reader, stateful_set: Obj, replicas: Sequence[Replica]
 # writes.
 
 
-def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The sets that own or owned the pod. For an orphan that is new or has new labels: the set of its name.
-
-    That set may adopt it, or finds the name taken. A deleted orphan enqueues nothing.
-    """
-    return concerned_keys(reader, old, new, STATEFULSETS, "StatefulSet", _set_by_name)
-
-
 def _set_by_name(reader: Reader, pod: Obj) -> Iterable[Key]:
-    key = (pod["metadata"]["namespace"], parse_pod_name(name_of(pod))[0])
+    key = (namespace_of(pod), parse_pod_name(name_of(pod))[0])
     return (key,) if key[1] and reader.get(STATEFULSETS, *key) is not None else ()
 
 
@@ -310,4 +309,6 @@ def of_revision(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
     return () if stateful_set is None or is_terminating(stateful_set) else (key_of(stateful_set),)
 
 
+of_pod = owner_keys(STATEFULSETS, "StatefulSet", _set_by_name)
+"""The set of an orphan's name may adopt it, or finds the name taken."""
 WATCHES = (Watch(STATEFULSETS, own_key), Watch(PODS, of_pod), Watch(REVISIONS, of_revision))

@@ -5,13 +5,14 @@ On a volume, or on its claim: `sim.quorate.dev/attach-after` and `sim.quorate.de
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.claims import (
     ATTACHMENTS_BY_VOLUME,
+    CLAIMS,
     VOLUME_ATTACHMENTS,
+    VOLUMES,
     annotation,
     by_volume,
     is_attached,
@@ -19,7 +20,7 @@ from quorate.kube.claims import (
     volume_of,
 )
 from quorate.kube.clock import Instant
-from quorate.kube.objects import finalizers_of, is_terminating, name_of, uid_of
+from quorate.kube.objects import field_at, finalizers_of, is_terminating, name_of, uid_of
 from quorate.kube.ports import Reader, Subresource
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.csi.driver import FAULT, RETRY_BACKOFF, duration
@@ -33,6 +34,7 @@ from quorate.simulator.runtime.controller import (
     Plan,
     Ref,
     Watch,
+    existing,
 )
 
 ATTACH_AFTER, DETACH_AFTER = "sim.quorate.dev/attach-after", "sim.quorate.dev/detach-after"
@@ -49,8 +51,7 @@ class Operation(NamedTuple):
     due: Instant = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`annotated_objects`: the volume and its claim, if they exist."""
 
     attachment: Obj
@@ -65,9 +66,9 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     detach = is_terminating(attachment)
     if not detach and is_attached(attachment):
         return None
-    volume = reader.get("persistentvolumes", "", volume_of(attachment))
-    ref = (volume or {}).get("spec", {}).get("claimRef") or {}
-    claim = reader.get("persistentvolumeclaims", ref.get("namespace", ""), ref.get("name", "")) if ref else None
+    volume = reader.get(VOLUMES, "", volume_of(attachment))
+    ref = field_at(volume, "spec", "claimRef")
+    claim = reader.get(CLAIMS, ref.get("namespace", ""), ref.get("name", "")) if ref else None
     same = isinstance(memory, Operation) and (memory.uid, memory.detach) == (uid_of(attachment), detach)
     annotated_objects = tuple(obj for obj in (volume, claim) if obj is not None)
     return Snapshot(attachment, annotated_objects, memory if same else None)
@@ -120,10 +121,6 @@ def _patch(attachment: Obj, body: Obj, subresource: Subresource = "") -> Patch:
     return Patch(Ref.of(VOLUME_ATTACHMENTS, attachment), body, subresource=subresource, events=IGNORE_NOT_FOUND)
 
 
-def attachment_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (("", name_of(new)),) if new is not None else ()
-
-
 def annotations_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the attachments of the volume if the annotations of it or its claim changed."""
     if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
@@ -137,13 +134,12 @@ def annotations_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Ite
 CONTROLLER = Controller(
     name="csi-attacher",
     watches=(
-        Watch(VOLUME_ATTACHMENTS, attachment_changed),
-        Watch("persistentvolumeclaims", annotations_changed),
-        Watch("persistentvolumes", annotations_changed),
+        Watch(VOLUME_ATTACHMENTS, existing()),
+        Watch(CLAIMS, annotations_changed),
+        Watch(VOLUMES, annotations_changed),
     ),
     indexes=(Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, by_volume),),
     take_snapshot=take_snapshot,
     decide=decide,
-    user="system:serviceaccount:kube-system:csi-attacher",
     field_manager="csi-attacher",
 )

@@ -6,7 +6,8 @@ from functools import lru_cache
 from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS, annotation
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.times import parse_duration
+from quorate.kube.objects import non_empty
+from quorate.kube.times import optional_duration
 from quorate.simulator.loop import Backoff
 
 DRIVER = "csi.sim.quorate.dev"
@@ -46,13 +47,8 @@ PROVISIONER, RESIZER = provisioner(DRIVER), resizer(DRIVER)
 
 def duration(claim: Obj, name: str, default: Duration = 0) -> Duration:
     """Return the duration in an annotation, or the default if it is missing or invalid."""
-    text = annotation(claim, name)
-    if text is None:
-        return default
-    try:
-        return parse_duration(text)
-    except ValueError:
-        return default
+    found = optional_duration(annotation(claim, name))
+    return default if found is None else found
 
 
 # The storage objects that every world starts with.
@@ -67,13 +63,11 @@ def storage_classes() -> list[Obj]:
 
 
 def _storage_class(name: str, binding: str, reclaim: str, annotations: dict[str, str] | None = None) -> Obj:
-    meta: Obj = {"name": name}
-    if annotations:
-        meta["annotations"] = annotations
+
     return {
         "apiVersion": "storage.k8s.io/v1",
         "kind": "StorageClass",
-        "metadata": meta,
+        "metadata": non_empty(name=name, annotations=annotations),
         "provisioner": DRIVER,
         "reclaimPolicy": reclaim,
         "volumeBindingMode": binding,

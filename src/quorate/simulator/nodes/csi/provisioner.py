@@ -1,19 +1,21 @@
 """Provisions volumes for claims, and deletes released ones with reclaim policy Delete (kubernetes-csi/external-provisioner)."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from functools import lru_cache
 from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.claims import (
     ATTACHMENTS_BY_VOLUME,
     BETA_STORAGE_PROVISIONER,
+    CLAIMS,
     PROVISIONED_BY,
     SELECTED_NODE,
+    STORAGE_CLASSES,
     STORAGE_PROVISIONER,
     VOLUME_ATTACHMENTS,
+    VOLUMES,
     annotation,
+    attributes_class,
     by_volume,
     requested_storage,
     storage_class_name,
@@ -22,9 +24,20 @@ from quorate.kube.claims import (
     waits_for_consumer,
 )
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import key_of
 from quorate.kube.names import ZONE
-from quorate.kube.objects import annotations_of, is_terminating, name_of, uid_of
+from quorate.kube.objects import (
+    annotations_of,
+    field_at,
+    finalizers_of,
+    is_terminating,
+    labels_of,
+    name_of,
+    namespace_of,
+    non_empty,
+    reference_to,
+    status_of,
+    uid_of,
+)
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
 from quorate.kube.volume_snapshots import (
@@ -36,10 +49,8 @@ from quorate.kube.volume_snapshots import (
     SOURCE_FINALIZER,
     bound_content,
     data_source,
-    finalizers,
     is_ready,
     refers_to,
-    status_of,
 )
 from quorate.simulator.nodes.csi.driver import (
     DRIVERS,
@@ -53,12 +64,10 @@ from quorate.simulator.nodes.csi.driver import (
 )
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
-    IGNORE_NOT_FOUND,
     NOTHING,
     ActionEvents,
     Controller,
     Create,
-    Delete,
     Index,
     Key,
     Patch,
@@ -66,16 +75,17 @@ from quorate.simulator.runtime.controller import (
     RecordEvent,
     Ref,
     Watch,
+    delete_object,
+    existing,
+    keys_of,
 )
 
 # Checks a claim's data source: a VolumeSnapshot or another claim (external-provisioner: getVolumeContentSource).
 
-CLAIMS = "persistentvolumeclaims"
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
 
 
-@dataclass(frozen=True, slots=True)
-class Source:
+class Source(NamedTuple):
     """`error`: why the volume cannot be provisioned yet; "" if it can. `external`: another component provisions it."""
 
     error: str = ""
@@ -100,10 +110,10 @@ def source_of(reader: Reader, claim: Obj, storage_class: Obj) -> Source:
 
 
 def _snapshot_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> str:
-    found = reader.get(SNAPSHOTS, claim["metadata"]["namespace"], name)
+    found = reader.get(SNAPSHOTS, namespace_of(claim), name)
     if found is None:
         return f'error getting snapshot {name} from api server: {SNAPSHOTS} "{name}" not found'
-    if is_terminating(found) and SOURCE_FINALIZER not in finalizers(found):
+    if is_terminating(found) and SOURCE_FINALIZER not in finalizers_of(found):
         return f"snapshot {name} is being deleted"
     content = reader.get(CONTENTS, "", bound_content(found))
     if (
@@ -145,7 +155,7 @@ def _mode_error(claim: Obj, content: Obj) -> str:
 
 
 def _claim_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> str:
-    namespace = claim["metadata"]["namespace"]
+    namespace = namespace_of(claim)
     found = reader.get(CLAIMS, namespace, name)
     if found is None:
         missing = f'persistentvolumeclaim "{name}" not found'
@@ -160,8 +170,8 @@ def _claim_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> s
     if requested < available:
         rule = "new PVC request must be greater than or equal in size to the specified PVC data source"
         return f"error, {rule}, requested {requested} but source is {available}"
-    volume = reader.get("persistentvolumes", "", found["spec"].get("volumeName") or "")
-    ref = (volume or {}).get("spec", {}).get("claimRef") or {}
+    volume = reader.get(VOLUMES, "", found["spec"].get("volumeName") or "")
+    ref = field_at(volume, "spec", "claimRef")
     if (
         volume is None
         or (volume["spec"].get("csi") or {}).get("driver") != storage_class["provisioner"]
@@ -184,8 +194,7 @@ class ProvisionAttempt(NamedTuple):
     due: Instant
 
 
-@dataclass(frozen=True, slots=True)
-class ClaimSnapshot:
+class ClaimSnapshot(NamedTuple):
     """A claim for which this driver must provision a volume.
 
     node     the selected node; None if none is selected or it was deleted
@@ -213,18 +222,18 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | Obj 
     """Return a claim to provision, or (key without namespace) a volume to delete; None if there is nothing to do."""
     namespace, name = key
     if not namespace:
-        volume = reader.get("persistentvolumes", "", name)
+        volume = reader.get(VOLUMES, "", name)
         if volume is None or not _to_delete(volume) or reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, name):
             return None
         return volume
-    claim = reader.get("persistentvolumeclaims", namespace, name)
-    if claim is None or claim["spec"].get("volumeName") or driver_for(claim) not in DRIVERS:
+    claim = reader.get(CLAIMS, namespace, name)
+    if claim is None or not _needs_volume(claim):
         return None
     meta = claim["metadata"]
     if meta.get("deletionTimestamp"):
         return None
-    storage_class = reader.get("storageclasses.storage.k8s.io", "", storage_class_name(claim))
-    if storage_class is None or reader.get("persistentvolumes", "", volume_name(claim)) is not None:
+    storage_class = reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
+    if storage_class is None or reader.get(VOLUMES, "", volume_name(claim)) is not None:
         return None
     selected = annotation(claim, SELECTED_NODE)
     if waits_for_consumer(storage_class) and not selected:
@@ -245,8 +254,7 @@ def _to_delete(volume: Obj) -> bool:
 
 def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
     if not isinstance(snapshot, ClaimSnapshot):
-        meta = snapshot["metadata"]
-        return Plan((Delete(Ref.of("persistentvolumes", snapshot), uid=meta["uid"], events=IGNORE_NOT_FOUND),))
+        return Plan((delete_object(VOLUMES, snapshot),))
     claim, attempt = snapshot.claim, snapshot.attempt
     meta = claim["metadata"]
     message = f'External provisioner is provisioning volume for claim "{meta["namespace"]}/{meta["name"]}"'
@@ -275,10 +283,15 @@ def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
     if error:
         wait = RETRY_BACKOFF.delay(attempt.failures)
         failed = ProvisionAttempt(attempt.uid, attempt.failures + 1, now + wait)
-        return Plan((*first_actions, _failed(claim, error)), requeue_at=failed.due, memory=failed)
+        message = f'failed to provision volume with StorageClass "{storage_class_name(claim)}": {error}'
+        return Plan(
+            (*first_actions, _event(claim, "Warning", "ProvisioningFailed", message)),
+            requeue_at=failed.due,
+            memory=failed,
+        )
     volume = new_volume(claim, snapshot.storage_class, snapshot.node)
     event = _event(claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {name_of(volume)}")
-    create = Create("persistentvolumes", volume, ActionEvents(on_success=event, ignore=IGNORE_EXISTING.ignore))
+    create = Create(VOLUMES, volume, ActionEvents(on_success=event, ignore=IGNORE_EXISTING.ignore))
     return Plan((*first_actions, create), memory=attempt)
 
 
@@ -287,76 +300,42 @@ def _event(claim: Obj, type: Literal["Normal", "Warning"], reason: str, message:
     return RecordEvent(claim, type, reason, message, provisioner(driver_for(claim)))
 
 
-def _failed(claim: Obj, error: str) -> RecordEvent:
-    message = f'failed to provision volume with StorageClass "{storage_class_name(claim)}": {error}'
-    return _event(claim, "Warning", "ProvisioningFailed", message)
-
-
 def _clear_selected_node(claim: Obj, node: str) -> tuple[RecordEvent, Patch]:
     """The selected node was deleted: remove it from the claim, so that the scheduler selects another one."""
     meta = claim["metadata"]
     body = {"metadata": {"annotations": {SELECTED_NODE: None}, "resourceVersion": meta["resourceVersion"]}}
     event = _event(claim, "Warning", "ProvisioningFailed", f'node "{node}" not found')
-    return event, Patch(Ref.of("persistentvolumeclaims", claim), body)
+    return event, Patch(Ref.of(CLAIMS, claim), body)
 
 
 def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
     """Return the volume of a claim; all fields follow from the claim, its uid, its class and the selected node."""
     meta, name, driver = claim["metadata"], storage_class_name(claim), storage_class["provisioner"]
     spec: Obj = {
-        "capacity": _capacity(requested_storage(claim)),
+        "capacity": {"storage": requested_storage(claim)},
         "csi": {"driver": driver, "volumeHandle": stable_uid(f"{driver}/{meta['uid']}")},
         "accessModes": claim["spec"].get("accessModes") or [],
-        "claimRef": {
-            "kind": "PersistentVolumeClaim",
-            "namespace": meta["namespace"],
-            "name": meta["name"],
-            "uid": meta["uid"],
-            "apiVersion": "v1",
-            "resourceVersion": meta["resourceVersion"],
-        },
+        "claimRef": reference_to(claim, "v1", "PersistentVolumeClaim"),
         "persistentVolumeReclaimPolicy": storage_class.get("reclaimPolicy") or "Delete",
         "storageClassName": name,
         "volumeMode": volume_mode(claim),
+        **non_empty(mountOptions=storage_class.get("mountOptions"), volumeAttributesClassName=attributes_class(claim)),
     }
-    if storage_class.get("mountOptions"):
-        spec["mountOptions"] = storage_class["mountOptions"]
-    if claim["spec"].get("volumeAttributesClassName"):
-        spec["volumeAttributesClassName"] = claim["spec"]["volumeAttributesClassName"]
-    zone = _zone(claim, storage_class, node)
-    if zone:
-        spec["nodeAffinity"] = _node_affinity(zone)
+    if zone := _zone(claim, storage_class, node):
+        term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}
+        spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [term]}}
     return {
         "apiVersion": "v1",
         "kind": "PersistentVolume",
-        "metadata": {"name": volume_name(claim), "annotations": _annotations(driver)},
+        "metadata": {"name": volume_name(claim), "annotations": {PROVISIONED_BY: driver}},
         "spec": spec,
     }
-
-
-# The parts that many volumes share.
-
-
-@lru_cache(maxsize=256)
-def _capacity(storage: str) -> Obj:
-    return {"storage": storage}
-
-
-@lru_cache(maxsize=64)
-def _annotations(driver: str) -> Obj:
-    return {PROVISIONED_BY: driver}
-
-
-@lru_cache(maxsize=256)
-def _node_affinity(zone: str) -> Obj:
-    term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}
-    return {"required": {"nodeSelectorTerms": [term]}}
 
 
 def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
     """Return the zone of the selected node, else one that the class allows, else None."""
     if waits_for_consumer(storage_class):
-        return ((node or {}).get("metadata", {}).get("labels") or {}).get(ZONE)
+        return labels_of(node or {}).get(ZONE)
     if not storage_class.get("allowedTopologies"):
         return None
     zones = sorted(
@@ -373,44 +352,36 @@ def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
     return zones[int(ordinal) % len(zones) if ordinal.isdigit() else 0]
 
 
-def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or new["spec"].get("volumeName") or driver_for(new) not in DRIVERS:
-        return ()
-    return (key_of(new),)
+def _needs_volume(claim: Obj) -> bool:
+    return not claim["spec"].get("volumeName") and driver_for(claim) in DRIVERS
 
 
 def class_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the unbound claims of a class whose annotations changed."""
     if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
         return ()
-    name = name_of(new)
-    claims = reader.list("persistentvolumeclaims")
-    return [k for c in claims if storage_class_name(c) == name for k in claim_changed(reader, None, c)]
-
-
-def volume_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (("", name_of(new)),) if new is not None and _to_delete(new) else ()
+    return keys_of(c for c in reader.list(CLAIMS) if storage_class_name(c) == name_of(new) and _needs_volume(c))
 
 
 def detached(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the released volume once it is detached; before that its driver refuses to delete it."""
     if new is not None or old is None:
         return ()
-    volume = reader.get("persistentvolumes", "", volume_of(old))
+    volume = reader.get(VOLUMES, "", volume_of(old))
     return (("", name_of(volume)),) if volume is not None and _to_delete(volume) else ()
 
 
 CONTROLLER = Controller(
     name=PROVISIONER,
     watches=(
-        Watch("persistentvolumeclaims", claim_changed),
-        Watch("persistentvolumes", volume_changed),
-        Watch("storageclasses.storage.k8s.io", class_changed),
+        Watch(CLAIMS, existing(_needs_volume)),
+        Watch(VOLUMES, existing(_to_delete)),
+        Watch(STORAGE_CLASSES, class_changed),
         Watch(VOLUME_ATTACHMENTS, detached),
     ),
     indexes=(Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, by_volume),),
     take_snapshot=take_snapshot,
     decide=decide,
-    user="system:serviceaccount:kube-system:csi-provisioner",
+    account="csi-provisioner",
     field_manager="csi-provisioner",
 )

@@ -7,15 +7,24 @@ conditions Resizing and FileSystemResizePending, and finally `capacity`.
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.claims import annotation, capacity, requested_storage, storage_class_name, volume_mode
+from quorate.kube.claims import (
+    CLAIMS,
+    STORAGE_CLASSES,
+    VOLUMES,
+    annotation,
+    capacity,
+    claims_of,
+    driver_of,
+    requested_storage,
+    storage_class_name,
+    volume_mode,
+)
 from quorate.kube.clock import Duration, Instant
-from quorate.kube.indexer import key_of
-from quorate.kube.objects import conditions_of, is_terminating, name_of, status_of, uid_of
-from quorate.kube.pod import claim_names, phase
+from quorate.kube.objects import conditions_of, field_at, has_condition, is_terminating, name_of, uid_of
+from quorate.kube.pod import node_name_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.kube.times import time_text
@@ -29,14 +38,25 @@ from quorate.simulator.nodes.csi.driver import (
     duration,
     resizer,
 )
-from quorate.simulator.runtime.controller import Action, Controller, Key, Patch, Plan, RecordEvent, Ref, Watch
+from quorate.simulator.runtime.controller import (
+    Action,
+    Controller,
+    Key,
+    Patch,
+    Plan,
+    RecordEvent,
+    Ref,
+    Watch,
+    existing,
+    keys_of,
+    normal,
+    warning,
+)
 
-CLASSES = "storageclasses.storage.k8s.io"
 PENDING = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """A bound claim that requests more than its capacity, since `since`. `pod` is a running pod that uses it.
 
     `fails`: its driver cannot expand it. `delay`: until the last retry.
@@ -50,31 +70,22 @@ class Snapshot:
     delay: Duration = 0
 
 
-def shown_capacity(claim: Obj) -> str | None:
-    """Return the capacity in the claim's status; None before it is bound."""
-    shown = (status_of(claim).get("capacity") or {}).get("storage")
-    return None if shown is None else str(shown)
-
-
 def needs_resize(claim: Obj) -> bool:
-    shown = shown_capacity(claim)
-    if shown is None or not claim["spec"].get("volumeName"):
-        return False
-    requested = requested_storage(claim)
-    return requested != shown and compare(requested, shown) > 0
+    shown = field_at(claim, "status", "capacity").get("storage")
+    return shown is not None and bool(claim["spec"].get("volumeName")) and compare(requested_storage(claim), shown) > 0
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
-    claim = reader.get("persistentvolumeclaims", *key)
+    claim = reader.get(CLAIMS, *key)
     if claim is None or not needs_resize(claim) or is_terminating(claim):
         return None
-    volume = reader.get("persistentvolumes", "", claim["spec"]["volumeName"])
-    if volume is None or (volume["spec"].get("csi") or {}).get("driver") not in DRIVERS:
+    volume = reader.get(VOLUMES, "", claim["spec"]["volumeName"])
+    if volume is None or driver_of(volume) not in DRIVERS:
         return None
     using = reader.indexed("pods", "claim", f"{key[0]}/{key[1]}")
-    pod = next((p for p in using if phase(p) == "Running" and p["spec"].get("nodeName")), None)
+    pod = next((p for p in using if phase(p) == "Running" and node_name_of(p)), None)
     _, since, delay = memory if memory and memory[0] == uid_of(claim) else ("", None, 0)
-    storage_class = reader.get(CLASSES, "", storage_class_name(claim))
+    storage_class = reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
     fails = any(o is not None and annotation(o, FAULT) == "ExpansionFailed" for o in (claim, storage_class))
     return Snapshot(claim, volume, pod, since, fails, delay)
 
@@ -94,17 +105,22 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
             )
         return Plan(_expand_disk(claim, volume, now), memory=known)
     if volume_mode(claim) != "Block" and snapshot.pod is None:
-        return Plan(() if _pending(claim) else (_require_fs_resize(claim, now),), memory=known)
+        return Plan(
+            () if has_condition(claim, "FileSystemResizePending") else (_require_fs_resize(claim, now),), memory=known
+        )
     return Plan(_finish(claim, volume, snapshot.pod, now))
 
 
-def _pending(claim: Obj) -> bool:
-    conditions = conditions_of(claim)
-    return any(c["type"] == "FileSystemResizePending" and c["status"] == "True" for c in conditions)
-
-
 def _status(claim: Obj, status: Obj) -> Patch:
-    return Patch(Ref.of("persistentvolumeclaims", claim), {"status": status}, subresource="status")
+    return Patch(Ref.of(CLAIMS, claim), {"status": status}, subresource="status")
+
+
+def _progress(claim: Obj, state: str, conditions: list[Obj] | None) -> Patch:
+    allocated = {
+        "allocatedResources": {"storage": requested_storage(claim)},
+        "allocatedResourceStatuses": {"storage": state},
+    }
+    return _status(claim, {**allocated, "conditions": conditions})
 
 
 def _conditions(claim: Obj, new: Obj | None) -> list[Obj] | None:
@@ -121,7 +137,7 @@ def _condition(type_: str, now: Instant, message: str = "") -> Obj:
 
 def _event(claim: Obj, volume: Obj, reason: str, message: str) -> RecordEvent:
     """Each driver has its own resizer, which is the event source."""
-    return RecordEvent(claim, "Normal", reason, message, component=resizer(volume["spec"]["csi"]["driver"]))
+    return normal(claim, reason, message, component=resizer(volume["spec"]["csi"]["driver"]))
 
 
 def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
@@ -131,30 +147,22 @@ def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
     message = f'resize volume "{name}" by resizer "{driver}" failed: {error}'
     events = (
         _event(claim, volume, "Resizing", f"External resizer is resizing volume {name}"),
-        RecordEvent(claim, "Warning", "VolumeResizeFailed", message, component=resizer(driver)),
+        warning(claim, "VolumeResizeFailed", message, component=resizer(driver)),
     )
     if any(c["type"] == "ControllerResizeError" for c in conditions_of(claim)):
         return events
     failed = _condition("ControllerResizeError", now, f"failed to expand pvc with {error}")
-    status = {
-        "allocatedResources": {"storage": requested_storage(claim)},
-        "allocatedResourceStatuses": {"storage": "ControllerResizeInProgress"},
-        "conditions": [*(_conditions(claim, _condition("Resizing", now)) or ()), failed],
-    }
-    return (_status(claim, status), *events)
+    conditions = [*(_conditions(claim, _condition("Resizing", now)) or ()), failed]
+    return (_progress(claim, "ControllerResizeInProgress", conditions), *events)
 
 
 def _expand_disk(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
     """The controller's part: expand the disk and update the volume object."""
     wanted, name = requested_storage(claim), name_of(volume)
-    first_actions = {
-        "allocatedResources": {"storage": wanted},
-        "allocatedResourceStatuses": {"storage": "ControllerResizeInProgress"},
-        "conditions": _conditions(claim, _condition("Resizing", now)),
-    }
-    grown = Patch(Ref("persistentvolumes", "", name), {"spec": {"capacity": {"storage": wanted}}})
+
+    grown = Patch(Ref(VOLUMES, "", name), {"spec": {"capacity": {"storage": wanted}}})
     first = (
-        _status(claim, first_actions),
+        _progress(claim, "ControllerResizeInProgress", _conditions(claim, _condition("Resizing", now))),
         _event(claim, volume, "Resizing", f"External resizer is resizing volume {name}"),
         grown,
     )
@@ -168,12 +176,9 @@ def _expand_disk(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
 
 
 def _require_fs_resize(claim: Obj, now: Instant) -> Patch:
-    status = {
-        "allocatedResources": {"storage": requested_storage(claim)},
-        "allocatedResourceStatuses": {"storage": "NodeResizePending"},
-        "conditions": _conditions(claim, _condition("FileSystemResizePending", now, PENDING)),
-    }
-    return _status(claim, status)
+    return _progress(
+        claim, "NodeResizePending", _conditions(claim, _condition("FileSystemResizePending", now, PENDING))
+    )
 
 
 def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Action, ...]:
@@ -195,27 +200,18 @@ def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Act
     )
 
 
-def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (key_of(new),) if new is not None and new["spec"].get("volumeName") and needs_resize(new) else ()
-
-
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the claims to expand of a pod that has started to run."""
     if new is None or phase(new) != "Running" or (old is not None and phase(old) == "Running"):
         return ()
-    namespace, keys = new["metadata"]["namespace"], []
-    for name in claim_names(new):
-        claim = reader.get("persistentvolumeclaims", namespace, name)
-        if claim is not None and needs_resize(claim):
-            keys.append((namespace, name))
-    return keys
+    return keys_of(filter(needs_resize, claims_of(reader, new)))
 
 
 CONTROLLER = Controller(
     name=RESIZER,
-    watches=(Watch("persistentvolumeclaims", claim_changed), Watch("pods", pod_changed)),
+    watches=(Watch(CLAIMS, existing(needs_resize)), Watch("pods", pod_changed)),
     take_snapshot=take_snapshot,
     decide=decide,
-    user="system:serviceaccount:kube-system:csi-resizer",
+    account="csi-resizer",
     field_manager="csi-resizer",
 )

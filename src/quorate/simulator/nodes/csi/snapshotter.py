@@ -1,14 +1,26 @@
 """Volume snapshots: the snapshot controller, and the sidecar of the simulated drivers."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from typing import Any, Literal, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import orjson
 
 from quorate.kube import Obj
-from quorate.kube.claims import annotation, capacity, is_volume_bound_to
+from quorate.kube.claims import CLAIMS, VOLUMES, annotation, capacity, is_volume_bound_to
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.objects import annotations_of, is_terminating, name_of, uid_of
+from quorate.kube.objects import (
+    annotations_of,
+    finalizers_of,
+    is_terminating,
+    key_text,
+    name_of,
+    non_empty,
+    status_of,
+    uid_of,
+)
 from quorate.kube.patch.json_patch import quoted
+from quorate.kube.pod import phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import from_value, is_zero, value
 from quorate.kube.times import time_text
@@ -20,6 +32,7 @@ from quorate.kube.volume_snapshots import (
     CLASSES,
     CONTENT_FINALIZER,
     CONTENTS,
+    DEFAULT_CLASS,
     GROUP,
     HANDLE,
     OF_CLAIM,
@@ -32,17 +45,13 @@ from quorate.kube.volume_snapshots import (
     by_restored,
     content_ref,
     dynamic_content,
-    finalizers,
     is_default,
     is_ready,
-    key_text,
     refers_to,
     source_claim,
     source_content,
-    status_of,
 )
-from quorate.simulator.nodes.csi.driver import DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid
-from quorate.simulator.nodes.csi.snapshot_crds import snapshot_class, volume_snapshot_crds
+from quorate.simulator.nodes.csi.driver import DRIVER, DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
     IGNORE_NOT_FOUND,
@@ -51,7 +60,6 @@ from quorate.simulator.runtime.controller import (
     ActionEvents,
     Controller,
     Create,
-    Delete,
     Index,
     Key,
     Patch,
@@ -59,7 +67,11 @@ from quorate.simulator.runtime.controller import (
     RecordEvent,
     Ref,
     Watch,
+    delete_object,
+    existing,
+    normal,
     own_key,
+    warning,
 )
 
 # The writes of the snapshot controller and its sidecar. All are patches, because other clients write the same objects.
@@ -67,7 +79,7 @@ from quorate.simulator.runtime.controller import (
 
 def set_finalizers(resource: str, obj: Obj, added: tuple[str, ...] = (), removed: tuple[str, ...] = ()) -> list[Action]:
     """Add and remove finalizers; no request if nothing changes."""
-    old = finalizers(obj)
+    old = finalizers_of(obj)
     new = [f for f in old if f not in removed] + [f for f in added if f not in old]
     if new == old:
         return []
@@ -89,12 +101,6 @@ def patch_status(resource: str, obj: Obj, fields: dict[str, Any], event: RecordE
     return Patch(Ref.of(resource, obj), {"status": fields}, subresource="status", events=events)
 
 
-def event(
-    regarding: Obj, type: Literal["Normal", "Warning"], reason: str, message: str, component: str = ""
-) -> RecordEvent:
-    return RecordEvent(regarding, type, reason, message, component)
-
-
 def report_error(
     resource: str, obj: Obj, reason: str, message: str, now: Instant, *, unready: bool = True, component: str = ""
 ) -> list[Action]:
@@ -104,11 +110,7 @@ def report_error(
     fields: dict[str, Any] = {"error": {"message": message, "time": time_text(now)}}
     if unready:
         fields["readyToUse"] = False
-    return [patch_status(resource, obj, fields), event(obj, "Warning", reason, message, component)]
-
-
-def report_snapshot_error(obj: Obj, reason: str, message: str, now: Instant, *, unready: bool = True) -> list[Action]:
-    return report_error(SNAPSHOTS, obj, reason, message, now, unready=unready)
+    return [patch_status(resource, obj, fields), warning(obj, reason, message, component)]
 
 
 # The snapshot controller (kubernetes-csi/external-snapshotter: pkg/common-controller).
@@ -117,11 +119,8 @@ def report_snapshot_error(obj: Obj, reason: str, message: str, now: Instant, *, 
 
 # The state for one sync of a VolumeSnapshot or VolumeSnapshotContent, and the watches of the snapshot controller.
 
-CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 
-
-@dataclass(frozen=True, slots=True)
-class SyncContext:
+class SyncContext(NamedTuple):
     """The state for one sync of a VolumeSnapshot.
 
     claim, volume    its source; None if missing
@@ -144,8 +143,7 @@ class SyncContext:
     restoring: Sequence[Obj]
 
 
-@dataclass(frozen=True, slots=True)
-class ContentSyncContext:
+class ContentSyncContext(NamedTuple):
     """`volume_snapshot` is the one that the content refers to by name, whatever its uid."""
 
     content: Obj
@@ -166,7 +164,7 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> SyncContext | ContentSync
     of = source_claim(volume_snapshot)
     claim = reader.get(CLAIMS, namespace, of) if of else None
     volume = reader.get(VOLUMES, "", claim["spec"].get("volumeName") or "") if claim is not None else None
-    restoring = [c for c in reader.indexed(CLAIMS, RESTORING, f"{namespace}/{name}") if _is_pending(c)]
+    restoring = [c for c in reader.indexed(CLAIMS, RESTORING, f"{namespace}/{name}") if phase(c) == "Pending"]
     class_name = volume_snapshot["spec"].get("volumeSnapshotClassName")
     return SyncContext(
         volume_snapshot,
@@ -181,14 +179,9 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> SyncContext | ContentSync
     )
 
 
-def _is_pending(claim: Obj) -> bool:
-    return (claim.get("status") or {}).get("phase") == "Pending"
-
-
 def content_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the content and the snapshot that it refers to."""
-    some = new if new is not None else old
-    assert some is not None
+    some = new or old or {}
     keys: list[Key] = [("", name_of(some))] if new is not None else []
     ref = content_ref(some)
     if ref.get("namespace") and ref.get("name"):
@@ -198,8 +191,7 @@ def content_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
 
 def snapshot_gone(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the content of a snapshot that is being deleted."""
-    some = new if new is not None else old
-    assert some is not None
+    some = new or old or {}
     name = bound_content(some)
     return (("", name),) if name and (new is None or is_terminating(new)) else ()
 
@@ -223,7 +215,7 @@ def protected_claim(sync: SyncContext) -> Obj:
     if claim is None:
         raise SourceError(_FAILED.format(name_of(sync.volume_snapshot), "cannot get claim from snapshot"))
     meta = claim["metadata"]
-    if meta.get("deletionTimestamp") and CLAIM_FINALIZER not in finalizers(claim):
+    if meta.get("deletionTimestamp") and CLAIM_FINALIZER not in finalizers_of(claim):
         cause = "cannot add finalizer on claim because it is being deleted"
         raise SourceError(_FAILED.format(meta["name"], cause))
     return claim
@@ -273,10 +265,10 @@ def copy_status(volume_snapshot: Obj, content: Obj, now: Instant) -> list[Action
     actions: list[Action] = []
     if "creationTime" in fields:
         text = f"Snapshot {key_text(volume_snapshot)} was successfully created by the CSI driver."
-        actions.append(event(volume_snapshot, "Normal", "SnapshotCreated", text))
+        actions.append(normal(volume_snapshot, "SnapshotCreated", text))
     if ready and not is_ready(volume_snapshot):
         text = f"Snapshot {key_text(volume_snapshot)} is ready to use."
-        actions.append(event(volume_snapshot, "Normal", "SnapshotReady", text))
+        actions.append(normal(volume_snapshot, "SnapshotReady", text))
     return [*actions, patch_status(SNAPSHOTS, volume_snapshot, fields)]
 
 
@@ -296,17 +288,16 @@ class SyncError(Exception):
 
 def decide(sync: SyncContext | ContentSyncContext, now: Instant) -> Plan:
     if isinstance(sync, ContentSyncContext):
-        actions = _sync_content(sync)
-        return Plan(tuple(actions)) if actions else NOTHING
-    actions = []
+        return Plan(tuple(_sync_content(sync)))
+    actions: list[Action] = []
     try:
         _sync(sync, actions, now)
     except SyncError as error:
         volume_snapshot = sync.volume_snapshot
         if error.reason:
-            actions += report_snapshot_error(volume_snapshot, error.reason, error.message, now, unready=error.unready)
+            actions += report_error(SNAPSHOTS, volume_snapshot, error.reason, error.message, now, unready=error.unready)
         if error.followed_by is not None:
-            actions.append(event(volume_snapshot, "Warning", *error.followed_by))
+            actions.append(warning(volume_snapshot, *error.followed_by))
         return Plan(tuple(actions), retry=True)
     delete_pending = sync.restoring and _awaits_finalizers(sync.volume_snapshot)
     return Plan(tuple(actions), requeue_at=now + RESYNC if delete_pending else None) if actions else NOTHING
@@ -318,7 +309,7 @@ def _sync_content(sync: ContentSyncContext) -> list[Action]:
     uid = content_ref(content).get("uid")
     if not uid:
         return []
-    if not is_terminating(content) and CONTENT_FINALIZER not in finalizers(content):
+    if not is_terminating(content) and CONTENT_FINALIZER not in finalizers_of(content):
         return set_finalizers(CONTENTS, content, (CONTENT_FINALIZER,))
     if volume_snapshot is not None and uid_of(volume_snapshot) == uid and _awaits_finalizers(volume_snapshot):
         return annotate(content, BEING_DELETED, "yes")
@@ -337,7 +328,7 @@ def _sync(sync: SyncContext, actions: list[Action], now: Instant) -> None:
             )
             if not deleting:
                 raise error
-            actions += report_snapshot_error(volume_snapshot, error.reason, error.message, now, unready=False)
+            actions += report_error(SNAPSHOTS, volume_snapshot, error.reason, error.message, now, unready=False)
     elif not source_content(volume_snapshot):
         actions.append(patch_spec(SNAPSHOTS, volume_snapshot, {"volumeSnapshotClassName": _default_class(sync)}))
         return
@@ -386,12 +377,9 @@ def _check_content(sync: SyncContext) -> Obj | None:
     volume_snapshot, content = sync.volume_snapshot, sync.content
     if content is None:
         return None
-    name, ref, pre_provisioned = (name_of(content), content_ref(content), bool(source_content(volume_snapshot)))
-    text, handle = (
-        key_text(volume_snapshot),
-        content["spec"]["source"].get("snapshotHandle" if pre_provisioned else "volumeHandle"),
-    )
-    if handle is None:
+    name, ref, text = name_of(content), content_ref(content), key_text(volume_snapshot)
+    pre_provisioned = bool(source_content(volume_snapshot))
+    if content["spec"]["source"].get("snapshotHandle" if pre_provisioned else "volumeHandle") is None:
         expected, actual = "a pre-provisioned", "a dynamically provisioned"
         if not pre_provisioned:
             expected, actual = actual, expected
@@ -459,13 +447,12 @@ def _create_content(sync: SyncContext) -> list[Action]:
         "volumeSnapshotClassName": name_of(snapshot_class),
         "volumeSnapshotRef": ref,
     }
-    if volume["spec"].get("volumeMode"):
-        spec["sourceVolumeMode"] = volume["spec"]["volumeMode"]
+    spec |= non_empty(sourceVolumeMode=volume["spec"].get("volumeMode"))
     name = dynamic_content(volume_snapshot)
     content = {"apiVersion": f"{GROUP}/v1", "kind": "VolumeSnapshotContent", "metadata": {"name": name}, "spec": spec}
     actions.append(Create(CONTENTS, content, IGNORE_EXISTING))
     message = f"Waiting for a snapshot {key_text(volume_snapshot)} to be created by the CSI driver."
-    actions.append(event(volume_snapshot, "Normal", "CreatingSnapshot", message))
+    actions.append(normal(volume_snapshot, "CreatingSnapshot", message))
     fields: Obj = {"boundVolumeSnapshotContentName": name, "readyToUse": False, "error": None}
     return [*actions, patch_status(SNAPSHOTS, volume_snapshot, fields)]
 
@@ -473,7 +460,7 @@ def _create_content(sync: SyncContext) -> list[Action]:
 def _release_claim(sync: SyncContext, deleting: bool) -> list[Action]:
     """Remove the claim's finalizer if no snapshot of it is in progress. `deleting`: do not count this one."""
     claim = sync.claim
-    if claim is None or CLAIM_FINALIZER not in finalizers(claim):
+    if claim is None or CLAIM_FINALIZER not in finalizers_of(claim):
         return []
     own_name = name_of(sync.volume_snapshot)
     if any(not is_ready(s) and not (deleting and name_of(s) == own_name) for s in sync.siblings):
@@ -482,7 +469,7 @@ def _release_claim(sync: SyncContext, deleting: bool) -> list[Action]:
 
 
 def _awaits_finalizers(volume_snapshot: Obj) -> bool:
-    names = finalizers(volume_snapshot)
+    names = finalizers_of(volume_snapshot)
     return is_terminating(volume_snapshot) and (SOURCE_FINALIZER in names or BOUND_FINALIZER in names)
 
 
@@ -498,14 +485,14 @@ def _delete(sync: SyncContext, actions: list[Action]) -> None:
         content = None
     if content is not None and sync.restoring:
         text = "Snapshot is being used to restore a PVC"
-        actions.append(event(volume_snapshot, "Warning", "SnapshotDeletePending", text))
+        actions.append(warning(volume_snapshot, "SnapshotDeletePending", text))
         return
     deletes_content = False
     if content is not None:
         actions += annotate(content, BEING_DELETED, "yes")
         deletes_content = content["spec"].get("deletionPolicy") == "Delete"
         if deletes_content and not is_terminating(content):
-            actions.append(Delete(Ref.of(CONTENTS, content), uid_of(content), events=IGNORE_NOT_FOUND))
+            actions.append(delete_object(CONTENTS, content))
     actions += _release_claim(sync, True)
     removed = (SOURCE_FINALIZER,) if deletes_content else (SOURCE_FINALIZER, BOUND_FINALIZER)
     actions += set_finalizers(SNAPSHOTS, volume_snapshot, removed=removed)
@@ -533,8 +520,7 @@ class Operation(NamedTuple):
     due: Instant = 0
 
 
-@dataclass(frozen=True, slots=True)
-class SidecarContext:
+class SidecarContext(NamedTuple):
     """`annotated_objects`: most specific first. `size`: bytes of the source volume; None if it does not exist."""
 
     content: Obj
@@ -560,7 +546,7 @@ def take_sidecar_snapshot(reader: Reader, key: Key, memory: Any) -> SidecarConte
     volume_snapshot = reader.get(SNAPSHOTS, ref.get("namespace") or "", ref.get("name") or "")
     annotated_objects = tuple(obj for obj in (volume_snapshot, content, snapshot_class) if obj is not None)
     handle = spec["source"].get("volumeHandle")
-    volumes = reader.indexed("persistentvolumes", HANDLE, f"{spec['driver']}/{handle}") if handle else ()
+    volumes = reader.indexed(VOLUMES, HANDLE, f"{spec['driver']}/{handle}") if handle else ()
     size = value(capacity(volumes[0])) if volumes else None
     operation = memory if isinstance(memory, Operation) and memory.uid == uid else Operation(uid)
     return SidecarContext(content, annotated_objects, snapshot_class is not None or not name, size, operation)
@@ -572,7 +558,7 @@ def decide_sidecar(sync: SidecarContext, now: Instant) -> Plan:
         return _delete_in_driver(sync, now)
     if status_of(content).get("readyToUse"):
         actions = annotate(content, BEING_CREATED, None)
-        return Plan(tuple(actions)) if actions else NOTHING
+        return Plan(tuple(actions))
     if now < sync.operation.due:
         return Plan(requeue_at=sync.operation.due, memory=sync.operation)
     if content["spec"]["source"].get("snapshotHandle"):
@@ -607,7 +593,7 @@ def _failed(sync: SidecarContext, error: str, now: Instant) -> Plan:
     else:
         reason, message = "SnapshotCreationFailed", f"Failed to create snapshot: {error}"
     report = report_error(CONTENTS, content, reason, message, now, component=_component(content))
-    sync = SidecarContext(content, sync.annotated_objects, sync.has_class, sync.size, sync.operation._replace(since=-1))
+    sync = sync._replace(operation=sync.operation._replace(since=-1))
     return _retry(sync, [*annotate(content, BEING_CREATED, None), *report], now)
 
 
@@ -644,7 +630,7 @@ def _create_in_driver(sync: SidecarContext, now: Instant) -> Plan:
     actions += annotate(content, BEING_CREATED, None)
     if ready:
         return Plan(tuple(actions))
-    return _retry(SidecarContext(content, sync.annotated_objects, True, sync.size, operation), actions, now)
+    return _retry(sync._replace(operation=operation), actions, now)
 
 
 def _import(sync: SidecarContext, now: Instant) -> Plan:
@@ -678,27 +664,22 @@ def _delete_in_driver(sync: SidecarContext, now: Instant) -> Plan:
     content = sync.content
     if content["spec"].get("deletionPolicy") != "Delete" or status_of(content).get("snapshotHandle") is None:
         actions = set_finalizers(CONTENTS, content, removed=(CONTENT_FINALIZER,))
-        return Plan(tuple(actions)) if actions else NOTHING
+        return Plan(tuple(actions))
     if sync.fault(DELETE_FAILED):
         if now < sync.operation.due:
             return Plan(requeue_at=sync.operation.due, memory=sync.operation)
         text = "Failed to delete snapshot"
-        return _retry(sync, [event(content, "Warning", DELETE_FAILED, text, _component(content))], now)
+        return _retry(sync, [warning(content, DELETE_FAILED, text, _component(content))], now)
     empty_status = dict.fromkeys(("snapshotHandle", "readyToUse", "creationTime", "restoreSize"))
     return Plan((patch_status(CONTENTS, content, empty_status),))
 
 
-def existing_content(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return (("", name_of(new)),) if new is not None else ()
-
-
 SIDECAR = Controller(
     name="csi-snapshotter",
-    watches=(Watch(CONTENTS, existing_content),),
-    indexes=(Index("persistentvolumes", HANDLE, by_handle),),
+    watches=(Watch(CONTENTS, existing()),),
+    indexes=(Index(VOLUMES, HANDLE, by_handle),),
     take_snapshot=take_sidecar_snapshot,
     decide=decide_sidecar,
-    user="system:serviceaccount:kube-system:csi-snapshotter",
     field_manager="csi-snapshotter",
 )
 
@@ -709,14 +690,27 @@ CONTROLLERS: tuple[Controller, ...] = (
     Controller(
         name="snapshot-controller",
         watches=WATCHES,
-        indexes=(Index(SNAPSHOTS, OF_CLAIM, by_claim), Index("persistentvolumeclaims", RESTORING, by_restored)),
+        indexes=(Index(SNAPSHOTS, OF_CLAIM, by_claim), Index(CLAIMS, RESTORING, by_restored)),
         take_snapshot=take_snapshot,
         decide=decide,
         backoff=RETRY_BACKOFF,
-        user="system:serviceaccount:kube-system:snapshot-controller",
         field_manager="snapshot-controller",
     ),
     SIDECAR,
 )
 
-__all__ = ["CLASSES", "CONTROLLERS", "snapshot_class", "volume_snapshot_crds"]
+
+def volume_snapshot_crds() -> list[Obj]:
+    """Return the three CustomResourceDefinitions, as external-snapshotter 8 installs them."""
+    return orjson.loads(Path(__file__).parent.joinpath("data/snapshot_crds.json").read_bytes())
+
+
+def snapshot_class() -> Obj:
+    """Return the default VolumeSnapshotClass of `csi.sim.quorate.dev`."""
+    return {
+        "apiVersion": f"{GROUP}/v1",
+        "kind": "VolumeSnapshotClass",
+        "metadata": {"name": "standard", "annotations": {DEFAULT_CLASS: "true"}},
+        "driver": DRIVER,
+        "deletionPolicy": "Delete",
+    }

@@ -2,7 +2,7 @@
 
 import json
 from collections import defaultdict
-from dataclasses import replace
+from collections.abc import Iterable
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
@@ -10,24 +10,23 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.kube.names import full_name
 from quorate.kube.objects import (
     conditions_of,
+    field_at,
     find_condition,
     is_terminating,
-    labels_of,
     name_of,
     spec_of,
     status_of,
     uid_of,
 )
-from quorate.kube.pod import host_ports, is_finished, pod_requests
+from quorate.kube.pod import container_statuses, host_ports, is_finished, node_name_of, pod_requests
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import milli, value
-from quorate.kube.selectors import node_selector_matches
+from quorate.kube.selectors import fits_node
 from quorate.kube.taints import tolerated
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.simulated.annotations import behaviour
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Resize, SyncContext, handle_exit
 from quorate.simulator.nodes.simulated.node import ORDINAL
-from quorate.simulator.nodes.simulated.volumes import needs_of
 
 # What the pods of each node use: addresses, images, requested resources. Derived from the cache.
 
@@ -41,7 +40,7 @@ NO_IMAGES: frozenset[str] = frozenset()
 
 
 class NodeAllocations:
-    """A view (see contract.controller.View).
+    """A view (see kube.indexer.View).
 
     A pod gets its address when it first appears on a node, in round-robin order as in the host-local plugin, so that an address
     is not reused at once.
@@ -55,7 +54,7 @@ class NodeAllocations:
         self._taken: dict[str, set[int]] = {}
         self._next: dict[str, int] = {}
         self._pods: dict[str, tuple[str, int, int, int]] = {}
-        self._asked: dict[str, list[int]] = {}
+        self._asked: dict[str, tuple[int, int, int]] = {}
         self._images: defaultdict[str, set[str]] = defaultdict(set)
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
@@ -65,7 +64,7 @@ class NodeAllocations:
         elif new is None:
             if old is not None:
                 self._remove_pod(uid_of(old))
-        elif new["spec"].get("nodeName"):
+        elif node_name_of(new):
             self._update_pod(old, new)
 
     def address(self, node: str, uid: str) -> str:
@@ -77,20 +76,14 @@ class NodeAllocations:
         subnet = (FIRST_SUBNET + subnets[slot // SLOTS]) % 65536
         return f"10.{subnet // 256}.{subnet % 256}.{slot % SLOTS + 2}"
 
-    def present_images(self, node: str, images: frozenset[str]) -> frozenset[str]:
+    def present_images(self, node: str, images: Iterable[str]) -> frozenset[str]:
         """Return those of the images that the node has."""
-        on_node = self._images.get(node)
-        if on_node is None:
-            return NO_IMAGES
-        for image in images:
-            if full_name(image) not in on_node:
-                return frozenset(other for other in images if full_name(other) in on_node)
-        return images
+        on_node = self._images.get(node, NO_IMAGES)
+        return frozenset(image for image in images if full_name(image) in on_node)
 
     def requested(self, node: str) -> tuple[int, int, int]:
         """Return (millicores, bytes, pods): the sums over the unfinished pods of the node."""
-        cpu, memory, pods = self._asked.get(node, (0, 0, 0))
-        return cpu, memory, pods
+        return self._asked.get(node, (0, 0, 0))
 
     def _update_pod(self, old: Obj | None, new: Obj) -> None:
         meta, node = new["metadata"], new["spec"]["nodeName"]
@@ -100,8 +93,8 @@ class NodeAllocations:
         elif uid not in self._pods:
             self._add_pod(node, uid, new)
         elif old and old["metadata"].get("generation") != meta.get("generation") and not meta.get("deletionTimestamp"):
-            self._resize_pod(uid, new)
-        for found in status_of(new).get("containerStatuses") or ():
+            self._reserve(uid, self._pods[uid][0], self._pods[uid][1], new)
+        for found in container_statuses(new):
             if found.get("imageID"):
                 self._images[node].add(found["image"])
 
@@ -110,37 +103,30 @@ class NodeAllocations:
         if taken is None:
             self._subnets_of(node)
             taken = self._taken[node] = set()
-            self._asked[node] = [0, 0, 0]
+
         address = status_of(pod).get("podIP")
         slot = self._slot_of(node, address) if address else None
         if slot is None or slot in taken:
             slot = self._free_slot(node, taken)
-        taken.add(slot)
-        requested = pod_requests(pod["spec"])
-        cpu, memory = requested.get("cpu", 0), requested.get("memory", 0)
-        self._pods[uid] = (node, slot, cpu, memory)
-        sums = self._asked[node]
-        sums[0] += cpu
-        sums[1] += memory
-        sums[2] += 1
+        self._reserve(uid, node, slot, pod)
 
-    def _resize_pod(self, uid: str, pod: Obj) -> None:
-        node, slot, cpu, memory = self._pods[uid]
-        requested, sums = pod_requests(pod["spec"]), self._asked[node]
+    def _reserve(self, uid: str, node: str, slot: int, pod: Obj) -> None:
+        """Count the pod's present requests, in place of earlier ones."""
+        self._remove_pod(uid)
+        requested = pod_requests(pod["spec"])
         self._pods[uid] = (node, slot, requested.get("cpu", 0), requested.get("memory", 0))
-        sums[0] += requested.get("cpu", 0) - cpu
-        sums[1] += requested.get("memory", 0) - memory
+        self._taken[node].add(slot)
+        self._count(*self._pods[uid], 1)
+
+    def _count(self, node: str, slot: int, cpu: int, memory: int, by: int) -> None:
+        all_cpu, all_memory, pods = self.requested(node)
+        self._asked[node] = (all_cpu + by * cpu, all_memory + by * memory, pods + by)
 
     def _remove_pod(self, uid: str) -> None:
         known = self._pods.pop(uid, None)
-        if known is None:
-            return
-        node, slot, cpu, memory = known
-        self._taken[node].discard(slot)
-        sums = self._asked[node]
-        sums[0] -= cpu
-        sums[1] -= memory
-        sums[2] -= 1
+        if known is not None:
+            self._taken[known[0]].discard(known[1])
+            self._count(*known, -1)
 
     def _free_slot(self, node: str, taken: set[int]) -> int:
         subnets = self._subnets[node]
@@ -206,17 +192,14 @@ def rejection_of(reader: Reader, pod: Obj, node: Obj) -> tuple[str, str] | None:
     except ValueError:
         return None
     cpu, memory, pods = reader.view(NodeAllocations).requested(name)
-    needs = needs_of(pod["spec"])
-    if needs.other_resources or pods > capacity["pods"] or cpu > capacity["cpu"] or memory > capacity["memory"]:
+    requested = (name for c in pod["spec"]["containers"] for name in field_at(c, "resources", "requests"))
+    other_resources = any(name not in ("cpu", "memory") for name in requested)
+    if other_resources or pods > capacity["pods"] or cpu > capacity["cpu"] or memory > capacity["memory"]:
         # The node is overcommitted. This pod is rejected only if the pods accepted before it leave no room.
         rejection = insufficient_resources(reader, pod, name, capacity)
         if rejection is not None:
             return rejection
-    return (
-        _affinity_mismatch(pod, node)
-        or (_port_conflict(reader, pod, name) if needs.host_ports else None)
-        or _untolerated_taint(pod, node)
-    )
+    return _affinity_mismatch(pod, node) or _port_conflict(reader, pod, name) or _untolerated_taint(pod, node)
 
 
 def capacity_of(node: Obj) -> dict[str, int]:
@@ -234,10 +217,7 @@ def insufficient_resources(reader: Reader, pod: Obj, node: str, capacity: dict[s
     """Return (reason, message) if the pods that the node has accepted leave no room for this one."""
     own_requests = _requests(pod["spec"])
     used = dict.fromkeys(own_requests, 0)
-    for other in reader.indexed("pods", "node", node):
-        start_time = status_of(other).get("startTime")
-        if uid_of(other) == uid_of(pod) or not start_time or is_finished(other):
-            continue
+    for other in _accepted_before(reader, pod, node):
         theirs = _requests(_allocated_spec(other))
         used = {name: amount + theirs.get(name, 0) for name, amount in used.items()}
     for resource, requested in own_requests.items():
@@ -248,6 +228,12 @@ def insufficient_resources(reader: Reader, pod: Obj, node: str, capacity: dict[s
                 f"capacity: {capacity[resource]}"
             )
     return None
+
+
+def _accepted_before(reader: Reader, pod: Obj, node: str) -> list[Obj]:
+    """Return the other pods that the node has accepted, and that have not finished."""
+    others = (other for other in reader.indexed("pods", "node", node) if uid_of(other) != uid_of(pod))
+    return [other for other in others if status_of(other).get("startTime") and not is_finished(other)]
 
 
 def _allocated_spec(pod: Obj) -> Obj:
@@ -268,17 +254,12 @@ def _requests(spec: Obj) -> dict[str, int]:
 
 def _port_conflict(reader: Reader, pod: Obj, node: str) -> tuple[str, str] | None:
     """Return the rejection of a pod whose host port is taken."""
-    wanted = set(host_ports(pod["spec"]))
-    if not wanted:
-        return None
-    for other in reader.indexed("pods", "node", node):
-        accepted = status_of(other).get("startTime") and not is_finished(other)
-        if accepted and uid_of(other) != uid_of(pod):
-            for address, protocol, port in host_ports(other["spec"]):
-                same = (a for a, *rest in wanted if rest == [protocol, port])
-                if any(address == a or _ANY_ADDRESS in (address, a) for a in same):
-                    detail = "node(s) didn't have free ports for the requested pod ports"
-                    return "NodePorts", f"Predicate NodePorts failed: {detail}"
+    for address, *port in host_ports(pod["spec"]):
+        taken = (
+            a for other in _accepted_before(reader, pod, node) for a, *rest in host_ports(other["spec"]) if rest == port
+        )
+        if any(address == a or _ANY_ADDRESS in (address, a) for a in taken):
+            return "NodePorts", "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports"
     return None
 
 
@@ -291,16 +272,8 @@ def _untolerated_taint(pod: Obj, node: Obj) -> tuple[str, str] | None:
 
 
 def _affinity_mismatch(pod: Obj, node: Obj) -> tuple[str, str] | None:
-    spec = pod["spec"]
-    wanted, affinity = spec.get("nodeSelector"), (spec.get("affinity") or {}).get("nodeAffinity") or {}
-    if not wanted and not affinity:
-        return None
-    labels = labels_of(node)
-    required = affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
-    fits = all(labels.get(k) == v for k, v in (wanted or {}).items()) and node_selector_matches(required, node)
-    if fits:
-        return None
-    return "NodeAffinity", "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector"
+    detail = "node(s) didn't match Pod's node affinity/selector"
+    return None if fits_node(pod, node) else ("NodeAffinity", f"Predicate NodeAffinity failed: {detail}")
 
 
 # Resizes of running pods in place (Kubernetes: pkg/kubelet/allocation, pkg/kubelet/events).
@@ -332,7 +305,7 @@ def is_resized(pod: Obj) -> bool:
     """Whether a running container has other resources than its spec says."""
     if (pod["metadata"].get("generation") or 1) < 2 or is_terminating(pod):
         return False
-    statuses = {c["name"]: c for c in status_of(pod).get("containerStatuses") or ()}
+    statuses = {c["name"]: c for c in container_statuses(pod)}
     return any(
         "running" in (statuses.get(c["name"], {}).get("state") or {})
         and (statuses[c["name"]].get("resources") or {}) != (c.get("resources") or {})
@@ -344,20 +317,19 @@ def advance_resize(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     """Report a resize that has to wait, begin one for which there is room, or end it."""
     resize = sync.snapshot.resize
     if resize is None or lifecycle.phase:
-        return replace(lifecycle, resize="", resized_at=None) if lifecycle.resize else lifecycle
+        return lifecycle._replace(resize="", resized_at=None) if lifecycle.resize else lifecycle
     if resize.reason:
         if not _is_reported(sync.pod, resize):
             message = _message(sync.pod, f"Pod resize {resize.reason}", resize.message)
             sync.record_event("Warning", f"Resize{resize.reason}", message)
         if resize.reason == "Deferred":
             sync.requeue(sync.now + RETRY_INTERVAL)
-        return replace(lifecycle, resize=resize.reason, resized_at=None)
+        return lifecycle._replace(resize=resize.reason, resized_at=None)
     if lifecycle.resized_at is None:
         sync.record_event("Normal", "ResizeStarted", _message(sync.pod, "Pod resize started"))
         sync.requeue(sync.now + ACTUATION)
-        return replace(lifecycle, resize="InProgress", resized_at=sync.now + ACTUATION)
-    if sync.now < lifecycle.resized_at:
-        sync.requeue(lifecycle.resized_at)
+        return lifecycle._replace(resize="InProgress", resized_at=sync.now + ACTUATION)
+    if not sync.is_due(lifecycle.resized_at):
         return lifecycle
     statuses = {c["name"]: c for c in sync.pod["status"]["containerStatuses"]}
     specs = sync.pod["spec"]["containers"]
@@ -366,7 +338,7 @@ def advance_resize(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         for spec, container in zip(specs, lifecycle.containers, strict=True)
     )
     sync.record_event("Normal", "ResizeCompleted", _message(sync.pod, "Pod resize completed"))
-    return replace(lifecycle, containers=containers, resize="", resized_at=None)
+    return lifecycle._replace(containers=containers, resize="", resized_at=None)
 
 
 def _needs_restart(spec: Obj, status: Obj) -> bool:
@@ -386,7 +358,7 @@ def _restart(sync: SyncContext, spec: Obj, container: Container) -> Container:
     message = f"Container {container.name} resize requires restart"
     sync.record_event("Normal", "Killing", message, container.name)
     sync.requeue(sync.now)
-    return replace(handle_exit(sync, spec, replace(container, crash_backoff=0), "main", 0, "Completed"), due=sync.now)
+    return handle_exit(sync, spec, container._replace(crash_backoff=0), "main", 0, "Completed")._replace(due=sync.now)
 
 
 def _is_reported(pod: Obj, resize: Resize) -> bool:
@@ -417,7 +389,7 @@ def allocated_containers(pod: Obj, in_progress: bool) -> list[Obj]:
 
     While a resize is in progress, what the node has reserved (`allocatedResources`) is already the new amount.
     """
-    statuses = {c["name"]: c for c in status_of(pod).get("containerStatuses") or ()}
+    statuses = {c["name"]: c for c in container_statuses(pod)}
     out = []
     for spec in pod["spec"]["containers"]:
         resources = statuses.get(spec["name"], {}).get("resources")

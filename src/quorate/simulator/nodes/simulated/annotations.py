@@ -41,13 +41,14 @@ On a Node:
                                   kubelet reaches no API server, while its containers keep running
 """
 
-from dataclasses import dataclass, replace
 from functools import lru_cache
+from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Duration, Instant
-from quorate.kube.times import parse_duration, parse_time
+from quorate.kube.objects import annotations_of
+from quorate.kube.times import optional_duration, optional_time
 from quorate.simulator.nodes.simulated.clients import Call, parse_calls, words_of
 
 PREFIX = "sim.quorate.dev/"
@@ -76,8 +77,7 @@ PER_CONTAINER = frozenset(
 """What can be said of a single container. Its faults do not end the pod."""
 
 
-@dataclass(frozen=True, slots=True)
-class Behaviour:
+class Behaviour(NamedTuple):
     """How a pod's containers behave, from its present annotations."""
 
     start_after: Duration = 0
@@ -129,8 +129,8 @@ def _read(items: tuple[tuple[str, str], ...]) -> Behaviour:
     whole = _behaviour(values)
     if not own:
         return whole
-    return replace(
-        whole, containers=tuple((name, _behaviour({**values, **annotations})) for name, annotations in own.items())
+    return whole._replace(
+        containers=tuple((name, _behaviour({**values, **annotations})) for name, annotations in own.items())
     )
 
 
@@ -138,19 +138,19 @@ def _behaviour(values: dict[str, str]) -> Behaviour:
     code = values.get("exit-code", "1").strip()
     peers = values.get("needs-peers", "").strip()
     return Behaviour(
-        start_after=_duration(values.get("start-after")) or 0,
-        ready_after=_duration(values.get("ready-after")) or 0,
+        start_after=optional_duration(values.get("start-after")) or 0,
+        ready_after=optional_duration(values.get("ready-after")) or 0,
         ready=values.get("ready") != "false",
         needs_peers=int(peers) if peers.isdecimal() and len(peers) < 6 else 0,
         live=values.get("live") != "false",
-        stop_after=_duration(values.get("stop-after")) or 0,
+        stop_after=optional_duration(values.get("stop-after")) or 0,
         fault=values.get("fault", ""),
-        crash_after=_duration(values.get("crash-after")),
+        crash_after=optional_duration(values.get("crash-after")),
         exit_code=int(code) if code.isdecimal() and int(code) < 256 else 1,
-        killed_at=_time(values.get("killed-at")),
+        killed_at=optional_time(values.get("killed-at")),
         hung=values.get("hung") == "true",
-        pull_after=_duration(values.get("pull-after")) or 0,
-        init_after=_duration(values.get("init-after")) or 0,
+        pull_after=optional_duration(values.get("pull-after")) or 0,
+        init_after=optional_duration(values.get("init-after")) or 0,
         calls=parse_calls(values.get("calls", ""), values.get("client", "")),
         client=values["client"] if words_of(values.get("client", "")) else "go",
         on_failed_call=values.get("on-failed-call", "log"),
@@ -158,46 +158,23 @@ def _behaviour(values: dict[str, str]) -> Behaviour:
     )
 
 
-def _duration(text: str | None) -> Duration | None:
-    if not text:
-        return None
-    try:
-        return parse_duration(text)
-    except ValueError:
-        return None
-
-
-def _time(text: str | None) -> Instant | None:
-    if not text:
-        return None
-    try:
-        return parse_time(text)
-    except ValueError:
-        return None
-
-
 def is_down(node: Obj) -> bool:
     """Whether the node's kubelet is stopped."""
-    annotations = node["metadata"].get("annotations")
-    return bool(annotations) and annotations.get(DOWN) == "true"
+    return annotations_of(node).get(DOWN) == "true"
 
 
 def is_unreachable(node: Obj) -> bool:
     """Whether the node's kubelet is stopped, or cannot reach the API server."""
-    annotations = node["metadata"].get("annotations")
-    if not annotations or (DOWN not in annotations and NETWORK not in annotations):
-        return False
+    annotations = annotations_of(node)
     return annotations.get(DOWN) == "true" or bool(annotations.get(NETWORK))
 
 
 def has_reachability_changed(old: Obj, new: Obj) -> bool:
     """Whether a node has become reachable or unreachable with an update."""
-    if old["metadata"].get("annotations") is new["metadata"].get("annotations"):
-        return False
+
     return is_unreachable(old) != is_unreachable(new)
 
 
 def registry_down(node: Obj) -> str:
     """Return the registry that the node cannot reach; "*" for all, "" for none."""
-    annotations = node["metadata"].get("annotations")
-    return str(annotations.get(REGISTRY_DOWN, "")) if annotations else ""
+    return str(annotations_of(node).get(REGISTRY_DOWN, ""))

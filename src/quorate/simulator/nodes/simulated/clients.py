@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from quorate.software.entry import CallFailure
@@ -48,8 +48,7 @@ def words_of(client: str) -> Mapping[CallFailure, str]:
     return by_name()[client].clients.errors if client in by_name() else {}
 
 
-@dataclass(frozen=True, slots=True)
-class Call:
+class Call(NamedTuple):
     """A connection that a container opens. `client` is one that `words_of` knows."""
 
     url: str

@@ -4,14 +4,14 @@ As with kube-proxy's iptables: a Service without endpoints refuses connections, 
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from ipaddress import ip_address
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.names import SERVICE_NAME, SLICES
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
-from quorate.kube.objects import controller_of, labels_of, name_of, status_of, uid_of
-from quorate.kube.pod import is_finished, is_ready, is_terminating
+from quorate.kube.objects import controller_of, is_terminating, labels_of, name_of, namespace_of, status_of, uid_of
+from quorate.kube.pod import container_statuses, is_finished, is_ready, node_name_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
@@ -19,8 +19,6 @@ from quorate.simulator.nodes.simulated.clients import Call
 from quorate.simulator.nodes.simulated.lifecycle import Container, FailedCall, SyncContext
 from quorate.software.entry import CallFailure
 
-SLICES = "endpointslices.discovery.k8s.io"
-SERVICE_NAME = "kubernetes.io/service-name"
 DNS = {"k8s-app": "kube-dns"}
 DEFAULT_DNS_ADDRESS = "10.96.0.10"
 ZONE = ("cluster", "local")
@@ -51,7 +49,7 @@ def _connect(reader: Reader, pod: Obj, call: Call, host: str, aliases: int) -> F
         return _connect_to_address(reader, pod, call, host)
     if not _dns_answers(reader, pod):
         return "dns-timeout", ""
-    found = _service_named(reader, pod["metadata"]["namespace"], host)
+    found = _service_named(reader, namespace_of(pod), host)
     if found is None:
         labels = host.rstrip(".").split(".")
         inside = (
@@ -113,7 +111,7 @@ def _serving_pods(reader: Reader, service: Obj) -> list[Obj]:
     spec, selector = service["spec"], of_labels(service["spec"].get("selector"))
     return [
         pod
-        for pod in reader.list("pods", service["metadata"]["namespace"])
+        for pod in reader.list("pods", namespace_of(service))
         if selector.matches(labels_of(pod))
         and status_of(pod).get("podIP")
         and not is_finished(pod)
@@ -170,7 +168,7 @@ def _connect_to_address(reader: Reader, pod: Obj, call: Call, address: str) -> F
 
 def _connect_to_pod(reader: Reader, pod: Obj, call: Call, target: Obj, port: int) -> Failure | None:
     address = str(target["status"]["podIP"])
-    node = reader.get("nodes", "", target["spec"].get("nodeName") or "")
+    node = reader.get("nodes", "", node_name_of(target))
     if node is None or is_unreachable(node) or _denying(reader, pod, target, port, call.protocol):
         return "timeout", address
     return None if _listens(target, port, call.protocol) else ("refused", address)
@@ -238,9 +236,9 @@ def check_calls(sync: SyncContext, container: Container) -> Container:
         return container
     old = [f for f in container.failed_calls if f.until is None or f.until > sync.now - KEPT]
     if last is not None:
-        old[-1] = replace(last, until=sync.now)
+        old[-1] = last._replace(until=sync.now)
     new = (FailedCall(message, sync.now),) if message else ()
-    return replace(container, failed_calls=(*old, *new))
+    return container._replace(failed_calls=(*old, *new))
 
 
 def _present(container: Container) -> FailedCall | None:
@@ -289,5 +287,5 @@ def find_peers(reader: Reader, pod: Obj, client: str) -> tuple[int, str]:
 
 
 def _runs(pod: Obj) -> bool:
-    states = [c.get("state") or {} for c in status_of(pod).get("containerStatuses") or ()]
+    states = [c.get("state") or {} for c in container_statuses(pod)]
     return bool(states) and all("running" in state for state in states)

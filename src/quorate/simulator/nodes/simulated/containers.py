@@ -1,7 +1,6 @@
 """The containers of a pod: their images, their probes and their state."""
 
 import hashlib
-from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
@@ -50,12 +49,10 @@ def size(image: str) -> int:
     return 20_000_000 + int.from_bytes(hashlib.sha256(full_name(image).encode()).digest()[:8], "big") % 480_000_000
 
 
-@lru_cache(maxsize=4096)
 def pull_error(image: str) -> str:
     return NOT_FOUND.format(image=full_name(image))
 
 
-@lru_cache(maxsize=4096)
 def unreachable(image: str) -> str:
     """Return containerd's error when the image's registry does not respond."""
     name = full_name(image)
@@ -101,7 +98,7 @@ def wait_for_image(sync: SyncContext, spec: Obj, container: Container, fault: st
         message = f'Failed to apply default image tag "{image}": {invalid}'
         sync.record_event("Warning", "InspectFailed", message, container.name, role)
         sync.record_event("Warning", "Failed", "Error: InvalidImageName", container.name, role)
-        return _wait(sync, container, "InvalidImageName", message, BACKOFF.next_delay(container.pull_backoff), fault)
+        return _wait(sync, container, "InvalidImageName", message, fault)
     if fault in ("ErrImagePull", "ImagePullBackOff"):
         error = pull_error(image)
     elif _registry_unreachable(sync, spec, container):
@@ -112,14 +109,14 @@ def wait_for_image(sync: SyncContext, spec: Obj, container: Container, fault: st
         sync.record_event("Normal", "BackOff", f'Back-off pulling image "{image}"', container.name, role)
         sync.record_event("Warning", "Failed", "Error: ImagePullBackOff", container.name, role)
         message = f'Back-off pulling image "{image}": ErrImagePull: {error}'
-        return replace(
-            container, reason="ImagePullBackOff", message=message, due=container.pull_backoff_until, fault=fault
+        return container._replace(
+            reason="ImagePullBackOff", message=message, due=container.pull_backoff_until, fault=fault
         )
     sync.record_event("Normal", "Pulling", f'Pulling image "{image}"', container.name, role)
     sync.record_event("Warning", "Failed", f'Failed to pull image "{image}": {error}', container.name, role)
     sync.record_event("Warning", "Failed", "Error: ErrImagePull", container.name, role)
-    waiting = _wait(sync, container, "ErrImagePull", error, BACKOFF.next_delay(container.pull_backoff), fault)
-    return replace(waiting, due=sync.now + EXIT_DETECTION_DELAY) if with_backoff else waiting
+    waiting = _wait(sync, container, "ErrImagePull", error, fault)
+    return waiting._replace(due=sync.now + EXIT_DETECTION_DELAY) if with_backoff else waiting
 
 
 def _registry_unreachable(sync: SyncContext, spec: Obj, container: Container) -> bool:
@@ -137,16 +134,13 @@ def _has_image(sync: SyncContext, spec: Obj, container: Container) -> bool:
 
 def wait_for_config(sync: SyncContext, container: Container, fault: str, role: Role) -> Container | None:
     """Return the container waiting for its configuration; None if it can be created."""
-    errors = sync.snapshot.config_errors
-    error = dict(errors).get(container.name, "") if errors else ""
+    error = dict(sync.snapshot.config_errors).get(container.name, "")
     if not error and fault == "CreateContainerConfigError":
         error = "simulated by sim.quorate.dev/fault"
     if not error:
         return None
     sync.record_event("Warning", "Failed", f"Error: {error}", container.name, role)
-    return _wait(
-        sync, container, "CreateContainerConfigError", error, BACKOFF.next_delay(container.pull_backoff), fault
-    )
+    return _wait(sync, container, "CreateContainerConfigError", error, fault)
 
 
 def record_pull(
@@ -160,20 +154,17 @@ def record_pull(
         return
     if image not in announced_images:
         sync.record_event("Normal", "Pulling", f'Pulling image "{image}"', container.name, role)
-    message = _pulled_message(image, QUICK_PULL if on_node else sync.behaviour.pull_after or QUICK_PULL)
+    text = duration_text(QUICK_PULL if on_node else sync.behaviour.pull_after or QUICK_PULL)
+    message = (
+        f'Successfully pulled image "{image}" in {text} ({text} including waiting). Image size: {size(image)} bytes.'
+    )
     sync.record_event("Normal", "Pulled", message, container.name, role)
 
 
-@lru_cache(maxsize=256)
-def _pulled_message(image: str, duration: Duration) -> str:
-    text = duration_text(duration)
-    return f'Successfully pulled image "{image}" in {text} ({text} including waiting). Image size: {size(image)} bytes.'
-
-
-def _wait(sync: SyncContext, container: Container, reason: str, message: str, wait: Duration, fault: str) -> Container:
+def _wait(sync: SyncContext, container: Container, reason: str, message: str, fault: str) -> Container:
+    wait = BACKOFF.next_delay(container.pull_backoff)
     last_termination = container.termination or container.last_termination
-    return replace(
-        container,
+    return container._replace(
         state="waiting",
         termination=None,
         last_termination=last_termination,
@@ -221,14 +212,13 @@ def run_probes(sync: SyncContext, spec: Obj, container: Container, role: Role) -
 def _check_startup(sync: SyncContext, spec: Obj, container: Container, role: Role, ready_at: Instant) -> Container:
     probe = spec.get("startupProbe")
     if not probe or sync.stopping:
-        return replace(container, startup_passed_at=sync.now)
+        return container._replace(startup_passed_at=sync.now)
     first = _tick(probe, container.since, container.since)
     passes_at = _tick(probe, container.since, ready_at)
     fails_at = first + (_number(probe, "failureThreshold", 3) - 1) * _period(probe)
     if passes_at <= fails_at:
-        if sync.now >= passes_at:
-            return replace(container, startup_passed_at=sync.now)
-        sync.requeue(passes_at)
+        if sync.is_due(passes_at):
+            return container._replace(startup_passed_at=sync.now)
     elif sync.now >= fails_at:
         _unhealthy(sync, spec, probe, "Startup", container, role, starting=True)
         return kill_after_probe(sync, spec, container, role, "startup")
@@ -236,7 +226,7 @@ def _check_startup(sync: SyncContext, spec: Obj, container: Container, role: Rol
         sync.requeue(fails_at)
     if container.readiness is None and sync.now >= first:
         _unhealthy(sync, spec, probe, "Startup", container, role, starting=True)
-        return replace(container, readiness=ProbeResult(False, container.since, sync.now))
+        return container._replace(readiness=ProbeResult(False, container.since, sync.now))
     if sync.now < first:
         sync.requeue(first)
     return container
@@ -248,7 +238,7 @@ def _check_liveness(
     result = container.liveness
     if result is None or result.healthy != healthy:
         result = ProbeResult(healthy, sync.now)
-        container = replace(container, liveness=result)
+        container = container._replace(liveness=result)
     if healthy:
         return container
     first = _tick(probe, container.since, max(result.since, container.startup_passed_at or 0))
@@ -258,7 +248,7 @@ def _check_liveness(
         return kill_after_probe(sync, spec, container, role, "liveness")
     if sync.now >= first and result.warned_at is None:
         _unhealthy(sync, spec, probe, "Liveness", container, role)
-        container = replace(container, liveness=replace(result, warned_at=sync.now))
+        container = container._replace(liveness=result._replace(warned_at=sync.now))
     sync.requeue(first if sync.now < first else kill_at)
     return container
 
@@ -277,23 +267,22 @@ def _check_readiness(sync: SyncContext, spec: Obj, container: Container, role: R
     result = container.readiness
     if result is None or result.healthy != healthy:
         result = ProbeResult(healthy, sync.now, result.warned_at if result is not None else None)
-        container = replace(container, readiness=result)
+        container = container._replace(readiness=result)
     if not healthy and sync.now < ready_at:
         sync.requeue(ready_at)
     probe = spec.get("readinessProbe")
     if probe is None:
         if not healthy and sync.now >= ready_at and _should_warn(sync, result):
             container = _warn(sync, spec, None, container, role, starting=False)
-        return container if container.ready == healthy else replace(container, ready=healthy)
+        return container if container.ready == healthy else container._replace(ready=healthy)
     if healthy and container.ready:
         return container
     answers_since = max(result.since, container.startup_passed_at or 0)
     noticed_at = _tick(probe, container.since, answers_since)
     if healthy:
         changes_at = noticed_at + (_number(probe, "successThreshold", 1) - 1) * _period(probe)
-        if sync.now >= changes_at:
-            return replace(container, ready=True)
-        sync.requeue(changes_at)
+        if sync.is_due(changes_at):
+            return container._replace(ready=True)
         return container
     if sync.now < noticed_at:
         sync.requeue(noticed_at)
@@ -301,9 +290,8 @@ def _check_readiness(sync: SyncContext, spec: Obj, container: Container, role: R
         container = _warn(sync, spec, probe, container, role, starting=sync.now < ready_at)
     if container.ready:
         changes_at = noticed_at + (_number(probe, "failureThreshold", 3) - 1) * _period(probe)
-        if sync.now >= changes_at:
-            return replace(container, ready=False)
-        sync.requeue(changes_at)
+        if sync.is_due(changes_at):
+            return container._replace(ready=False)
     return container
 
 
@@ -330,7 +318,7 @@ def _warn(
 ) -> Container:
     _unhealthy(sync, spec, probe, "Readiness", container, role, starting)
     assert container.readiness is not None
-    return replace(container, readiness=replace(container.readiness, warned_at=sync.now))
+    return container._replace(readiness=container.readiness._replace(warned_at=sync.now))
 
 
 def _unhealthy(

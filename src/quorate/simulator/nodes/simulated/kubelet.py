@@ -1,7 +1,6 @@
 """One sync of a pod by its kubelet: the snapshot, the progress of the pod, and the plan."""
 
-from dataclasses import replace
-from functools import lru_cache
+from itertools import repeat
 from typing import Any
 
 from quorate.kube import Obj
@@ -9,7 +8,7 @@ from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
 from quorate.kube.objects import status_of, uid_of
 from quorate.kube.pod import grace_period, is_finished
 from quorate.kube.ports import Reader
-from quorate.kube.times import parse_time
+from quorate.kube.times import optional_time
 from quorate.simulator.loop import Backoff
 from quorate.simulator.nodes.simulated import lifecycle as hooks
 from quorate.simulator.nodes.simulated.admission import (
@@ -35,14 +34,15 @@ from quorate.simulator.nodes.simulated.lifecycle import (
 )
 from quorate.simulator.nodes.simulated.node import address_of
 from quorate.simulator.nodes.simulated.status import status, step
-from quorate.simulator.nodes.simulated.volumes import (
-    VolumeDrivers,
-    config_problem,
-    find_unattached,
-    mount_problem,
-    needs_of,
+from quorate.simulator.nodes.simulated.volumes import VolumeDrivers, config_problem, find_unattached, mount_problem
+from quorate.simulator.runtime.controller import (
+    IGNORE_MISSING_OR_CHANGED,
+    Delete,
+    Key,
+    Plan,
+    delete_object,
+    update_status,
 )
-from quorate.simulator.runtime.controller import IGNORE_MISSING_OR_CHANGED, Delete, Key, Plan, Ref, Update
 
 # Advances a pod on its node: mount volumes, create the sandbox, run containers, terminate.
 
@@ -61,19 +61,15 @@ SIGTERM_EXIT_CODE = 143
 DEADLINE = "Pod was active on the node longer than the specified deadline"
 
 
+MAIN: Role = "main"
+
+
 def new_lifecycle(pod: Obj, now: Instant) -> PodLifecycle:
-    spec = pod["spec"]
-    init_containers = _new_containers(spec["initContainers"], now) if spec.get("initContainers") else ()
-    return PodLifecycle(uid_of(pod), now, "", init_containers, _new_containers(spec["containers"], now), now)
-
-
-def _new_containers(specs: list[Obj], now: Instant) -> tuple[Container, ...]:
-    return tuple([_new_container(spec["name"], spec["image"], now) for spec in specs])
-
-
-@lru_cache(maxsize=256)
-def _new_container(name: str, image: str, now: Instant) -> Container:
-    return Container(name, image, since=now)
+    init_containers, containers = (
+        tuple(Container(c["name"], c["image"], since=now) for c in pod["spec"].get(field) or ())
+        for field in ("initContainers", "containers")
+    )
+    return PodLifecycle(uid_of(pod), now, "", init_containers, containers, now)
 
 
 def advance(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
@@ -82,8 +78,8 @@ def advance(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         # Another client (an operator, the pod garbage collector) has set a final phase: the pod never runs again.
         status = sync.pod["status"]
         reason, message = status.get("reason") or "", status.get("message") or ""
-        lifecycle = replace(
-            _terminate_all(sync, lifecycle, 137, "Error"), phase=status["phase"], reason=reason, message=message
+        lifecycle = _terminate_all(sync, lifecycle, 137, "Error")._replace(
+            phase=status["phase"], reason=reason, message=message
         )
     if sync.stopping:
         lifecycle = _stop(sync, lifecycle)
@@ -95,22 +91,12 @@ def advance(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         lifecycle = _mount_volumes(sync, lifecycle)
         if not lifecycle.address:
             return lifecycle
-    init_containers, containers = _run_all_containers(sync, lifecycle)
-    if containers != lifecycle.containers or init_containers != lifecycle.init_containers:
-        lifecycle = replace(lifecycle, init_containers=init_containers, containers=containers)
-    return _check_phase(sync, lifecycle)
-
-
-def _run_all_containers(
-    sync: SyncContext, lifecycle: PodLifecycle
-) -> tuple[tuple[Container, ...], tuple[Container, ...]]:
-    """Return the init containers and the main ones."""
-    specs = sync.pod["spec"]
-    init_containers, done = _run_init_containers(sync, lifecycle, specs.get("initContainers") or ())
-    if not done:
-        return init_containers, lifecycle.containers
-    start_at = sync.now if init_containers else _start_at(sync, lifecycle)
-    return init_containers, _run_containers(sync, lifecycle, specs["containers"], start_at)
+    init_containers, done = _run_init_containers(sync, lifecycle, sync.pod["spec"].get("initContainers") or ())
+    containers = lifecycle.containers
+    if done:
+        start_at = sync.now if init_containers else _start_at(sync, lifecycle)
+        containers = _run_containers(sync, lifecycle, sync.pod["spec"]["containers"], start_at)
+    return _check_phase(sync, lifecycle._replace(init_containers=init_containers, containers=containers))
 
 
 def role_of(init: Obj) -> Role:
@@ -128,7 +114,7 @@ def _run_init_containers(
     for i, spec in enumerate(specs):
         role, container = role_of(spec), out[i]
         if container.due is None and container.state == "waiting":
-            container = replace(container, due=start_at)
+            container = container._replace(due=start_at)
         out[i] = container = step(sync, spec, container, role, lifecycle.announced_images)
         if role == "sidecar":
             if container.startup_passed_at is None and not any(c.has_run for c in lifecycle.containers):
@@ -145,7 +131,7 @@ def _run_containers(
     out = []
     for spec, container in zip(specs, lifecycle.containers, strict=False):
         if container.due is None and container.state == "waiting":
-            container = replace(container, due=start_at)
+            container = container._replace(due=start_at)
         out.append(step(sync, spec, container, "main", lifecycle.announced_images))
     return tuple(out)
 
@@ -177,9 +163,9 @@ def _mount_volumes(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         unbound = error.startswith("Unable")
         wait = CLAIM_RETRY if unbound else MOUNT_BACKOFF.next_delay(lifecycle.mount_backoff)
         sync.requeue(sync.now + wait)
-        return replace(lifecycle, mount_retry_at=sync.now + wait, mount_backoff=wait, last_mount_error=error)
+        return lifecycle._replace(mount_retry_at=sync.now + wait, mount_backoff=wait, last_mount_error=error)
     announced = _announce_pulls(sync) if sync.behaviour.pull_after else NO_IMAGES
-    return replace(lifecycle, address=sync.snapshot.address, mount_retry_at=None, announced_images=announced)
+    return lifecycle._replace(address=sync.snapshot.address, mount_retry_at=None, announced_images=announced)
 
 
 def _announce_pulls(sync: SyncContext) -> frozenset[str]:
@@ -209,7 +195,7 @@ def _wait_for_attach(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle
         )
         due = sync.now + ATTACH_WAIT
     sync.requeue(due)
-    return replace(lifecycle, mount_retry_at=due, last_mount_error=names)
+    return lifecycle._replace(mount_retry_at=due, last_mount_error=names)
 
 
 def _check_active_deadline(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
@@ -217,13 +203,12 @@ def _check_active_deadline(sync: SyncContext, lifecycle: PodLifecycle) -> PodLif
     if seconds is None:
         return lifecycle
     at = lifecycle.start_time + int(seconds) * SECOND
-    if sync.now < at:
-        sync.requeue(at)
+    if not sync.is_due(at):
         return lifecycle
     sync.record_event("Normal", "DeadlineExceeded", DEADLINE)
     _record_killing(sync, lifecycle)
     terminated = _terminate_all(sync, lifecycle, 137, "Error")
-    return replace(terminated, phase="Failed", reason="DeadlineExceeded", message=DEADLINE)
+    return terminated._replace(phase="Failed", reason="DeadlineExceeded", message=DEADLINE)
 
 
 def _check_phase(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
@@ -231,22 +216,18 @@ def _check_phase(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     behaviour, containers = sync.behaviour, lifecycle.containers
     if behaviour.fault in END_FAULTS and not sync.stopping and all(c.state == "running" for c in containers):
         code = 0 if behaviour.fault == "Succeeded" else behaviour.exit_code or 1
-        return replace(_terminate_all(sync, lifecycle, code, exit_reason(code)), phase=behaviour.fault)
+        return _terminate_all(sync, lifecycle, code, exit_reason(code))._replace(phase=behaviour.fault)
     for init in lifecycle.init_containers:
         if init.state == "terminated" and init.due is None and init.termination and init.termination.code != 0:
-            return replace(lifecycle, phase="Failed")
-    for container in containers:
-        if container.state != "terminated" or container.due is not None:
-            return lifecycle
-    if not containers:
+            return lifecycle._replace(phase="Failed")
+    if not containers or any(c.state != "terminated" or c.due is not None for c in containers):
         return lifecycle
     succeeded = all(c.termination is not None and c.termination.code == 0 for c in containers)
-    return replace(_terminate_all(sync, lifecycle, 0, "Completed"), phase="Succeeded" if succeeded else "Failed")
+    return _terminate_all(sync, lifecycle, 0, "Completed")._replace(phase="Succeeded" if succeeded else "Failed")
 
 
 def _terminate_all(sync: SyncContext, lifecycle: PodLifecycle, code: int, reason: str) -> PodLifecycle:
-    return replace(
-        lifecycle,
+    return lifecycle._replace(
         init_containers=tuple(_terminated(sync, c, 0, "Completed") for c in lifecycle.init_containers),
         containers=tuple(_terminated(sync, c, code, reason) for c in lifecycle.containers),
     )
@@ -254,16 +235,10 @@ def _terminate_all(sync: SyncContext, lifecycle: PodLifecycle, code: int, reason
 
 def _terminated(sync: SyncContext, container: Container, code: int, reason: str) -> Container:
     if container.state != "running":
-        return replace(container, due=None)
+        return container._replace(due=None)
     termination = Terminated(code, reason, container.since, sync.now, container.attempt)
-    return replace(
-        container,
-        state="terminated",
-        termination=termination,
-        since=sync.now,
-        due=None,
-        startup_passed_at=None,
-        ready=False,
+    return container._replace(
+        state="terminated", termination=termination, since=sync.now, due=None, startup_passed_at=None, ready=False
     )
 
 
@@ -273,9 +248,9 @@ def _stop(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     if lifecycle.stopping_since is None or lifecycle.stop_deadline is None:
         if not lifecycle.phase:
             _record_killing(sync, lifecycle)
-        lifecycle = replace(lifecycle, stopping_since=sync.now, stop_deadline=sync.now + grace)
+        lifecycle = lifecycle._replace(stopping_since=sync.now, stop_deadline=sync.now + grace)
     elif sync.now + grace < lifecycle.stop_deadline:
-        lifecycle = replace(lifecycle, stop_deadline=sync.now + grace)
+        lifecycle = lifecycle._replace(stop_deadline=sync.now + grace)
     assert lifecycle.stopping_since is not None and lifecycle.stop_deadline is not None
     stopped_at = lifecycle.stopping_since
     if not lifecycle.phase and any(c.state == "running" for c in (*lifecycle.init_containers, *lifecycle.containers)):
@@ -285,9 +260,7 @@ def _stop(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     if sync.now < stopped_at:
         sync.requeue(stopped_at)
     elif sync.pod["metadata"].get("deletionGracePeriodSeconds"):
-        meta = sync.pod["metadata"]
-        ref = Ref.of("pods", sync.pod)
-        sync.actions.append(Delete(ref, uid=meta["uid"], grace_seconds=0, events=IGNORE_MISSING_OR_CHANGED))
+        sync.actions.append(delete_object("pods", sync.pod, IGNORE_MISSING_OR_CHANGED, grace_seconds=0))
     elif not lifecycle.phase and sync.pod["metadata"].get("finalizers"):
         return _fail_if_kept(sync, lifecycle, stopped_at)
     return lifecycle
@@ -295,16 +268,14 @@ def _stop(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
 
 def _fail_if_kept(sync: SyncContext, lifecycle: PodLifecycle, stopped_at: Instant) -> PodLifecycle:
     """If finalizers keep the pod after it has stopped, post it as Failed with the next sync of statuses."""
-    if sync.now < stopped_at + STATUS_SYNC:
-        sync.requeue(stopped_at + STATUS_SYNC)
+    if not sync.is_due(stopped_at + STATUS_SYNC):
         return lifecycle
-    lifecycle = replace(_terminate_all(sync, lifecycle, SIGTERM_EXIT_CODE, "Error"), phase="Failed")
-    return replace(
-        lifecycle,
+    lifecycle = _terminate_all(sync, lifecycle, SIGTERM_EXIT_CODE, "Error")._replace(phase="Failed")
+    return lifecycle._replace(
         containers=tuple(
-            replace(c, termination=replace(c.termination, finished=stopped_at)) if c.termination is not None else c
+            c._replace(termination=c.termination._replace(finished=stopped_at)) if c.termination is not None else c
             for c in lifecycle.containers
-        ),
+        )
     )
 
 
@@ -313,15 +284,13 @@ def _pre_stop_duration(sync: SyncContext) -> Duration:
 
 
 def _record_killing(sync: SyncContext, lifecycle: PodLifecycle) -> None:
-    specs = sync.pod["spec"].get("initContainers") or ()
-    for container in lifecycle.containers:
+    roles = map(role_of, sync.pod["spec"].get("initContainers") or ())
+    for container, role in (
+        *zip(lifecycle.containers, repeat(MAIN)),
+        *zip(lifecycle.init_containers, roles, strict=False),
+    ):
         if container.state == "running":
-            sync.record_event("Normal", "Killing", f"Stopping container {container.name}", container.name)
-    for container, spec in zip(lifecycle.init_containers, specs, strict=False):
-        if container.state == "running":
-            sync.record_event(
-                "Normal", "Killing", f"Stopping container {container.name}", container.name, role_of(spec)
-            )
+            sync.record_event("Normal", "Killing", f"Stopping container {container.name}", container.name, role)
 
 
 # One sync of a pod by its kubelet: events, at most one status update, and the final delete.
@@ -347,7 +316,7 @@ def decide(snapshot: Snapshot | Idle, now: Instant) -> Plan:
     if not (sync.stopping and any(isinstance(a, Delete) for a in sync.actions)):
         new_status = status(sync, lifecycle)
         if new_status != sync.pod.get("status"):
-            update = Update("pods", {**sync.pod, "status": new_status}, "status")
+            update = update_status("pods", sync.pod, new_status)
     return Plan(tuple(sync.actions), update, sync.requeue_at, lifecycle)
 
 
@@ -357,14 +326,8 @@ def _admit(sync: SyncContext) -> PodLifecycle:
         return lifecycle
     reason, message = sync.snapshot.rejection
     sync.record_event("Warning", reason, message)
-    return PodLifecycle(
-        lifecycle.uid,
-        lifecycle.start_time,
-        init_containers=lifecycle.init_containers,
-        containers=lifecycle.containers,
-        phase="Failed",
-        reason=reason,
-        message=f"Pod was rejected: {message}",
+    return lifecycle._replace(
+        mount_retry_at=None, phase="Failed", reason=reason, message=f"Pod was rejected: {message}"
     )
 
 
@@ -374,7 +337,7 @@ def _admit(sync: SyncContext) -> PodLifecycle:
 def recover(pod: Obj, now: Instant) -> PodLifecycle | None:
     """Return None for a pod that no kubelet has accepted yet."""
     status = status_of(pod)
-    start_time = _instant(status.get("startTime"), None)
+    start_time = optional_time(status.get("startTime"))
     if start_time is None:
         return None
     spec, policy = pod["spec"], "" if is_finished(pod) else pod["spec"].get("restartPolicy", "Always")
@@ -397,69 +360,40 @@ def recover(pod: Obj, now: Instant) -> PodLifecycle | None:
 
 
 def _recovered_container(spec: Obj, found: Obj | None, policy: str, init: bool, now: Instant) -> Container:
+    container = Container(spec["name"], spec["image"], since=now)
     if found is None:
-        return Container(spec["name"], spec["image"], since=now)
-    state = found.get("state") or {}
-    attempt = int(found.get("restartCount") or 0)
+        return container
+    state, attempt = found.get("state") or {}, int(found.get("restartCount") or 0)
     last_termination = _recovered_termination((found.get("lastState") or {}).get("terminated"), attempt - 1, now)
-    wait = BACKOFF.first if attempt else 0
+    container = container._replace(
+        attempt=attempt,
+        crash_backoff=BACKOFF.first if attempt else 0,
+        crash_backoff_since=now,
+        last_termination=last_termination,
+    )
+    ready = bool(found.get("ready"))
     if state.get("running"):
-        since = _instant(state["running"].get("startedAt"), now) or now
-        return Container(
-            spec["name"],
-            spec["image"],
-            "running",
-            since=since,
-            attempt=attempt,
-            ready=bool(found.get("ready")),
-            startup_passed_at=since if found.get("started") else None,
-            crash_backoff=wait,
-            crash_backoff_since=since,
-            last_termination=last_termination,
+        since = optional_time(state["running"].get("startedAt")) or now
+        passed_at = since if found.get("started") else None
+        return container._replace(
+            state="running", since=since, ready=ready, startup_passed_at=passed_at, crash_backoff_since=since
         )
     termination = _recovered_termination(state.get("terminated"), attempt, now)
     if termination is not None:
         restarts = termination.code != 0 if init or policy == "OnFailure" else policy == "Always"
-        return Container(
-            spec["name"],
-            spec["image"],
-            "terminated",
-            since=termination.finished,
-            due=now if restarts else None,
-            attempt=attempt,
-            termination=termination,
-            last_termination=last_termination,
-            ready=bool(found.get("ready")),
-            crash_backoff=wait,
-            crash_backoff_since=now,
+        due = now if restarts else None
+        return container._replace(
+            state="terminated", since=termination.finished, due=due, termination=termination, ready=ready
         )
-    waiting = state.get("waiting") or {}
-    return Container(
-        spec["name"],
-        spec["image"],
-        reason=waiting.get("reason") or "",
-        message=waiting.get("message") or "",
-        since=now,
-        due=now if last_termination is not None else None,
-        attempt=attempt,
-        crash_backoff=wait,
-        crash_backoff_since=now,
-        last_termination=last_termination,
-    )
+    waiting, due = state.get("waiting") or {}, now if last_termination is not None else None
+    return container._replace(reason=waiting.get("reason") or "", message=waiting.get("message") or "", due=due)
 
 
 def _recovered_termination(found: Obj | None, attempt: int, now: Instant) -> Terminated | None:
     if not found:
         return None
-    started, finished = _instant(found.get("startedAt"), now) or now, _instant(found.get("finishedAt"), now) or now
+    started, finished = optional_time(found.get("startedAt")) or now, optional_time(found.get("finishedAt")) or now
     return Terminated(int(found.get("exitCode") or 0), found.get("reason") or "", started, finished, max(0, attempt))
-
-
-def _instant(text: str | None, default: Instant | None) -> Instant | None:
-    try:
-        return parse_time(text) if text else default
-    except ValueError:
-        return default
 
 
 # The state for one sync of a pod by its kubelet: the pod, its node and, while it starts, the objects that it needs.
@@ -495,8 +429,8 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
     address = lifecycle.address if lifecycle is not None else ""
     if not address:
         address = address_of(node) if pod["spec"].get("hostNetwork") else allocations.address(name, uid)
-    needs = needs_of(pod["spec"])
-    config_errors = _config_errors(reader, pod, needs.configured) if needs.configured else ()
+    containers = (*(pod["spec"].get("initContainers") or ()), *pod["spec"]["containers"])
+    config_errors = tuple((c["name"], error) for c in containers if (error := config_problem(reader, key[0], c)))
     mount_error = ""
     unattached_volumes: tuple[str, ...] = ()
     if pod["spec"].get("volumes") and not (lifecycle and lifecycle.address):
@@ -511,7 +445,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
         rejection,
         mount_error,
         config_errors,
-        allocations.present_images(name, needs.images),
+        allocations.present_images(name, [c["image"] for c in containers]),
         unattached_volumes,
         peers,
         call_errors,
@@ -524,8 +458,3 @@ def _call_errors(reader: Reader, pod: Obj, behaviour: Behaviour) -> tuple[tuple[
         return ()
     calls = dict.fromkeys((*behaviour.calls, *(call for _, own in behaviour.containers for call in own.calls)))
     return tuple((call.url, error) for call in calls if (error := call_error(reader, pod, call)))
-
-
-def _config_errors(reader: Reader, pod: Obj, containers: tuple[Obj, ...]) -> tuple[tuple[str, str], ...]:
-    namespace = pod["metadata"]["namespace"]
-    return tuple((c["name"], error) for c in containers if (error := config_problem(reader, namespace, c)))

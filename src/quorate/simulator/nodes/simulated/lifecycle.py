@@ -1,8 +1,7 @@
 """The kubelet's memory of a pod, the context of one sync, and what follows the exit of a container."""
 
-from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
@@ -20,8 +19,7 @@ from quorate.simulator.runtime.controller import RecordEvent
 State = Literal["waiting", "running", "terminated"]
 
 
-@dataclass(frozen=True, slots=True)
-class Terminated:
+class Terminated(NamedTuple):
     """A finished run of a container. `attempt` counts from 0."""
 
     code: int
@@ -31,8 +29,7 @@ class Terminated:
     attempt: int
 
 
-@dataclass(frozen=True, slots=True)
-class ProbeResult:
+class ProbeResult(NamedTuple):
     """The result of a probe, and since when. `warned_at`: the time of the last Unhealthy event; None: none yet."""
 
     healthy: bool
@@ -40,8 +37,7 @@ class ProbeResult:
     warned_at: Instant | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class FailedCall:
+class FailedCall(NamedTuple):
     """What a container has logged from `since` until `until` (None: still), because it could not connect."""
 
     message: str
@@ -49,8 +45,7 @@ class FailedCall:
     until: Instant | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Container:
+class Container(NamedTuple):
     """A container of the pod.
 
     since                 start of the present state
@@ -92,8 +87,7 @@ class Container:
         return self.state != "waiting" or self.last_termination is not None
 
 
-@dataclass(frozen=True, slots=True)
-class PodLifecycle:
+class PodLifecycle(NamedTuple):
     """A pod on its node.
 
     start_time                              when the kubelet accepted it: status.startTime
@@ -121,7 +115,7 @@ class PodLifecycle:
     message: str = ""
     resize: str = ""
     resized_at: Instant | None = None
-    announced_images: frozenset[str] = field(default=frozenset())
+    announced_images: frozenset[str] = frozenset()
 
     @property
     def all_started(self) -> bool:
@@ -138,16 +132,14 @@ Role = Literal["main", "init", "sidecar"]
 COMPONENT = "kubelet"
 
 
-@dataclass(frozen=True, slots=True)
-class Resize:
+class Resize(NamedTuple):
     """A resize in place. `reason`: "Deferred" or "Infeasible"; "" if the node has room for it."""
 
     reason: str = ""
     message: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """The kubelet's view of one of its pods.
 
     lifecycle            its memory of the pod; None if it has none
@@ -176,8 +168,7 @@ class Snapshot:
     resize: Resize | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Idle:
+class Idle(NamedTuple):
     """In place of a snapshot while nothing happens to a pod: its kubelet is stopped."""
 
     lifecycle: PodLifecycle | None
@@ -185,8 +176,6 @@ class Idle:
 
 class SyncContext:
     """What all steps of one sync share."""
-
-    __slots__ = ("actions", "behaviour", "node", "now", "pod", "requeue_at", "snapshot", "stopping")
 
     def __init__(self, snapshot: Snapshot, now: Instant) -> None:
         self.snapshot, self.pod, self.now = snapshot, snapshot.pod, now
@@ -200,6 +189,12 @@ class SyncContext:
         """Sync again at `at`, unless an earlier time is already set."""
         if self.requeue_at is None or at < self.requeue_at:
             self.requeue_at = at
+
+    def is_due(self, at: Instant) -> bool:
+        """Whether that time has come. If not, the pod is synced again then."""
+        if self.now < at:
+            self.requeue(at)
+        return self.now >= at
 
     def record_event(
         self, type: Literal["Normal", "Warning"], reason: str, message: str, container: str = "", role: Role = "main"
@@ -230,8 +225,7 @@ def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, 
     """The container has exited with `code`: decide whether and when it restarts."""
     now = sync.now
     termination = Terminated(code, reason, container.since, now, container.attempt)
-    terminated = replace(
-        container,
+    terminated = container._replace(
         state="terminated",
         termination=termination,
         since=now,
@@ -251,13 +245,12 @@ def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, 
         wait = 0
     if not wait:
         # An exit in the instant of the start is noticed at once: both runs happen in one sync.
-        return replace(terminated, due=now if now == container.since else now + EXIT_DETECTION_DELAY, crash_backoff=0)
+        return terminated._replace(due=now if now == container.since else now + EXIT_DETECTION_DELAY, crash_backoff=0)
     pod = sync.pod["metadata"]
     where = f"{pod['name']}_{pod['namespace']}({pod['uid']})"
     message = f"Back-off restarting failed container {container.name} in pod {where}"
     sync.record_event("Warning", "BackOff", message, container.name, role)
-    return replace(
-        terminated,
+    return terminated._replace(
         state="waiting",
         termination=None,
         last_termination=termination,

@@ -1,13 +1,14 @@
 """What simulated containers and kubelets serve: logs and /metrics pages."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.claims import annotation
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.objects import annotations_of, name_of, status_of
+from quorate.kube.pod import node_name_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text, parse_time
 from quorate.simulator.nodes.simulated.annotations import PREFIX, is_unreachable
@@ -20,8 +21,7 @@ LOG, ARCHITECTURE = PREFIX + "log", PREFIX + "architecture"
 LOG_INTERVAL: Duration = 30 * SECOND
 
 
-@dataclass(frozen=True, slots=True)
-class Run:
+class Run(NamedTuple):
     """One run of a container from `started` to `finished` (None: still running)."""
 
     image: str
@@ -48,7 +48,7 @@ def lines(
     Raises StatusError (400) with the kubelet's message if the container has not run.
     """
     run = _run(pod, container, query.get("previous") in ("true", "1"))
-    run = replace(run, messages=_messages(pod, container, lifecycle))
+    run = run._replace(messages=_messages(pod, container, lifecycle))
     stamped = query.get("timestamps") in ("true", "1")
     if run.code == CANNOT_EXECUTE and annotation(pod, ARCHITECTURE):
         return iter((_line(f"exec {_program(pod, container)}: exec format error", run.started, stamped),))
@@ -116,7 +116,7 @@ def _text(run: Run, index: int, count: int) -> str:
 
 def _run(pod: Obj, container: str, previous: bool) -> Run:
     name, status = name_of(pod), status_of(pod)
-    if not pod["spec"].get("nodeName"):
+    if not node_name_of(pod):
         raise bad_request(f"pod {name} does not have a host assigned")
     found = next(
         (
@@ -216,7 +216,7 @@ def _pod_metrics(pod: Obj, reader: Reader, port: str) -> str:
 
 def _kubelet_metrics(node: Obj, reader: Reader) -> str:
     """Return the kubelet metrics that common alerting rules use."""
-    pods = [p for p in reader.indexed("pods", "node", name_of(node)) if status_of(p).get("phase") == "Running"]
+    pods = [p for p in reader.indexed("pods", "node", name_of(node)) if phase(p) == "Running"]
     states = [
         next(iter(c.get("state") or {"waiting": {}})) for p in pods for c in p["status"].get("containerStatuses") or ()
     ]

@@ -2,18 +2,16 @@
 
 import hashlib
 import re
-from collections.abc import Iterable
-from functools import lru_cache, partial
+from functools import partial
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.caches import by_identity
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.names import HOSTNAME, REGION, ZONE
+from quorate.kube.names import HOSTNAME, LEASES, REGION, ZONE
 from quorate.kube.objects import conditions_of, labels_of, name_of, spec_of, status_of
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text, time_text
-from quorate.simulator.nodes.simulated.annotations import has_reachability_changed, is_down, is_unreachable
+from quorate.simulator.nodes.simulated.annotations import is_down, is_unreachable
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
     Action,
@@ -26,6 +24,8 @@ from quorate.simulator.runtime.controller import (
     Ref,
     Update,
     Watch,
+    if_changed,
+    update_status,
 )
 
 # A simulated Node object: how its kubelet registers it, and the status that the kubelet posts.
@@ -42,8 +42,6 @@ HEALTHY = (
 """(type, status, reason, message) of the conditions that a healthy kubelet posts, in its order."""
 ORDINAL = re.compile(r"(\d+)$")
 """The number at the end of a node's name."""
-_ANNOTATIONS = {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}
-_DAEMON_ENDPOINTS = {"kubeletEndpoint": {"Port": 10250}}
 
 
 def node(
@@ -56,10 +54,7 @@ def node(
     ephemeral: str = "100Gi",
     now: Instant = 0,
 ) -> Obj:
-    """Return a Node as its kubelet registers it, ready at `now`. `zone` and `region` "" leave out the labels.
-
-    Nodes share their equal parts, as committed objects do: do not change them.
-    """
+    """Return a Node as its kubelet registers it, ready at `now`. `zone` and `region` "" leave out the labels."""
     labels = own_labels(name)
     if region:
         labels[REGION] = region
@@ -69,7 +64,11 @@ def node(
     return {
         "apiVersion": "v1",
         "kind": "Node",
-        "metadata": {"name": name, "labels": labels, "annotations": _ANNOTATIONS},
+        "metadata": {
+            "name": name,
+            "labels": labels,
+            "annotations": {"volumes.kubernetes.io/controller-managed-attach-detach": "true"},
+        },
         "spec": {},
         "status": status,
     }
@@ -88,13 +87,13 @@ def own_labels(name: str) -> dict[str, str]:
 
 def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 110, ephemeral: str = "100Gi") -> Obj:
     """Return the status that describes the machine: everything but the conditions."""
-    amounts = _amounts(cpu, memory, pods, ephemeral)
+    amounts = {"cpu": cpu, "ephemeral-storage": ephemeral, "memory": memory, "pods": str(pods)}
     identity = hashlib.sha256(name.encode()).hexdigest()
     return {
         "addresses": [{"type": "InternalIP", "address": internal_ip(name)}, {"type": "Hostname", "address": name}],
         "allocatable": amounts,
         "capacity": amounts,
-        "daemonEndpoints": _DAEMON_ENDPOINTS,
+        "daemonEndpoints": {"kubeletEndpoint": {"Port": 10250}},
         "nodeInfo": {
             "architecture": "amd64",
             "bootID": _uuid(identity[16:48]),
@@ -110,52 +109,32 @@ def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 
     }
 
 
-@lru_cache(maxsize=64)
-def _amounts(cpu: str, memory: str, pods: int, ephemeral: str) -> Obj:
-    return {"cpu": cpu, "ephemeral-storage": ephemeral, "memory": memory, "pods": str(pods)}
-
-
 def healthy_conditions(before: tuple[Obj, ...] | list[Obj], now: Instant) -> list[Obj]:
     """Return the kubelet's conditions, posted at `now`. A transition time changes only with its status.
 
     Conditions of other writers in `before` (NetworkUnavailable, a node problem detector's) are kept.
     """
-    stamp = time_text(now)
-    if not before:
-        return _healthy_conditions(stamp, (stamp,) * len(HEALTHY))
-    was = {c["type"]: c for c in before}
-    transitions = []
-    for kind, status, _, _ in HEALTHY:
+    stamp, was = time_text(now), {c["type"]: c for c in before}
+    own = []
+    for kind, status, reason, message in HEALTHY:
         old = was.pop(kind, None)
-        transitions.append(old["lastTransitionTime"] if old is not None and old["status"] == status else stamp)
-    own = _healthy_conditions(stamp, tuple(transitions))
-    return [*was.values(), *own] if was else own
-
-
-@lru_cache(maxsize=64)
-def _healthy_conditions(stamp: str, transitions: tuple[str, ...]) -> list[Obj]:
-    return [
-        {
-            "type": kind,
-            "status": status,
-            "lastHeartbeatTime": stamp,
-            "lastTransitionTime": since,
-            "reason": reason,
-            "message": message,
-        }
-        for (kind, status, reason, message), since in zip(HEALTHY, transitions, strict=True)
-    ]
+        since = old["lastTransitionTime"] if old is not None and old["status"] == status else stamp
+        own.append(
+            {
+                "type": kind,
+                "status": status,
+                "lastHeartbeatTime": stamp,
+                "lastTransitionTime": since,
+                "reason": reason,
+                "message": message,
+            }
+        )
+    return [*was.values(), *own]
 
 
 def is_healthy(found: Obj) -> bool:
     """Whether the API already has the conditions that this kubelet posts."""
-    conditions = status_of(found).get("conditions")
-    return _are_healthy(conditions) if conditions else False
-
-
-@by_identity
-def _are_healthy(conditions: list[Obj]) -> bool:
-    posted = {c["type"]: (c["status"], c.get("reason")) for c in conditions}
+    posted = {c["type"]: (c["status"], c.get("reason")) for c in conditions_of(found)}
     return all(posted.get(kind) == (status, reason) for kind, status, reason, _ in HEALTHY)
 
 
@@ -188,7 +167,6 @@ def _uuid(digits: str) -> str:
 # They are nearly all that is written in a quiet cluster. Rehearsals save them: a kubelet renews its Lease once, far into the
 # future, and corrects it when the node fails. The control plane then sees the same last heartbeat at the same time.
 
-LEASES = "leases.coordination.k8s.io"
 LEASE_NAMESPACE = "kube-node-lease"
 RENEW_INTERVAL = 10 * SECOND
 RENEWALS_PER_LEASE = 4
@@ -272,7 +250,7 @@ def _post_status(node: Obj, now: Instant) -> Update:
         capacity = {**own["capacity"], **(old.get("capacity") or {})}
         old = {**old, **own, "capacity": capacity, "allocatable": capacity}
     conditions = healthy_conditions(old.get("conditions") or (), now)
-    return Update("nodes", {**node, "status": {**old, "conditions": conditions}}, "status")
+    return update_status("nodes", node, {**old, "conditions": conditions})
 
 
 def _add_labels(node: Obj) -> list[Action]:
@@ -320,19 +298,12 @@ def _event(node: Obj, reason: str, message: str) -> RecordEvent:
     return RecordEvent(regarding, "Normal", reason, message, component="kubelet", host=meta["name"])
 
 
-def _node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the node if it was added or deleted, or if its kubelet became reachable or unreachable. Heartbeats enqueue nothing."""
-    if old is None or new is None or has_reachability_changed(old, new):
-        return (("", (new or old or {})["metadata"]["name"]),)
-    return ()
-
-
 def controller(grace: Duration, saved: bool = False) -> Controller:
     """Return the heartbeat controller. `grace` is the control plane's limit; a short one makes the interval shorter."""
     interval = min(RENEW_INTERVAL, max(SECOND, grace // RENEWALS_PER_LEASE))
     return Controller(
         name="kubelet-heartbeat",
-        watches=(Watch("nodes", _node_keys),),
+        watches=(Watch("nodes", if_changed(is_unreachable)),),
         take_snapshot=take_snapshot,
         decide=partial(decide, interval=interval, saved=saved),
         user="system:nodes",

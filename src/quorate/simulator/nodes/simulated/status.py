@@ -2,14 +2,11 @@
 
 import hashlib
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import lru_cache
 
 from quorate.kube import Obj
-from quorate.kube.caches import by_identity
-from quorate.kube.clock import SECOND
 from quorate.kube.names import full_name
-from quorate.kube.objects import conditions_of, status_of
+from quorate.kube.objects import conditions_of, non_empty, status_of
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.simulated.admission import allocated_containers, with_resize_condition
 from quorate.simulator.nodes.simulated.connections import check_calls, has_given_up
@@ -45,13 +42,6 @@ FALSE: State = ("False", "", "")
 def conditions(sync: SyncContext, lifecycle: PodLifecycle, phase: str, generation: int | None) -> list[Obj]:
     """Return other writers' conditions unchanged, then the kubelet's. A transition time changes only with its status."""
     spec, old = sync.pod["spec"], conditions_of(sync.pod)
-    others, before = {}, []
-    for condition in old:
-        kind = condition["type"]
-        if kind in KUBELET_CONDITIONS:
-            before.append((kind, condition["status"], condition.get("lastTransitionTime")))
-        else:
-            others[kind] = condition
     containers = _containers_ready(spec, lifecycle, phase)
     states = (
         TRUE if lifecycle.address and not lifecycle.phase else FALSE,
@@ -60,34 +50,20 @@ def conditions(sync: SyncContext, lifecycle: PodLifecycle, phase: str, generatio
         containers,
         TRUE,
     )
-    own = _own_conditions(states, tuple(before), time_text(sync.now), generation)
-    return [*others.values(), *own] if others else own
-
-
-@lru_cache(maxsize=256)
-def _own_conditions(
-    states: tuple[State, ...], before: tuple[tuple[str, str, str | None], ...], stamp: str, generation: int | None
-) -> list[Obj]:
-    """`before`: (type, status, transition time) of the old ones. Pods with the same history share the list."""
-    old = {kind: (status, since) for kind, status, since in before}
-    out = []
-    for kind, state in zip(KUBELET_CONDITIONS, states, strict=True):
-        status, since = old.get(kind, (None, None))
-        out.append(_condition(kind, state, since if since and status == state[0] else stamp, generation))
-    return out
+    others = {c["type"]: c for c in old}
+    own = []
+    for kind, (status, reason, message) in zip(KUBELET_CONDITIONS, states, strict=True):
+        before = others.pop(kind, {})
+        since = (before.get("status") == status and before.get("lastTransitionTime")) or time_text(sync.now)
+        own.append(_condition(kind, status, since, generation, reason, message))
+    return [*others.values(), *own]
 
 
 @lru_cache(maxsize=2048)
-def _condition(kind: str, state: State, since: str, generation: int | None) -> Obj:
-    status, reason, message = state
-    out: Obj = {"type": kind, "status": status, "lastProbeTime": None, "lastTransitionTime": since}
-    if generation:
-        out["observedGeneration"] = generation
-    if reason:
-        out["reason"] = reason
-    if message:
-        out["message"] = message
-    return out
+def _condition(kind: str, status: str, since: str, generation: int | None, reason: str, message: str) -> Obj:
+    """Pods with the same history share their conditions."""
+    fields = non_empty(observedGeneration=generation, reason=reason, message=message)
+    return {"type": kind, "status": status, "lastProbeTime": None, "lastTransitionTime": since, **fields}
 
 
 def _containers_ready(spec: Obj, lifecycle: PodLifecycle, phase: str) -> State:
@@ -95,10 +71,7 @@ def _containers_ready(spec: Obj, lifecycle: PodLifecycle, phase: str) -> State:
         return "False", "PodFailed", ""
     if phase == "Succeeded":
         return "False", "PodCompleted", ""
-    containers = (
-        (*_sidecars(spec, lifecycle), *lifecycle.containers) if lifecycle.init_containers else lifecycle.containers
-    )
-    unready = [c.name for c in containers if not c.ready]
+    unready = [c.name for c in (*_sidecars(spec, lifecycle), *lifecycle.containers) if not c.ready]
     if not unready:
         return TRUE
     return "False", "ContainersNotReady", f"containers with unready status: [{' '.join(unready)}]"
@@ -143,23 +116,16 @@ def _initialized(spec: Obj, lifecycle: PodLifecycle, phase: str) -> State:
     return "False", "ContainersNotInitialized", f"containers with incomplete status: [{' '.join(incomplete)}]"
 
 
-NO_STATE: Obj = {}
-
-
 def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
-    """Return the whole status. Fields of other writers (their conditions, qosClass, resource claims) are kept.
-
-    Parts that are equal for many pods are shared between them.
-    """
+    """Return the whole status. Fields of other writers (their conditions, qosClass, resource claims) are kept."""
     pod = sync.pod
     spec, old_status = pod["spec"], status_of(pod)
     out = {**old_status, "phase": phase(lifecycle, spec), "startTime": time_text(lifecycle.start_time)}
-    if lifecycle.reason or lifecycle.message or "reason" in out or "message" in out:
-        for field, value in (("reason", lifecycle.reason), ("message", lifecycle.message)):
-            if value:
-                out[field] = value
-            else:
-                out.pop(field, None)
+    for field, value in (("reason", lifecycle.reason), ("message", lifecycle.message)):
+        if value:
+            out[field] = value
+        else:
+            out.pop(field, None)
     generation = pod["metadata"].get("generation")
     if sync.stopping:
         # The new generation only marks the deletion, for which the kubelet posts no status.
@@ -170,12 +136,10 @@ def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
         return out
     host = address_of(sync.snapshot.node)
     out["hostIP"] = host
-    out["hostIPs"] = _host_addresses(host)
+    out["hostIPs"] = [{"ip": host}]
     if lifecycle.address:
         out["podIP"] = lifecycle.address
-        addresses = [{"ip": lifecycle.address}]
-        if out.get("podIPs") != addresses:
-            out["podIPs"] = addresses
+        out["podIPs"] = [{"ip": lifecycle.address}]
     waiting = "PodInitializing" if lifecycle.init_containers else "ContainerCreating"
     containers = spec["containers"]
     if lifecycle.resize:
@@ -195,23 +159,14 @@ def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
     return out
 
 
-@lru_cache(maxsize=8192)
-def _host_addresses(address: str) -> list[Obj]:
-    return [{"ip": address}]
-
-
 def phase(lifecycle: PodLifecycle, spec: Obj) -> str:
     if lifecycle.phase:
         return lifecycle.phase
-    if lifecycle.init_containers:
-        for container, init in zip(lifecycle.init_containers, spec.get("initContainers") or (), strict=False):
-            termination = container.termination
-            if init.get("restartPolicy") != "Always" and (termination is None or termination.code != 0):
-                return "Pending"
-    for container in lifecycle.containers:
-        if not container.has_run:
+    for container, init in zip(lifecycle.init_containers, spec.get("initContainers") or (), strict=False):
+        termination = container.termination
+        if init.get("restartPolicy") != "Always" and (termination is None or termination.code != 0):
             return "Pending"
-    return "Running" if lifecycle.containers else "Pending"
+    return "Running" if lifecycle.containers and all(c.has_run for c in lifecycle.containers) else "Pending"
 
 
 def _container(uid: str, container: Container, spec: Obj, waiting: str) -> Obj:
@@ -224,10 +179,8 @@ def _container(uid: str, container: Container, spec: Obj, waiting: str) -> Obj:
         "ready": container.ready,
         "restartCount": container.attempt,
         "started": container.startup_passed_at is not None,
-        "state": _running(container.since // SECOND)
-        if container.state == "running"
-        else _stopped(uid, container, waiting),
-        "lastState": NO_STATE if last is None else {"terminated": _terminated(uid, container.name, last)},
+        "state": _state(uid, container, waiting),
+        "lastState": {} if last is None else {"terminated": _terminated(uid, container.name, last)},
     }
     if has_run:
         # While it waits to run again, the last run gives the id.
@@ -242,24 +195,16 @@ def _container(uid: str, container: Container, spec: Obj, waiting: str) -> Obj:
                 out["allocatedResources"] = allocated
     mounts = spec.get("volumeMounts")
     if has_run and mounts:
-        out["volumeMounts"] = _mounts(mounts)
+        out["volumeMounts"] = [_mount(mount) for mount in mounts]
     return out
 
 
-@lru_cache(maxsize=1024)
-def _running(second: int) -> Obj:
-    return {"running": {"startedAt": time_text(second * SECOND)}}
-
-
-def _stopped(uid: str, container: Container, waiting: str) -> Obj:
+def _state(uid: str, container: Container, waiting: str) -> Obj:
+    if container.state == "running":
+        return {"running": {"startedAt": time_text(container.since)}}
     if container.termination is not None:
         return {"terminated": _terminated(uid, container.name, container.termination)}
-    return _waiting(container.reason or waiting, container.message)
-
-
-@lru_cache(maxsize=256)
-def _waiting(reason: str, message: str) -> Obj:
-    return {"waiting": {"reason": reason, "message": message} if message else {"reason": reason}}
+    return {"waiting": {"reason": container.reason or waiting, **non_empty(message=container.message)}}
 
 
 def _terminated(uid: str, name: str, termination: Terminated) -> Obj:
@@ -275,11 +220,6 @@ def _terminated(uid: str, name: str, termination: Terminated) -> Obj:
 @lru_cache(maxsize=512)
 def container_id(uid: str, name: str, attempt: int) -> str:
     return "containerd://" + hashlib.sha256(f"{uid}/{name}/{attempt}".encode()).hexdigest()
-
-
-@by_identity
-def _mounts(volume_mounts: list[Obj]) -> list[Obj]:
-    return [_mount(m) for m in volume_mounts]
 
 
 def _mount(volume_mount: Obj) -> Obj:
@@ -322,7 +262,7 @@ def _step(
             return container
         if container.state == "waiting" and container.fault and container.fault != _fault(sync, role):
             # The fault it waited for is gone: the backoff ends early.
-            container = replace(container, due=sync.now, fault="")
+            container = container._replace(due=sync.now, fault="")
         if container.due is None:
             return container
         if container.due > sync.now:
@@ -351,8 +291,7 @@ def _start(
     sync.record_event("Normal", "Created", "Container created", container.name, role)
     sync.record_event("Normal", "Started", "Container started", container.name, role)
     is_restart = container.has_run
-    return replace(
-        container,
+    return container._replace(
         state="running",
         reason="",
         message="",
@@ -407,6 +346,6 @@ def _run(sync: SyncContext, spec: Obj, container: Container, role: Role) -> Cont
         if spec["image"] != container.image:
             message = f"Container {container.name} definition changed, will be restarted"
             sync.record_event("Normal", "Killing", message, container.name, role)
-            terminated = handle_exit(sync, spec, replace(container, crash_backoff=0), role, 0, "Completed")
-            return replace(terminated, due=sync.now)
+            terminated = handle_exit(sync, spec, container._replace(crash_backoff=0), role, 0, "Completed")
+            return terminated._replace(due=sync.now)
     return run_probes(sync, spec, container, role)

@@ -2,14 +2,14 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.caches import by_identity
 from quorate.kube.claims import (
+    CLAIMS,
     CSI_DRIVERS,
     VOLUME_ATTACHMENTS,
+    VOLUMES,
     attachment_name,
     driver_of,
     is_attach_required,
@@ -18,8 +18,8 @@ from quorate.kube.claims import (
     unique_volume_name,
 )
 from quorate.kube.clock import Instant
-from quorate.kube.objects import is_terminating, name_of, status_of
-from quorate.kube.pod import is_finished
+from quorate.kube.objects import is_terminating, name_of, namespace_of, status_of
+from quorate.kube.pod import is_finished, node_name_of, phase
 from quorate.kube.ports import Reader
 from quorate.simulator.nodes.simulated.annotations import has_reachability_changed, is_unreachable
 from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch
@@ -33,7 +33,7 @@ ROOT_CA = "kube-root-ca.crt"
 
 def mount_problem(reader: Reader, pod: Obj) -> str:
     """Return the message of the FailedMount event; "" if all volumes can be mounted."""
-    namespace = pod["metadata"]["namespace"]
+    namespace = namespace_of(pod)
     unbound: list[tuple[str, str]] = []
     for volume in pod["spec"].get("volumes") or ():
         claim = _claim_of(volume, pod)
@@ -55,13 +55,13 @@ def mount_problem(reader: Reader, pod: Obj) -> str:
 
 def attachable(reader: Reader, pod: Obj) -> list[tuple[str, Obj]]:
     """Return (name in the pod, PersistentVolume) of the volumes that must first be attached to its node."""
-    namespace, out = pod["metadata"]["namespace"], []
+    namespace, out = namespace_of(pod), []
     for volume in pod["spec"].get("volumes") or ():
         name = _claim_of(volume, pod)
-        claim = reader.get("persistentvolumeclaims", namespace, name) if name else None
+        claim = reader.get(CLAIMS, namespace, name) if name else None
         if claim is None:
             continue
-        bound = reader.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        bound = reader.get(VOLUMES, "", claim["spec"].get("volumeName") or "")
         if bound is not None and must_attach(bound, reader.get(CSI_DRIVERS, "", driver_of(bound))):
             out.append((volume["name"], bound))
     return out
@@ -70,7 +70,7 @@ def attachable(reader: Reader, pod: Obj) -> list[tuple[str, Obj]]:
 def find_unattached(reader: Reader, pod: Obj) -> tuple[str, ...]:
     """Return the names of the volumes that are not attached yet."""
     volumes, node = attachable(reader, pod), pod["spec"]["nodeName"]
-    return tuple(name for name, volume in volumes if not _attached(reader, volume, node)) if volumes else ()
+    return tuple(name for name, volume in volumes if not _attached(reader, volume, node))
 
 
 def _attached(reader: Reader, volume: Obj, node: str) -> bool:
@@ -86,12 +86,12 @@ def _claim_of(volume: Obj, pod: Obj) -> str:
 
 
 def _claim_problem(reader: Reader, namespace: str, name: str) -> str:
-    claim = reader.get("persistentvolumeclaims", namespace, name)
+    claim = reader.get(CLAIMS, namespace, name)
     if claim is None:
         return f'failed to fetch PVC from API server: persistentvolumeclaim "{name}" not found'
     if is_terminating(claim):
         return "PVC is being deleted"
-    bound = status_of(claim).get("phase") == "Bound" and claim["spec"].get("volumeName")
+    bound = phase(claim) == "Bound" and claim["spec"].get("volumeName")
     return "" if bound else "PVC is not bound"
 
 
@@ -150,73 +150,16 @@ def config_problem(reader: Reader, namespace: str, container: Obj) -> str:
     return ""
 
 
-# What the containers of a pod need from its node and its namespace. The pods of one template share the answer.
-
-_COMMON = frozenset({"cpu", "memory"})
-_KEY_REFS = frozenset({"configMapKeyRef", "secretKeyRef"})
-
-
-@dataclass(frozen=True, slots=True)
-class Needs:
-    """images            as the spec names them
-    configured        the containers whose environment refers to ConfigMaps or Secrets
-    host_ports        whether a container has a host port
-    other_resources   whether one requests other resources than CPU and memory, such as GPUs
-    """
-
-    images: frozenset[str]
-    configured: tuple[Obj, ...]
-    host_ports: bool
-    other_resources: bool
-
-
-def _needs(containers: list[Obj]) -> Needs:
-    images, configured, host_ports, other_resources = set(), [], False, False
-    for container in containers:
-        images.add(container["image"])
-        if container.get("envFrom") or _refers_to_keys(container):
-            configured.append(container)
-        for port in container.get("ports") or ():
-            host_ports = host_ports or bool(port.get("hostPort"))
-        requests = (container.get("resources") or {}).get("requests") or ()
-        other_resources = other_resources or not _COMMON.issuperset(requests)
-    return Needs(frozenset(images), tuple(configured), host_ports, other_resources)
-
-
-def _refers_to_keys(container: Obj) -> bool:
-    for variable in container.get("env") or ():
-        if "valueFrom" in variable and not _KEY_REFS.isdisjoint(variable["valueFrom"] or ()):
-            return True
-    return False
-
-
-_needs_of_list = by_identity(_needs, 256)
-
-
-def needs_of(spec: Obj) -> Needs:
-    """Return the needs of a committed pod. The resources of its init containers do not count."""
-    main, init_containers = _needs_of_list(spec["containers"]), spec.get("initContainers")
-    if not init_containers:
-        return main
-    init = _needs_of_list(init_containers)
-    return Needs(
-        init.images | main.images,
-        init.configured + main.configured,
-        init.host_ports or main.host_ports,
-        main.other_resources,
-    )
-
-
 # Whether any volume of the cluster must be attached. If none must, kubelets need not look up the volumes of their pods.
 
 
 class VolumeDrivers:
-    """A view (see contract.controller.View).
+    """A view (see kube.indexer.View).
 
     `attaching`: whether a PersistentVolume has a driver that requires attachment.
     """
 
-    resources: tuple[str, ...] = ("persistentvolumes", CSI_DRIVERS)
+    resources: tuple[str, ...] = (VOLUMES, CSI_DRIVERS)
 
     def __init__(self) -> None:
         self.attaching = False
@@ -225,7 +168,7 @@ class VolumeDrivers:
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if resource == CSI_DRIVERS:
-            name = (new or old or {})["metadata"]["name"]
+            name = name_of(new or old or {})
             if is_attach_required(new):
                 self._without_attachment.discard(name)
             else:
@@ -243,8 +186,7 @@ class VolumeDrivers:
 # Maintains status.volumesInUse of the nodes: these volumes must not be detached. Keys are nodes.
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     """`names`: the unique names of the volumes that the node's pods use, sorted."""
 
     node: Obj
@@ -275,17 +217,11 @@ def pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the node of a pod with attachable volumes that was added, deleted, or has finished."""
     if not reader.view(VolumeDrivers).attaching:
         return ()
-    pod = new if new is not None else old
-    assert pod is not None
+    pod = new or old or {}
     node = pod["spec"].get("nodeName")
     if not node or not pod["spec"].get("volumes"):
         return ()
-    if (
-        old is not None
-        and new is not None
-        and old["spec"].get("nodeName") == node
-        and is_finished(old) == is_finished(new)
-    ):
+    if old and new and node_name_of(old) == node and is_finished(old) == is_finished(new):
         return ()
     return (("", node),) if attachable(reader, pod) else ()
 
