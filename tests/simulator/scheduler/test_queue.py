@@ -214,7 +214,11 @@ def test_a_claim_that_is_free_again(stage: Any) -> None:
         ),
         ("Unschedulable", f"0/3 nodes are available: {framework.UNBOUND}. not found", {CLAIMS}),
         ("Unschedulable", f"0/3 nodes are available: {framework.claim_missing('x')}. not found", {CLAIMS}),
-        ("Unschedulable", f"0/3 nodes are available: {framework.volume_gone('x')}. not found", {framework.VOLUME_ZONE}),
+        (
+            "Unschedulable",
+            '0/3 nodes are available: persistentvolume "x" not found. not found',
+            {framework.VOLUME_ZONE},
+        ),
         (
             "Unschedulable",
             f"0/3 nodes are available: 3 {framework.VOLUME_ELSEWHERE}. no new",

@@ -3,9 +3,8 @@ from typing import Any
 import pytest
 
 from quorate.kube.clock import EPOCH, SECOND
-from quorate.kube.objects import status_of
 from quorate.kube.times import time_text
-from quorate.simulator.controllers.statefulset.decide import Counts, count, write
+from quorate.simulator.controllers.statefulset.decide import Counts, count, status_from, write
 from quorate.simulator.controllers.statefulset.pods import Replica, replica_from_pod
 
 
@@ -47,12 +46,12 @@ def test_one_revision_counts_as_current_and_updated() -> None:
     ],
 )
 def test_when_an_update_is_complete(make: Any, counts: Counts, spec: Any, current: str, currents: int | None) -> None:
-    made = status_of(make(**spec), counts, "r1", "r2", 0)
+    made = status_from(make(**spec), counts, "r1", "r2", 0)
     assert (made["currentRevision"], made["updateRevision"], made.get("currentReplicas")) == (current, "r2", currents)
 
 
 def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
-    assert status_of(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
+    assert status_from(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
         "observedGeneration": 1,
         "replicas": 0,
         "currentRevision": "r1",
@@ -64,12 +63,12 @@ def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
 
 def test_an_unchanged_status_is_not_written(make: Any) -> None:
     found = make()
-    made = status_of(found, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)
+    made = status_from(found, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)
     assert write(found, made) is not None
     kept = {**made, "collisionCount": 7, "conditions": [{"type": "Mine"}]}
     assert write({**found, "status": kept}, made) is None
     newer = {**found, "metadata": {**found["metadata"], "generation": 2}, "status": made}
-    assert write(newer, status_of(newer, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)) is not None
+    assert write(newer, status_from(newer, Counts(3, 3, 3, 3, 3), "r1", "r1", 0)) is not None
 
 
 @pytest.mark.parametrize(
