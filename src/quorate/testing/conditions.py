@@ -9,6 +9,7 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Duration
+from quorate.kube.objects import spec_of, status_of, uid_of
 from quorate.kube.pod import condition
 from quorate.simulator.apiserver.columns.jsonpath import first
 from quorate.simulator.apiserver.store import Change
@@ -18,7 +19,7 @@ from quorate.simulator.world import World
 
 def rolled_out(obj: Obj) -> bool:
     """Whether `kubectl rollout status` would report success. Raises ValueError for a kind that is not rolled out."""
-    status, spec = obj.get("status") or {}, obj.get("spec") or {}
+    status, spec = status_of(obj), spec_of(obj)
     kind = obj.get("kind")
     if kind not in ("Deployment", "StatefulSet", "DaemonSet"):
         raise ValueError(f"a {kind} is not rolled out: wait for a condition or a function of it")
@@ -96,9 +97,7 @@ class WaitCondition:
         if "status" in obj:
             lines.append(f"status: {orjson.dumps(obj['status']).decode()}")
         events = [
-            e
-            for e in self.world.reader.list("events")
-            if (e.get("involvedObject") or {}).get("uid") == obj["metadata"]["uid"]
+            e for e in self.world.reader.list("events") if (e.get("involvedObject") or {}).get("uid") == uid_of(obj)
         ]
         events.sort(key=lambda e: int(e["metadata"]["resourceVersion"]))
         lines += [f"event: {e.get('type')} {e.get('reason')}: {e.get('message')}" for e in events[-MAX_EVENTS:]]
