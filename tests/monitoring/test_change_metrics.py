@@ -6,10 +6,11 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from quorate.change.view import record_ref
+from quorate.kube.claims import CLAIMS
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.monitoring import change_metrics
-from quorate.monitoring.change_metrics import CLAIMS, SETS, ChangeMetrics
+from quorate.monitoring.change_metrics import SETS, ChangeMetrics
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.server.api import WorldApi
 from quorate.simulator.world import WorldConfig, create_world

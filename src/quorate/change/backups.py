@@ -4,12 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from quorate.change.machine import Stop, Wait
-from quorate.change.restored_pod import template_names
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import name_of, status_of
-from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name
+from quorate.kube.objects import field_at, name_of, status_of
+from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name, template_names
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, restores, source_claim
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
 from quorate.model.command import command
@@ -71,7 +70,7 @@ def unfinished(restore: Obj) -> Wait | Stop | None:
 
 def missing_data(claim: Obj) -> Stop | None:
     """Stop if Velero has created the claim without its data: it would be a new, empty volume."""
-    selected = (claim["spec"].get("selector") or {}).get("matchLabels") or {}
+    selected = field_at(claim["spec"], "selector", "matchLabels")
     if restores(claim) or REBOUND in selected:
         return None
     return Stop(
@@ -116,7 +115,7 @@ def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | No
     newest: dict[str, Obj] = {}
     for volume_snapshot in sorted(filter(is_ready, volume_snapshots), key=taken_at):
         newest[source_claim(volume_snapshot)] = volume_snapshot
-    templates = sorted(template_names(view.obj))
+    templates = sorted(set(template_names(view.obj)))
     backups = []
     for ordinal in sorted({parse_pod_name(claim)[1] for claim in newest}):
         claims = {t: newest.get(claim_name(t, view.name, ordinal)) for t in templates}

@@ -9,6 +9,7 @@ from quorate.change.backups import content_ref
 from quorate.change.live import GOOD
 from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.report import ChangePrinter
+from quorate.change.restored_pod import new_object
 from quorate.change.run import Show, run, send
 from quorate.change.view import claim_ref
 from quorate.kube import Obj
@@ -21,11 +22,11 @@ from quorate.kube.stateful_sets import CLAIMS, PODS
 from quorate.kube.times import time_text
 from quorate.kube.volume_snapshots import (
     CLASSES,
-    DEFAULT_CLASS,
     GROUP,
     KIND,
     SNAPSHOTS,
     bound_content,
+    is_default,
     is_ready,
     status_of,
 )
@@ -135,7 +136,7 @@ def choose_class(claim: Claim, classes: Sequence[Obj]) -> str:
         )
     if not lasting:
         raise RefusedError(f"a VolumeSnapshot by {driver} is lost with its volume: back up claim {name} {ELSEWHERE}")
-    return str(max(lasting, key=lambda c: annotation(c, DEFAULT_CLASS) == "true")["metadata"]["name"])
+    return name_of(max(lasting, key=is_default))
 
 
 def backup_name(claim: Claim, seen: Evidence) -> str:
@@ -149,7 +150,7 @@ def backup_name(claim: Claim, seen: Evidence) -> str:
         is_fresh = not is_ready(snapshot) or seen.now - begun < FRESH
         is_trusted = (claim.exact or is_fresh) and not is_terminating(snapshot)
         if labels.get(SAVED_CLAIM) == meta["uid"] and claim.since and begun > claim.since and is_trusted:
-            return str(name_of(snapshot))
+            return name_of(snapshot)
     return f"{meta['name'][:230]}-{re.sub('[^0-9]', '', time_text(seen.now))}"
 
 
@@ -224,19 +225,9 @@ def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> D
     ref, what = ObjectRef(KIND, meta["namespace"], name, SNAPSHOTS), f"{KIND}/{name}"
     if seen.snapshot is None:
         labels = {"app.kubernetes.io/managed-by": "quorate", SAVED_CLAIM: meta["uid"]}
-        source = {"persistentVolumeClaimName": meta["name"]}
-        return Do(
-            f"create {what}",
-            Create(
-                ref,
-                {
-                    "apiVersion": f"{GROUP}/v1",
-                    "kind": KIND,
-                    "metadata": {"name": name, "namespace": ref.namespace, "labels": labels},
-                    "spec": {"source": source, "volumeSnapshotClassName": class_name},
-                },
-            ),
-        )
+        spec = {"source": {"persistentVolumeClaimName": meta["name"]}, "volumeSnapshotClassName": class_name}
+        own = {"apiVersion": f"{GROUP}/v1", "metadata": {"labels": labels}, "spec": spec}
+        return Do(f"create {what}", Create(*new_object(KIND, SNAPSHOTS, ref.namespace, name, **own)))
     if seen.content is not None and seen.content["spec"]["deletionPolicy"] != "Retain":
         return Do.patch(f"let the data of {what} outlive it", seen.content, {"spec": {"deletionPolicy": "Retain"}})
     if seen.content is None or not is_ready(seen.snapshot):

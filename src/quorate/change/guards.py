@@ -13,7 +13,7 @@ from quorate.kube.names import repository
 from quorate.kube.objects import metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
-from quorate.kube.stateful_sets import ordinals, pod_name
+from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
 from quorate.model.external_owners import helm_release, owner_of_object
@@ -68,7 +68,7 @@ def _members(view: SetView, obj: Obj) -> Iterator[str]:
 
 def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
     """Return the size by claim template for "200Gi" or "data=200Gi". Raises RefusedError."""
-    templates = [name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()]
+    templates = template_names(obj)
     out = {}
     for text in wanted:
         name, _, size = text.rpartition("=")
@@ -109,7 +109,7 @@ def notes_on_sizes(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[s
 
 def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str]]) -> list[Obj]:
     """Return the further volumes, as `resize.with_changes` takes them, for (name, size, path). Raises RefusedError."""
-    templates = [name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()]
+    templates = template_names(obj)
     pod = obj["spec"]["template"]["spec"]
     containers = [
         c["name"]
@@ -247,7 +247,7 @@ def notes_on_restarts(view: SetView, obj: Obj) -> Iterator[str]:
 
 def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:
     """Yield a note if a container with data gets another major version, or an older one: no simulation can try that."""
-    claims = {name_of(c) for c in obj["spec"].get("volumeClaimTemplates") or ()}
+    claims = template_names(obj)
     images = {c["name"]: c.get("image") or "" for c in obj["spec"]["template"]["spec"]["containers"]}
     for container in template["spec"]["containers"]:
         old_image, new_image = images.get(container["name"], ""), container.get("image") or ""

@@ -20,7 +20,8 @@ from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView
 from quorate.errors import UsageError
 from quorate.kube.clock import SECOND
-from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
+from quorate.kube.objects import all_containers_in, with_spec
+from quorate.kube.stateful_sets import partition_of, pod_name
 from quorate.model.fix import ObjectRef, Patch
 from quorate.model.leaders import Leaders, leaders_among
 from quorate.sources.cluster.connection import RequestError
@@ -105,7 +106,7 @@ def _leadership(
     The command's answer is added to `fields`, for whoever goes on without it.
     """
     view = change.view
-    members = [pod_name(view.name, i) for i in ordinals(view.obj)] if view.obj is not None else []
+    members = list(view.members.values())
     if fields.get("leader", NOBODY) not in (NOBODY, "", *members):
         raise UsageError(f"--leader {fields['leader']}: that is no member of {view.ref.label}")
     if not command or len(members) < 2:
@@ -173,7 +174,7 @@ def _status(change: LiveChange) -> int:
     if isinstance(decision, Stop):
         state = "paused" if decision.wanted else "stopped"
         lines.append(decision.reason)
-    for name in view.unready(ordinals(view.obj)) if view.obj is not None else ():
+    for name in view.unready(view.members):
         causes = causes_of(change.cluster, ObjectRef("Pod", view.namespace, name))
         state = "stopped" if causes else state
         lines.append(f"{name} is not ready" + (f": {causes}" if causes else " yet"))
@@ -189,7 +190,7 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
         containers = template["spec"]["containers"]
         if not sign and len(containers) == 1:
             name, new = containers[0]["name"], text
-        names = [c["name"] for part in ("initContainers", "containers") for c in template["spec"].get(part) or ()]
+        names = [c["name"] for c in all_containers_in(template["spec"])]
         if name not in names or not new:
             raise UsageError(f"--image {text}: write it as CONTAINER=IMAGE; the containers are {', '.join(names)}")
         parts = {
@@ -197,7 +198,7 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
             for part in ("initContainers", "containers")
             if template["spec"].get(part)
         }
-        template = {**template, "spec": {**template["spec"], **parts}}
+        template = with_spec(template, **parts)
     patch = Patch(view.ref, [{"op": "replace", "path": "/spec/template", "value": template}], "json")
     try:
         return writer.send(patch, "", "", True)["spec"]["template"]

@@ -27,13 +27,25 @@ from quorate.kube.objects import (
     owners_of,
     spec_of,
     status_of,
+    with_spec,
+    without,
 )
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
-from quorate.kube.stateful_sets import FROZEN, is_unobserved, ordinals, parse_pod_name, pod_name
+from quorate.kube.stateful_sets import (
+    FROZEN,
+    claim_templates,
+    is_unobserved,
+    min_ready_seconds,
+    ordinals,
+    parse_pod_name,
+    pod_name,
+    template_names,
+)
 from quorate.model.command import kubectl, quorate
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for
+from quorate.model.wording import verb
 
 # Replacing a StatefulSet by one with other immutable fields, while its pods and claims stay.
 
@@ -44,7 +56,7 @@ IMMUTABLE = ("serviceName", "podManagementPolicy")
 
 def manifest_of(obj: Obj) -> Obj:
     """Return a StatefulSet without what the server sets."""
-    meta = {k: v for k, v in obj["metadata"].items() if k not in SERVER_FIELDS}
+    meta = without(obj["metadata"], *SERVER_FIELDS)
     return {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": obj["spec"]}
 
 
@@ -55,7 +67,7 @@ def with_changes(manifest: Obj, sizes: dict[str, str], fields: Obj, added: Seque
     """
     for volume in added:
         manifest = _with_volume(manifest, volume)
-    templates = [_with_size(t, sizes.get(name_of(t))) for t in manifest["spec"].get("volumeClaimTemplates") or ()]
+    templates = [_with_size(t, sizes.get(name_of(t))) for t in claim_templates(manifest)]
     spec = {**manifest["spec"], **fields}
     return {**manifest, "spec": {**spec, "volumeClaimTemplates": templates} if templates else spec}
 
@@ -78,8 +90,8 @@ def _with_volume(manifest: Obj, volume: Obj) -> Obj:
         {**c, "volumeMounts": [*(c.get("volumeMounts") or ()), mount]} if c["name"] == volume["container"] else c
         for c in template["spec"]["containers"]
     ]
-    template = {**template, "spec": {**template["spec"], "containers": containers}}
-    return {**manifest, "spec": {**spec, "template": template, "volumeClaimTemplates": [*present, claim]}}
+    template = with_spec(template, containers=containers)
+    return with_spec(manifest, template=template, volumeClaimTemplates=[*present, claim])
 
 
 def without_mounts(template: Obj, names: Collection[str]) -> Obj:
@@ -87,15 +99,15 @@ def without_mounts(template: Obj, names: Collection[str]) -> Obj:
     containers = []
     for container in template["spec"]["containers"]:
         mounts = [m for m in container.get("volumeMounts") or () if m["name"] not in names]
-        rest = {k: v for k, v in container.items() if k != "volumeMounts"}
+        rest = without(container, "volumeMounts")
         containers.append({**rest, "volumeMounts": mounts} if mounts else rest)
-    return {**template, "spec": {**template["spec"], "containers": containers}}
+    return with_spec(template, containers=containers)
 
 
 def lacks_volumes(pod: Obj, obj: Obj) -> bool:
     """Whether a running pod has no volume of a claim template of its set. It only gets one when it is made again."""
     names = {v["name"] for v in pod["spec"].get("volumes") or () if "persistentVolumeClaim" in v}
-    return any(name_of(t) not in names for t in obj["spec"].get("volumeClaimTemplates") or ())
+    return not names.issuperset(template_names(obj))
 
 
 def _with_size(template: Obj, size: str | None) -> Obj:
@@ -103,7 +115,7 @@ def _with_size(template: Obj, size: str | None) -> Obj:
         return template
     resources = template["spec"].get("resources") or {}
     requests = {**(resources.get("requests") or {}), "storage": size}
-    return {**template, "spec": {**template["spec"], "resources": {**resources, "requests": requests}}}
+    return with_spec(template, resources={**resources, "requests": requests})
 
 
 def frozen(manifest: Obj) -> Obj:
@@ -124,11 +136,11 @@ def keeping(spec: Obj) -> Obj:
 def has_same_immutable_fields(obj: Obj, manifest: Obj) -> bool:
     """Whether a live set has the claim templates and other immutable fields of a manifest."""
     live, wanted = obj["spec"], manifest["spec"]
-    return all(live.get(f) == wanted.get(f) for f in IMMUTABLE) and _templates(live) == _templates(wanted)
+    return all(live.get(f) == wanted.get(f) for f in IMMUTABLE) and _templates(obj) == _templates(manifest)
 
 
-def _templates(spec: Obj) -> list[tuple[Any, Any]]:
-    return [(name_of(t), t["spec"]) for t in spec.get("volumeClaimTemplates") or ()]
+def _templates(obj: Obj) -> list[tuple[Any, Any]]:
+    return [(name_of(t), t["spec"]) for t in claim_templates(obj)]
 
 
 # Members that a drain could take while their set does not exist, so that nothing would bring them back.
@@ -193,7 +205,7 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
         )
     if unready or is_terminating(lowest):
         return Wait(f"until {', '.join(unready or [name])} is ready", 10 * MINUTE, "one member at a time is restarted")
-    seconds = int(obj["spec"].get("minReadySeconds") or 0)
+    seconds = min_ready_seconds(obj)
     for ordinal in members:
         if ordinal != lacking[0] and (left := view.time_until_ready_for(ordinal, seconds)):
             until = f"until {pod_name(view.name, ordinal)} has been ready for minReadySeconds"
@@ -450,14 +462,14 @@ def _result(view: SetView, change: Change) -> Done:
         for t, s in change.sizes.items()
         if n.startswith(f"{t}-{view.name}-") and compare(requested_storage(c), s) >= 0
     ]
-    stay = "stays" if len(grown) == 1 else "stay"
+    stay = verb(grown, "stays")
     notes = (f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): a volume never shrinks",) if grown else ()
     if waiting := [n for n in sorted(grown) if is_growing(view.claims[n])]:
         lowered = "from Kubernetes 1.34 on the request can be lowered, but only to a size above the present one"
         notes = (*notes, f"the volume of {', '.join(waiting)} has not grown yet: {lowered}")
     new = [n for n in sorted(view.claims) for v in change.added if n.startswith(f"{v['name']}-{view.name}-")]
     if new:
-        are = "is" if len(new) == 1 else "are"
+        are = verb(new, "is")
         left = f"{', '.join(new)} {are} left, for what the members wrote there: {quorate('claims', n=view.namespace)}"
         notes = (*notes, left)
     return Done(f"{view.ref.label} is as it was before", notes)
@@ -488,13 +500,8 @@ def _small(view: SetView, change: Change) -> tuple[str, ...]:
 
 
 def _new_fields(change: Change) -> str:
-    return (
-        "as it was"
-        if change.aborting
-        else ", ".join(
-            filter(None, (_sizes(change), *(f"{f} {v}" for f, v in change.fields.items()), *map(_volume, change.added)))
-        )
-    )
+    parts = (_sizes(change), *(f"{f} {v}" for f, v in change.fields.items()), *map(_volume, change.added))
+    return "as it was" if change.aborting else ", ".join(filter(None, parts))
 
 
 def _volume(added: Obj) -> str:
@@ -510,7 +517,7 @@ def _taken_from(obj: Obj, change: Change) -> Change:
     meta, manifest = obj["metadata"], manifest_of(obj)
     if change.uid:
         first = change.manifest["spec"]
-        spec = {f: v for f, v in manifest["spec"].items() if f not in WRITTEN}
+        spec = without(manifest["spec"], *WRITTEN)
         if change.added:
             spec["template"] = without_mounts(spec["template"], [v["name"] for v in change.added])
         manifest = {**manifest, "spec": {**spec, **{f: first[f] for f in WRITTEN if f in first}}}

@@ -29,8 +29,8 @@ from quorate.change.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import labels_of, name_of
-from quorate.kube.pod import condition, config_references, is_terminating
+from quorate.kube.objects import field_at, labels_of, name_of
+from quorate.kube.pod import condition, config_references, container_statuses, is_terminating
 from quorate.kube.pod import is_ready as is_pod_ready
 from quorate.kube.quantity import compare, value
 from quorate.kube.stateful_sets import CLAIMS, PODS, claim_name
@@ -172,7 +172,7 @@ def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | 
         return Stop(f"namespace {ref.name} exists already, and is not that of a drill")
     if is_terminating(obj):
         return Stop(f"somebody else deletes {ref.label}")
-    if ref.kind == "ResourceQuota" and not (obj.get("status") or {}).get("used"):
+    if ref.kind == "ResourceQuota" and not status_of(obj).get("used"):
         return Wait(f"until {ref.label} is in force")  # Before that the server refuses what it limits.
     if ref.resource == RESTORES:
         return unfinished(obj)
@@ -188,7 +188,7 @@ def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | 
 
 def _member(drill: Drill, pod: Obj, now: Instant) -> Wait | Stop | None:
     name = drill.pod.name
-    restarts = sum(int(c.get("restartCount") or 0) for c in (pod.get("status") or {}).get("containerStatuses") or ())
+    restarts = sum(int(c.get("restartCount") or 0) for c in container_statuses(pod))
     if restarts >= MAX_RESTARTS:
         return Stop(f"{name} has restarted {restarts} times on the restored data: {complaint(pod)}")
     since = ready_since(pod)
@@ -235,7 +235,7 @@ def _from_volume_snapshots(
         volume = volumes.get(source["spec"].get("volumeName") or "")
         if volume is not None and waits_for_consumer(storage_class):
             # Not every driver can restore in another zone, and local ones only on the same node.
-            required = (volume["spec"].get("nodeAffinity") or {}).get("required") or {}
+            required = field_at(volume, "spec", "nodeAffinity", "required")
             terms = combined_terms(terms, required.get("nodeSelectorTerms") or [])
         claim = claim_name(name, view.name, backup.ordinal)
         volume_snapshot = backup.volume_snapshots[name]
@@ -275,7 +275,7 @@ def _volume_snapshot(namespace: str, claim: str, content: Obj) -> Iterator[tuple
 
 def _class_for(source: Obj, classes: Sequence[Obj], driver: str) -> Obj:
     """Return the class of the claim, or another of the driver that has the data. Raises RefusedError."""
-    name = source["spec"].get("storageClassName") or ((default_class(classes) or {}).get("metadata") or {}).get("name")
+    name = source["spec"].get("storageClassName") or field_at(default_class(classes), "metadata").get("name")
     fitting = sorted((c for c in classes if c["provisioner"] == driver), key=lambda c: name_of(c) != name)
     if not fitting:
         raise RefusedError(f"no StorageClass has the driver of the VolumeSnapshot, {driver}: create one")

@@ -9,7 +9,7 @@ from quorate.change.machine import Done, RefusedError, Stop
 from quorate.change.report import ChangePrinter
 from quorate.change.restore import Drill, plan_drill, without_velero
 from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform, read_leftovers
-from quorate.change.restored_pod import LISTENER, template_names
+from quorate.change.restored_pod import LISTENER
 from quorate.change.run import MANAGER, Show
 from quorate.change.trial import copy_of, rehearse
 from quorate.change.user_checks import UserChecks
@@ -17,6 +17,7 @@ from quorate.change.view import SetView, read_view
 from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.stateful_sets import template_names
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, quorate
 from quorate.model.fix import ObjectRef

@@ -10,7 +10,7 @@ import orjson
 from quorate.change import restore
 from quorate.change.backups import OF_RESTORE, RESTORES, Backup
 from quorate.change.machine import Decision, Do, Done, Stop, Wait, until_all
-from quorate.change.restored_pod import DRILL
+from quorate.change.restored_pod import DRILL, new_object
 from quorate.change.run import Event, Judge, Show, run
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import requested_storage
@@ -112,7 +112,7 @@ def _is_of(content: Obj, name: str) -> bool:
 
 def _disk(volume: Obj) -> tuple[str, str] | str:
     csi = volume["spec"].get("csi")
-    return (csi["driver"], csi["volumeHandle"]) if csi else str(name_of(volume))
+    return (csi["driver"], csi["volumeHandle"]) if csi else name_of(volume)
 
 
 def _patch(what: str, obj: Obj, field: str, value: str) -> Do:
@@ -150,13 +150,10 @@ class Result:
 
     @property
     def summary(self) -> str:
-        parts = (
-            []
-            if self.taken is None or self.loss is None
-            else [
-                f"{self.member} has the data of {time_text(self.taken)}, {human_duration(self.loss)} before the drill"
-            ]
-        )
+        parts = []
+        if self.taken is not None:
+            age = human_duration(self.at - self.taken)
+            parts.append(f"{self.member} has the data of {time_text(self.taken)}, {age} before the drill")
         parts += [
             f"{what} after {human_duration(time)}"
             for what, time in (("ready", self.ready), ("verified", self.verified))
@@ -245,13 +242,8 @@ def note_result(writer: ClusterWriter, namespace: str, set_name: str, result: Re
     def decide(history: Obj | None) -> Decision:
         ref, noted = history_ref(namespace), Done("the result is noted")
         if history is None:
-            meta = {"name": HISTORY, "namespace": namespace, "labels": {"app.kubernetes.io/managed-by": "quorate"}}
-            obj = {
-                "apiVersion": "v1",
-                "kind": "ConfigMap",
-                "metadata": {**meta, **_newest(None, set_name, result)},
-                "data": {set_name: line},
-            }
+            meta = {"labels": {"app.kubernetes.io/managed-by": "quorate"}, **_newest(None, set_name, result)}
+            _, obj = new_object("ConfigMap", "configmaps", namespace, HISTORY, metadata=meta, data={set_name: line})
             return Do(f"create {ref.label}", Create(ref, obj), end=noted)
         lines = str((history.get("data") or {}).get(set_name) or "").splitlines()
         if line in lines:

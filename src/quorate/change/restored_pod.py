@@ -9,11 +9,12 @@ from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import field_at, metadata_of, name_of, status_of
-from quorate.kube.pod import condition, is_ready, phase
+from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of, without
+from quorate.kube.pod import condition, container_statuses, is_ready, phase
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.stateful_sets import PODS, claim_name, pod_name
+from quorate.kube.stateful_sets import PODS, claim_name, pod_name, template_names
 from quorate.model.fix import ObjectRef
+from quorate.model.pod_owner import POD_NAME
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 
 # The pod that runs on restored data, made from a StatefulSet's template. Only what is listed here is taken over.
@@ -51,22 +52,24 @@ CONTAINER_FIELDS = (
 OWN_VOLUMES = ("configMap", "downwardAPI", "emptyDir", "ephemeral", "image", "projected", "secret")
 """The kinds of volumes that no other pod can see."""
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
-POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
+POD_INDEX = "apps.kubernetes.io/pod-index"
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _OF_METADATA = lazy_regex(r"metadata\.(labels|annotations)\['(.+)'\]")
 
 
 def restored_pod(stateful_set: Obj, ordinal: int, node_terms: list[Obj]) -> Obj:
     """Return the pod without its namespace. `node_terms`: where its volumes can be; [] for anywhere."""
     name, template = name_of(stateful_set), stateful_set["spec"]["template"]
-    spec, meta = template["spec"], metadata_of(template)
-    labels = {**(meta.get("labels") or {}), POD_NAME: pod_name(name, ordinal), POD_INDEX: str(ordinal)}
-    known = {"labels": labels, "annotations": meta.get("annotations") or {}}
+    spec = template["spec"]
+    labels = {**labels_of(template), POD_NAME: pod_name(name, ordinal), POD_INDEX: str(ordinal)}
+    known = {"labels": labels, "annotations": annotations_of(template)}
     main, *_ = split_containers(stateful_set)
     init_containers = [c for c in spec.get("initContainers") or () if c.get("restartPolicy") != "Always"]
     templates = template_names(stateful_set)
     volumes = [_own_volume(v) for v in spec.get("volumes") or () if v["name"] not in templates]
     claims = [
-        {"name": t, "persistentVolumeClaim": {"claimName": claim_name(t, name, ordinal)}} for t in sorted(templates)
+        {"name": t, "persistentVolumeClaim": {"claimName": claim_name(t, name, ordinal)}}
+        for t in sorted(set(templates))
     ]
     own = {
         **{f: spec[f] for f in POD_FIELDS if f in spec},
@@ -79,10 +82,9 @@ def restored_pod(stateful_set: Obj, ordinal: int, node_terms: list[Obj]) -> Obj:
         own["subdomain"] = stateful_set["spec"]["serviceName"]
     if init_containers:
         own["initContainers"] = [_container(c, known) for c in init_containers]
-    if terms := combined_terms(_node_terms(spec), node_terms):
-        own["affinity"] = {
-            "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
-        }
+    required = field_at(spec, "affinity", "nodeAffinity", REQUIRED)
+    if terms := combined_terms(required.get("nodeSelectorTerms") or [], node_terms):
+        own["affinity"] = {"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": terms}}}
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": pod_name(name, ordinal)}, "spec": own}
 
 
@@ -101,14 +103,10 @@ def notes_on_pod(stateful_set: Obj) -> Iterator[str]:
         yield f"these volumes are empty, as other pods use them: {', '.join(shared)}"
 
 
-def template_names(stateful_set: Obj) -> set[str]:
-    return {name_of(t) for t in stateful_set["spec"].get("volumeClaimTemplates") or ()}
-
-
 def split_containers(stateful_set: Obj) -> list[Obj]:
     """Return the containers, first the one that keeps the data."""
     template, templates = stateful_set["spec"]["template"], template_names(stateful_set)
-    named = field_at(template, "metadata", "annotations").get(DEFAULT_CONTAINER)
+    named = annotations_of(template).get(DEFAULT_CONTAINER)
 
     def rank(container: Obj) -> bool:
         mounts = (*(container.get("volumeMounts") or ()), *(container.get("volumeDevices") or ()))
@@ -121,7 +119,7 @@ def split_containers(stateful_set: Obj) -> list[Obj]:
 def _container(container: Obj, known: dict[str, dict[str, str]]) -> Obj:
     out = {f: container[f] for f in CONTAINER_FIELDS if f in container}
     if ports := container.get("ports"):  # probes refer to them by name
-        out["ports"] = [{k: v for k, v in p.items() if k not in ("hostPort", "hostIP")} for p in ports]
+        out["ports"] = [without(p, "hostPort", "hostIP") for p in ports]
     if env := container.get("env"):
         out["env"] = [_variable(e, known) for e in env]
     return out
@@ -136,14 +134,6 @@ def _variable(variable: Obj, known: dict[str, dict[str, str]]) -> Obj:
 
 def _own_volume(volume: Obj) -> Obj:
     return volume if any(kind in volume for kind in OWN_VOLUMES) else {"name": volume["name"], "emptyDir": {}}
-
-
-def _node_terms(spec: Obj) -> list[Obj]:
-    affinity = (spec.get("affinity") or {}).get("nodeAffinity") or {}
-    terms: list[Obj] = (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get(
-        "nodeSelectorTerms"
-    ) or []
-    return terms
 
 
 def combined_terms(some: list[Obj], others: list[Obj]) -> list[Obj]:
@@ -161,8 +151,8 @@ def complaint(pod: Obj) -> str:
     """Return what the pod's status says against it; "" for nothing."""
     status = status_of(pod)
     for container in (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())):
-        last = (container.get("lastState") or {}).get("terminated") or {}
-        waiting = (container.get("state") or {}).get("waiting") or {}
+        last = field_at(container, "lastState", "terminated")
+        waiting = field_at(container, "state", "waiting")
         if last.get("exitCode"):
             return f"container {container['name']} ended with {last['exitCode']}"
         if waiting.get("message"):
@@ -250,7 +240,7 @@ def unfinished_test(pod: Obj) -> Wait | Stop | None:
         return None
     if phase(pod) != "Failed":
         return _wait("until the isolation is tested", pod)
-    statuses = status_of(pod).get("containerStatuses") or ()
+    statuses = container_statuses(pod)
     codes = [field_at(s, "state", "terminated").get("exitCode") for s in statuses]
     if CONNECTED in codes:
         return Stop(

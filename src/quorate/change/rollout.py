@@ -15,11 +15,20 @@ from quorate.kube import Obj
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.objects import name_of, status_of, uid_of
-from quorate.kube.pod import is_ready, is_terminating
-from quorate.kube.stateful_sets import FROZEN, is_on_delete, is_unobserved, ordinals, partition_of, pod_name
+from quorate.kube.pod import container_statuses, is_ready, is_terminating
+from quorate.kube.stateful_sets import (
+    FROZEN,
+    is_on_delete,
+    is_unobserved,
+    min_ready_seconds,
+    ordinals,
+    partition_of,
+    pod_name,
+)
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Patch
+from quorate.model.wording import verb
 
 # What a rollout stores, how far it is, and the writes that both of its directions need.
 
@@ -90,8 +99,7 @@ def change_of(view: SetView) -> Change:
 
 def updated_members(view: SetView, change: Change) -> list[int]:
     """Return the ordinals of the pods that do not have the revision before the rollout."""
-    members = ordinals(view.obj) if view.obj is not None else ()
-    return [i for i in members if i in view.pods and revision_of(view.pods[i]) != change.revision]
+    return [i for i in view.members if i in view.pods and revision_of(view.pods[i]) != change.revision]
 
 
 def rolling(change: Change, partition: int) -> Obj:
@@ -278,7 +286,7 @@ def _take_back(
     if awaited := [name] if is_terminating(pod) else view.unready(others) if is_ready(pod) else []:
         within = change.settings.deadline * SECOND
         return Wait(f"until {', '.join(awaited)} is back with the old revision", within, view.why())
-    available = int(obj["spec"].get("minReadySeconds") or 0) if is_ready(pod) else 0
+    available = min_ready_seconds(obj) if is_ready(pod) else 0
     if waiting := next(filter(None, (dwelling(view, change, i, available) for i in others if available)), None):
         return waiting
     if reason := next(view.dying_claims([ordinal]), ""):
@@ -323,7 +331,7 @@ def promote(view: SetView, /, **fields: int | str) -> Do:
 def describe(view: SetView) -> str:
     """Return what the rollout is about: "db=postgres:17.2; 1 of 3 members updated"."""
     change = change_of(view)
-    members = len(ordinals(view.obj)) if view.obj is not None else 0
+    members = len(view.members)
     state = "going back" if change.aborting else f"{len(updated_members(view, change))} of {members} members updated"
     return f"{difference(change.old, change.new)}; {state}"
 
@@ -437,7 +445,7 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
 
 def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: bool) -> Check | Wait | Stop | None:
     """Return what these members still have to show, or the question to the user's checks; None if the rollout may go on."""
-    plan, available, judged = change.settings, int(obj["spec"].get("minReadySeconds") or 0), set(change.judged)
+    plan, available, judged = change.settings, min_ready_seconds(obj), set(change.judged)
     fresh = [i for i in new if i not in view.pods or uid_of(view.pods[i]) not in judged]
     for ordinal in new:
         is_fresh = ordinal in fresh
@@ -449,7 +457,7 @@ def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: 
         if waiting := _not_yet_good(view, change, ordinal, max(plan.dwell, available), is_fresh=True):
             return waiting
     names = tuple(pod_name(view.name, i) for i in fresh)
-    summary = f"note that {', '.join(names)} {'is' if len(names) == 1 else 'are'} good"
+    summary = f"note that {', '.join(names)} {verb(names, 'is')} good"
     good = [uid_of(view.pods[i]) for i in new]
     return Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
 
@@ -462,7 +470,7 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
         return Wait(until, change.settings.deadline * SECOND, view.why(ordinal))
     if not is_fresh:
         return None
-    restarts = sum(int(c.get("restartCount") or 0) for c in status_of(pod).get("containerStatuses") or ())
+    restarts = sum(int(c.get("restartCount") or 0) for c in container_statuses(pod))
     if restarts:
         name = pod_name(view.name, ordinal)
         return Stop(f"{name} has restarted {restarts} times with the new revision ({view.why(ordinal)})")
@@ -472,10 +480,11 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
 def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen: list[int]) -> Wait | Stop | None:
     """Return why no further member is updated now; None if one may be."""
     plan, members = change.settings, ordinals(obj)
-    available = int(obj["spec"].get("minReadySeconds") or 0)
+    available = min_ready_seconds(obj)
     if 0 <= plan.stop_at <= len(new):
-        have = "has" if len(new) == 1 else "have"
-        reason = f"{len(new)} of {len(members)} members {have} the new revision, and the others wait for you"
+        reason = (
+            f"{len(new)} of {len(members)} members {verb(new, 'has')} the new revision, and the others wait for you"
+        )
         return Stop(reason, wanted=True)
     others = [i for i in members if i not in fallen]
     if unready := view.unready(others) or [pod_name(view.name, i) for i in view.away(fallen)]:

@@ -13,7 +13,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import labels_of, name_of, uid_of
+from quorate.kube.objects import field_at, labels_of, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import PODS, parse_pod_name
 from quorate.model.evidence import ListRequest
@@ -127,8 +127,7 @@ class RunningLabels:
 
     def __init__(self, world: World, view: SetView) -> None:
         self.world = world
-        template = ((view.obj or {}).get("spec") or {}).get("template") or {}
-        given = labels_of(template)
+        given = labels_of(field_at(view.obj, "spec", "template"))
         self.labels = {key_of(p): {k: v for k, v in labels_of(p).items() if k not in given} for p in view.pods.values()}
         world.subscribe(self.on_change)
 
@@ -156,9 +155,8 @@ def rehearse_change(
         if isinstance(decision, Wait) and decision.awaited is not None:
             return decision.awaited
         if isinstance(decision, Wait) and decision.at_least > POLL_INTERVAL:
-            world.run_for(
-                decision.at_least - POLL_INTERVAL
-            )  # Nobody else writes here, so there is nothing to watch for.
+            # Nobody else writes here, so there is nothing to watch for.
+            world.run_for(decision.at_least - POLL_INTERVAL)
         return decision
 
     def act(writer: ClusterWriter, view: SetView, show: Show) -> Done | Stop:

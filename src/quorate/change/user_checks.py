@@ -5,6 +5,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 
 import orjson
@@ -16,20 +17,16 @@ TIMEOUT = 60
 """Seconds for a command, by default."""
 
 
+@dataclass
 class UserChecks:
     """Call it with the name of a pod. `$POD` and `$NAMESPACE` stand for it in the conditions, and are set for the command."""
 
-    def __init__(
-        self,
-        cluster: ClusterClient,
-        namespace: str,
-        conditions: Sequence[str],
-        prometheus: Prometheus | None,
-        command: str,
-        timeout: int = TIMEOUT,
-    ) -> None:
-        self.namespace, self.conditions, self.prometheus, self.command = namespace, conditions, prometheus, command
-        self.cluster, self.timeout = cluster, timeout
+    cluster: ClusterClient
+    namespace: str
+    conditions: Sequence[str]
+    prometheus: Prometheus | None
+    command: str
+    timeout: int = TIMEOUT
 
     def __call__(self, pod: str) -> str:
         """Return the first objection; "" if there is none. Raises InputError for an invalid condition."""

@@ -23,6 +23,7 @@ from quorate.kube.stateful_sets import (
 from quorate.kube.times import parse_time
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.fix import ObjectRef
+from quorate.model.wording import verb
 from quorate.sources.cluster.writer import ClusterWriter
 
 CONFIG_MAPS = "configmaps"
@@ -89,8 +90,8 @@ class SetView:
         target = self.ref.argument if ordinal is None else f"pod/{pod_name(self.name, ordinal)}"
         return f"why: {quorate('diagnose', target, n=self.namespace)}"
 
-    def rollout_command(self, verb: str) -> Command:
-        return kubectl("rollout", verb, self.ref.argument, n=self.namespace)
+    def rollout_command(self, action: str) -> Command:
+        return kubectl("rollout", action, self.ref.argument, n=self.namespace)
 
     def dying_claims(self, members: Iterable[int]) -> Iterator[str]:
         """Yield a sentence for each claim that is deleted as soon as its pod is: a restart would lose its data."""
@@ -142,10 +143,8 @@ def open_rollout(view: SetView) -> str:
     if is_unobserved(view.obj):
         return "its newest fields were not seen by the controller yet"
     if is_on_delete(view.obj):
-        old = [
-            pod_name(view.name, i) for i in ordinals(view.obj) if i in view.pods and revision_of(view.pods[i]) != new
-        ]
-        return f"{', '.join(old)} {'has' if len(old) == 1 else 'have'} an older template" if old else ""
+        old = [name for i, name in view.members.items() if i in view.pods and revision_of(view.pods[i]) != new]
+        return f"{', '.join(old)} {verb(old, 'has')} an older template" if old else ""
     return f"{current} -> {new}" if current and new and current != new else ""
 
 

@@ -1,5 +1,6 @@
 """The simulated cluster of a rehearsal: what the user says about it, how large it must be, and the disks of its nodes."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -8,10 +9,11 @@ from typing import Any
 
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj, quantity
-from quorate.kube.claims import NO_PROVISIONER, has_class, requested_storage, storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, has_class, requested_storage, storage_class_name, volume_mode
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import spec_of, with_spec, without
 from quorate.kube.selectors import matches
+from quorate.kube.stateful_sets import claim_templates
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import is_rehearsed, title_of
 
@@ -85,11 +87,11 @@ def check_size(manifests: Sequence[Manifest]) -> None:
 def node_capacity(manifests: Sequence[Manifest]) -> dict[str, str]:
     """Return the capacity of a node with room for two of the largest pod beside all DaemonSets."""
     capacity = {"cpu": quantity.milli(CPU), "memory": quantity.value(MEMORY)}
-    on_each_node: dict[str, int] = {}
+    on_each_node: Counter[str] = Counter()
     for kind, _, requested in _requests(manifests):
         for name, amount in requested.items():
             if kind == "DaemonSet":
-                on_each_node[name] = on_each_node.get(name, 0) + amount
+                on_each_node[name] += amount
             else:
                 capacity[name] = max(capacity.get(name, 0), 2 * amount)
     for name, amount in on_each_node.items():
@@ -100,10 +102,10 @@ def node_capacity(manifests: Sequence[Manifest]) -> dict[str, str]:
 
 def nodes_needed(manifests: Sequence[Manifest], capacity: dict[str, str]) -> int:
     """Return how many nodes hold all pods: those that must be apart on separate nodes, and the requests of all."""
-    total: dict[str, int] = {}
+    total: Counter[str] = Counter()
     for kind, replicas, requested in _requests(manifests):
         for name, amount in requested.items():
-            total[name] = total.get(name, 0) + (replicas * amount if kind != "DaemonSet" else 0)
+            total[name] += replicas * amount if kind != "DaemonSet" else 0
     amounts = {name: quantity.milli(c) if name == "cpu" else quantity.value(c) for name, c in capacity.items()}
     by_requests = max((ceil(FRAGMENTATION * t / amounts[name]) for name, t in total.items() if t), default=1)
     return max(by_requests, *(_pods_apart(m.obj, manifests) for m in manifests), 1)
@@ -221,7 +223,7 @@ def missing_disks(objects: Sequence[Obj]) -> tuple[Disk, ...]:
             storage_class_name(claim),
             f"{owner}-{claim['metadata']['name']}",
             requested_storage(claim),
-            claim["spec"].get("volumeMode") or "Filesystem",
+            volume_mode(claim),
             PODS_ON_A_NODE,
         )
         for owner, _, claim in _claims(objects)
@@ -231,11 +233,11 @@ def missing_disks(objects: Sequence[Obj]) -> tuple[Disk, ...]:
 
 def served_by_volumes(objects: Sequence[Obj]) -> set[str]:
     """Return the storage classes for whose claims the manifests have enough PersistentVolumes."""
-    left: dict[str, int] = {}
+    left: Counter[str] = Counter()
     for obj in objects:
         if obj.get("kind") == "PersistentVolume":
             with suppress(KeyError, TypeError, AttributeError):
-                left[storage_class_name(obj)] = left.get(storage_class_name(obj), 0) + 1
+                left[storage_class_name(obj)] += 1
     for _, replicas, claim in _claims(objects):
         if storage_class_name(claim) in left:
             left[storage_class_name(claim)] -= replicas
@@ -255,7 +257,7 @@ def with_class_for_all_claims(obj: Obj) -> Obj:
         claims = obj["spec"].get("volumeClaimTemplates") if obj["kind"] == "StatefulSet" else ()
         if any(map(_needs_class, claims or ())):
             changed = [_with_class(c) if _needs_class(c) else c for c in claims]
-            return {**obj, "spec": {**obj["spec"], "volumeClaimTemplates": changed}}
+            return with_spec(obj, volumeClaimTemplates=changed)
     return obj
 
 
@@ -264,7 +266,7 @@ def _needs_class(claim: Obj) -> bool:
 
 
 def _with_class(claim: Obj) -> Obj:
-    spec = {k: v for k, v in claim["spec"].items() if k != "selector"}
+    spec = without(claim["spec"], "selector")
     return {**claim, "spec": {**spec, "storageClassName": EVERY_ZONE}}
 
 
@@ -274,11 +276,7 @@ def _claims(objects: Sequence[Obj]) -> Iterator[tuple[str, int, Obj]]:
         with suppress(KeyError, TypeError, AttributeError):  # the API server reports invalid manifests
             owner, count, claims = "claim", 1, [obj] if obj["kind"] == "PersistentVolumeClaim" else []
             if obj["kind"] == "StatefulSet":
-                owner, count, claims = (
-                    obj["metadata"]["name"],
-                    replicas_of(obj),
-                    obj["spec"].get("volumeClaimTemplates") or [],
-                )
+                owner, count, claims = obj["metadata"]["name"], replicas_of(obj), claim_templates(obj)
             for claim in claims:
                 if claim["metadata"]["name"] and storage_class_name(claim) and requested_storage(claim):
                     yield owner, count, claim

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from quorate.drills.errors import RehearsalError
+from quorate.drills.members import zone_of
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.runner import not_ready_reason
 from quorate.drills.simulated_application import SimulatedApplication
@@ -16,9 +17,9 @@ from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.decode import DecodeError, decode
 from quorate.kube.errors import StatusError
-from quorate.kube.names import ZONE, strings_in
-from quorate.kube.objects import metadata_of
-from quorate.kube.pod import condition, is_ready
+from quorate.kube.names import strings_in
+from quorate.kube.objects import has_condition, metadata_of, with_spec
+from quorate.kube.pod import is_ready
 from quorate.kube.ports import Writer
 from quorate.kube.regexes import lazy_regex
 from quorate.model.application import Application, applications_of
@@ -154,14 +155,10 @@ def _applications(created: list[Manifest], judgement: Judgement) -> list[Applica
 def _cordon_nodes(world: World) -> list[str]:
     """Cordon every node and return the names, zone by zone."""
     client = world.client("system:admin", "rehearsal")
-    names = [n["metadata"]["name"] for n in sorted(world.reader.list("nodes"), key=_zone_then_name)]
+    zones = {name_of(node): zone_of(node) for node in world.reader.list("nodes")}
+    names = sorted(zones, key=lambda name: (zones[name], len(name), name))
     _cordon(client, names, True)
     return names
-
-
-def _zone_then_name(node: Obj) -> tuple[str, int, str]:
-    meta = node["metadata"]
-    return (meta.get("labels") or {}).get(ZONE, ""), len(meta["name"]), meta["name"]
 
 
 def create_manifest(world: World, manifest: Manifest) -> str:
@@ -208,7 +205,7 @@ def with_default_delays(stateful_set: Obj) -> Obj:
         meta = metadata_of(template)
         annotations = {**DEFAULT_DELAYS, **(meta.get("annotations") or {})}
         template = {**template, "metadata": {**meta, "annotations": annotations}}
-        return {**stateful_set, "spec": {**stateful_set["spec"], "template": template}}
+        return with_spec(stateful_set, template=template)
     except (KeyError, TypeError, AttributeError):
         return stateful_set  # the API server reports the malformed field
 
@@ -230,7 +227,9 @@ def _wait_until_serving(world: World, applications: list[SimulatedApplication], 
             deadline, most_ready = world.now + READY_TIMEOUT, ready
         if world.now >= deadline:
             raise RehearsalError(_never_ready_message(applications))
-        is_waiting = any(_is_unschedulable(p) for a in applications for p in a.member_pods().values())
+        is_waiting = any(
+            has_condition(p, "PodScheduled", "False") for a in applications for p in a.member_pods().values()
+        )
         following = last + 1 if is_waiting else 0 if has_several and last > 0 else last
         if last < len(nodes) and following != last:
             if has_several and last >= 0:
@@ -246,11 +245,6 @@ def _wait_until_serving(world: World, applications: list[SimulatedApplication], 
 def _cordon(client: Writer, nodes: Iterable[str], unschedulable: bool | None) -> None:
     for name in nodes:
         client.patch("nodes", "", name, {"spec": {"unschedulable": unschedulable}})
-
-
-def _is_unschedulable(pod: Obj) -> bool:
-    scheduled = condition(pod, "PodScheduled")
-    return scheduled is not None and scheduled["status"] == "False"
 
 
 def _ready_members(application: SimulatedApplication) -> int:

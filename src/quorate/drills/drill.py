@@ -49,8 +49,4 @@ class Drill:
 
 
 def in_order(drills: Iterable[Drill]) -> tuple[Drill, ...]:
-    return tuple(sorted(drills, key=_rank))
-
-
-def _rank(drill: Drill) -> tuple[int, str]:
-    return drill.rank, drill.name
+    return tuple(sorted(drills, key=lambda drill: (drill.rank, drill.name)))

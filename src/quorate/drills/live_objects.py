@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER, PROVISIONED_BY, SELECTED_NODE
 from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.objects import metadata_of
 from quorate.model.evidence import without_empty_spec
@@ -15,11 +16,7 @@ NOT_REHEARSED = frozenset({"Event", "Node", "CSINode", "VolumeAttachment", "Leas
 SERVICE_FIELDS = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort")
 """Addresses that the API server has allocated."""
 JOB_LABELS = ("controller-uid", "job-name", "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name")
-BINDING_ANNOTATIONS = (
-    "pv.kubernetes.io/bind-completed",
-    "pv.kubernetes.io/bound-by-controller",
-    "volume.kubernetes.io/selected-node",
-)
+BINDING_ANNOTATIONS = (BIND_COMPLETED, BOUND_BY_CONTROLLER, SELECTED_NODE)
 
 
 def to_manifests(objects: Sequence[Manifest]) -> tuple[tuple[Manifest, ...], list[str]]:
@@ -63,7 +60,7 @@ def _is_created_again(obj: Obj, services: set[tuple[str, str]]) -> bool:
         case "Secret":
             return obj.get("type") == "kubernetes.io/service-account-token"
         case "PersistentVolume":
-            return "pv.kubernetes.io/provisioned-by" in (meta.get("annotations") or {})
+            return PROVISIONED_BY in (meta.get("annotations") or {})
     return False
 
 

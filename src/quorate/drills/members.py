@@ -6,8 +6,8 @@ from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.clock import Instant
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, name_of, status_of, uid_of
-from quorate.kube.pod import condition, is_terminating, phase
+from quorate.kube.objects import annotations_of, controller_of, field_at, has_condition, labels_of, name_of, uid_of
+from quorate.kube.pod import container_statuses, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
 from quorate.model.workload import Workload, claims_of, keeps_data
@@ -60,7 +60,7 @@ def data_identity(pod: Obj, volume_of_claim: Callable[[str], str]) -> str:
 
     `volume_of_claim` returns the name of a claim's volume, or "". Without volumes that outlive it, the data is the pod's own.
     """
-    uid = str(uid_of(pod))
+    uid = uid_of(pod)
     found = []
     for volume in pod["spec"].get("volumes") or ():
         if "persistentVolumeClaim" in volume:
@@ -235,8 +235,7 @@ class Members:
 
     def awaits_node(self, pod: Obj) -> str:
         """The host name of the node that alone has the volumes of an unschedulable pod; "" if there is no such node."""
-        scheduled = condition(pod, "PodScheduled")
-        if scheduled is None or scheduled["status"] != "False":
+        if not has_condition(pod, "PodScheduled", "False"):
             return ""
         for name in claims_of(pod):
             claim = self.world.reader.get("persistentvolumeclaims", pod["metadata"]["namespace"], name) or {}
@@ -285,7 +284,7 @@ def _last_container_start(pod: Obj) -> Instant | None:
 
 def container_starts(pod: Obj) -> list[str]:
     """When each container has started; "" for one that does not run."""
-    statuses = status_of(pod).get("containerStatuses") or ()
+    statuses = container_statuses(pod)
     return [field_at(s, "state", "running").get("startedAt") or "" for s in statuses]
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import field_at, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
 from quorate.model.manifests import Manifest, is_custom, name_of
@@ -94,7 +94,7 @@ def _replicas(obj: Obj) -> Any:
 
 def _volumes(obj: Obj) -> list[Obj]:
     spec = spec_of(obj)
-    pod_spec = spec if obj["kind"] == "Pod" else (spec.get("template") or {}).get("spec") or {}
+    pod_spec = spec if obj["kind"] == "Pod" else field_at(spec, "template", "spec")
     return list(pod_spec.get("volumes") or ())
 
 

@@ -18,7 +18,7 @@ from quorate.drills.cluster import (
 from quorate.kube import Obj
 from quorate.kube.claims import NO_PROVISIONER, is_on_nodes
 from quorate.kube.names import HOSTNAME, REGION, ZONE
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, with_spec, without
 from quorate.model.manifests import Manifest, identity_namespace
 from quorate.model.references import DRIVER, EXISTS, merge_keys, referenced_objects, until_malformed
 
@@ -148,12 +148,8 @@ def _add_topologies(out: ClusterRequirements, manifest: Manifest) -> None:
     """Find the topology keys of binding rules that nodes do not have by themselves."""
     spec = _pod_spec(manifest.obj)
     required = "requiredDuringSchedulingIgnoredDuringExecution"
-    rules = _list(_at(spec, "affinity", "podAntiAffinity", required)) + _list(
-        _at(spec, "affinity", "podAffinity", required)
-    )
-    rules += [
-        r for r in _list(_at(spec, "topologySpreadConstraints")) if _at(r, "whenUnsatisfiable") == "DoNotSchedule"
-    ]
+    rules = [r for kind in ("podAntiAffinity", "podAffinity") for r in _list(spec, "affinity", kind, required)]
+    rules += [r for r in _list(spec, "topologySpreadConstraints") if _at(r, "whenUnsatisfiable") == "DoNotSchedule"]
     for key in (_at(rule, "topologyKey") for rule in rules):
         if isinstance(key, str) and key and key not in (HOSTNAME, ZONE, REGION, *out.topologies):
             out.topologies = (*out.topologies, key)
@@ -171,17 +167,17 @@ def _node_rules(obj: Obj) -> Iterator[Rule]:
         for key, value in (spec.get("nodeSelector") or {}).items():
             yield key, "In", [str(value)]
         required = _at(spec, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
-        terms = _list(_at(required, "nodeSelectorTerms"))
+        terms = _list(required, "nodeSelectorTerms")
     if obj.get("kind") == "PersistentVolume":
-        terms = _list(_at(obj, "spec", "nodeAffinity", "required", "nodeSelectorTerms"))
+        terms = _list(obj, "spec", "nodeAffinity", "required", "nodeSelectorTerms")
     for number, term in enumerate(terms):
-        for expression in _list(_at(term, "matchExpressions")):
+        for expression in _list(term, "matchExpressions"):
             key, operator = str(expression["key"]), str(expression["operator"])
             if number == 0 or key in (ZONE, OLD_ZONE, HOSTNAME):
                 yield key, operator, [str(v) for v in _list(expression.get("values"))]
     if obj.get("kind") == "StorageClass":
         topologies = _list(obj.get("allowedTopologies"))
-        for expression in (e for t in topologies for e in _list(_at(t, "matchLabelExpressions"))):
+        for expression in (e for t in topologies for e in _list(t, "matchLabelExpressions")):
             if str(_at(expression, "key")).endswith("/zone"):
                 yield ZONE, "In", [str(v) for v in _list(expression.get("values"))]
 
@@ -197,8 +193,8 @@ def _at(obj: Any, *path: str) -> Any:
     return obj
 
 
-def _list(value: Any) -> list[Any]:
-    return value if isinstance(value, list) else []
+def _list(obj: Any, *path: str) -> list[Any]:
+    return value if isinstance(value := _at(obj, *path), list) else []
 
 
 def _with_simulated_parts(manifest: Manifest, warnings: list[str]) -> Manifest:
@@ -214,14 +210,14 @@ def _with_simulated_parts(manifest: Manifest, warnings: list[str]) -> Manifest:
         if obj["kind"] == "Pod":
             return Manifest(manifest.source, {**obj, "spec": spec})
         template = {**obj["spec"]["template"], "spec": spec}
-        return Manifest(manifest.source, {**obj, "spec": {**obj["spec"], "template": template}})
+        return Manifest(manifest.source, with_spec(obj, template=template))
     if obj.get("kind") == "Service":
         return _with_usual_node_ports(manifest, warnings)
     if obj.get("kind") != "StorageClass" or obj.get("provisioner") in (DRIVER, NO_PROVISIONER):
         return manifest
     if is_on_nodes(str(obj.get("provisioner"))):
         obj = {**obj, "provisioner": NO_PROVISIONER, "volumeBindingMode": "WaitForFirstConsumer"}
-        return Manifest(manifest.source, {k: v for k, v in obj.items() if k != "allowedTopologies"})
+        return Manifest(manifest.source, without(obj, "allowedTopologies"))
     warnings.append(
         f"{manifest.source}: StorageClass {_at(obj, 'metadata', 'name')} uses a simulated driver "
         f"instead of {obj.get('provisioner')}"
@@ -231,7 +227,7 @@ def _with_simulated_parts(manifest: Manifest, warnings: list[str]) -> Manifest:
         {
             "matchLabelExpressions": [
                 {**e, "key": ZONE} if str(_at(e, "key")).endswith("/zone") else e
-                for e in _list(_at(t, "matchLabelExpressions"))
+                for e in _list(t, "matchLabelExpressions")
             ]
         }
         for t in _list(obj.get("allowedTopologies"))
@@ -243,7 +239,7 @@ def _with_simulated_parts(manifest: Manifest, warnings: list[str]) -> Manifest:
 
 def _with_usual_node_ports(manifest: Manifest, warnings: list[str]) -> Manifest:
     """Leave out ports of nodes that only some clusters allow: no drill needs them."""
-    ports = _list(_at(manifest.obj, "spec", "ports"))
+    ports = _list(manifest.obj, "spec", "ports")
     unusual = [n for p in ports if isinstance(n := _at(p, "nodePort"), int) and n and n not in NODE_PORTS]
     if not unusual:
         return manifest
@@ -252,7 +248,7 @@ def _with_usual_node_ports(manifest: Manifest, warnings: list[str]) -> Manifest:
         f"{NODE_PORTS.start} to {NODE_PORTS.stop - 1}"
     )
     ports = [{k: v for k, v in p.items() if k != "nodePort" or v not in unusual} for p in ports]
-    return Manifest(manifest.source, {**manifest.obj, "spec": {**manifest.obj["spec"], "ports": ports}})
+    return Manifest(manifest.source, with_spec(manifest.obj, ports=ports))
 
 
 def _with_any_volume(manifest: Manifest, volumes: Collection[Any], warnings: list[str]) -> Manifest:
@@ -264,7 +260,7 @@ def _with_any_volume(manifest: Manifest, volumes: Collection[Any], warnings: lis
     warnings.append(
         f"{manifest.source}: PersistentVolume {volume} is not in these manifests: a new one takes its place"
     )
-    return Manifest(manifest.source, {**obj, "spec": {k: v for k, v in obj["spec"].items() if k != "volumeName"}})
+    return Manifest(manifest.source, {**obj, "spec": without(obj["spec"], "volumeName")})
 
 
 def _with_volumes_made_by_hand(manifest: Manifest, warnings: list[str]) -> Manifest:

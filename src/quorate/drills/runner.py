@@ -9,14 +9,15 @@ from quorate.drills.errors import NotApplicableError, StepError
 from quorate.drills.members import REVISION, container_starts, revision_hash, zone_of
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
+from quorate.kube.budgets import is_healthy
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME
 from quorate.kube.objects import name_of, status_of, uid_of
-from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.pod import is_ready, node_of
 from quorate.kube.stateful_sets import partition_of
 from quorate.kube.times import parse_duration
 from quorate.model.redaction import redact
-from quorate.model.wording import join_words
+from quorate.model.wording import join_words, verb
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import HUNG
 from quorate.simulator.world import World
@@ -36,9 +37,7 @@ def not_ready_reason(application: SimulatedApplication) -> str:
     if stateful_set is None:
         return f"{workload.kind} {workload.title} does not exist any more"
     if waiting := application.waiting_for_person():
-        return (
-            f"{join_words(waiting)} {'waits' if len(waiting) == 1 else 'wait'} for a person: {application.manual_step}"
-        )
+        return f"{join_words(waiting)} {verb(waiting, 'waits')} for a person: {application.manual_step}"
     if application.members_isolated:
         return (
             f"the members cannot find each other: Service {workload.service} publishes only ready members, "
@@ -48,7 +47,7 @@ def not_ready_reason(application: SimulatedApplication) -> str:
     # Members may wait for one that has no node.
     further = [p for _, p in application.further_pods()]
     not_ready = sorted(
-        (p for p in (*dict(sorted(pods.items())).values(), *further) if not is_ready(p)), key=_is_scheduled
+        (p for p in (*dict(sorted(pods.items())).values(), *further) if not is_ready(p)), key=lambda p: bool(node_of(p))
     )
     for pod in not_ready:
         if owner := application.locked_out_by(pod):
@@ -75,13 +74,9 @@ def not_ready_reason(application: SimulatedApplication) -> str:
     return f"{len(pods)} of {len(application.members)} pods exist, and no event gives a reason"
 
 
-def _is_scheduled(pod: Obj) -> bool:
-    return bool(pod["spec"].get("nodeName"))
-
-
 def _last_warning(warnings: list[Obj], obj: Obj) -> str:
     own = [e for e in warnings if e["involvedObject"].get("uid") == uid_of(obj)]
-    if obj["kind"] == "Pod" and _is_scheduled(obj):
+    if obj["kind"] == "Pod" and node_of(obj):
         own = [e for e in own if e["reason"] != "FailedScheduling"]  # it has a node now
     own = [e for e in own if not e["message"].endswith("context deadline exceeded")] or own  # it does not say why
     if not own:
@@ -240,18 +235,24 @@ class DrillRunner:
         zones = {self.zone(name) for name in self.nodes_of(members)}
         if members == "leader":
             zones = {self._worst_zone(*zones)}
-        return [name_of(n) for n in self.world.reader.list("nodes") if zone_of(n) in zones]
+        return [name_of(n) for n in self.nodes() if zone_of(n) in zones]
 
     def _worst_zone(self, of_leader: str) -> str:
         """The leader's zone, unless only the loss of another one leaves too few members."""
         members: dict[str, list[str]] = {of_leader: []}
         for name, pod in self.member_pods().items():
-            members.setdefault(self.zone(pod["spec"].get("nodeName") or ""), []).append(name)
+            members.setdefault(self.zone(node_of(pod)), []).append(name)
         are_enough_without = self.application.spec.are_enough_without
         return next((zone for zone, away in members.items() if not are_enough_without(away)), of_leader)
 
+    def node(self, name: str) -> Obj | None:
+        return self.world.reader.get("nodes", "", name)
+
+    def nodes(self) -> list[Obj]:
+        return list(self.world.reader.list("nodes"))
+
     def zone(self, node: str) -> str:
-        return zone_of(self.world.reader.get("nodes", "", node))
+        return zone_of(self.node(node))
 
     def annotate(self, resource: str, name: str, annotation: str, value: str | None, namespace: str = "") -> None:
         self.client.patch(resource, namespace, name, {"metadata": {"annotations": {annotation: value}}})
@@ -264,7 +265,7 @@ class DrillRunner:
 
     def _pod_name(self, member: str) -> str:
         pod = self.member_pods().get(member)
-        return str(name_of(pod)) if pod is not None else member
+        return name_of(pod) if pod is not None else member
 
     # -- members that hang
 
@@ -311,18 +312,15 @@ class DrillRunner:
         """Return the lowest member of a StatefulSet that is neither ready nor of the newest revision."""
         if self.workload.kind == "Deployment":
             return None  # it replaces such pods by itself
-        revision = (self.workload_object().get("status") or {}).get("updateRevision")
+        revision = status_of(self.workload_object()).get("updateRevision")
         pods = self.application.pods(self.workload)
-        return next(
-            (o for o, p in pods.items() if revision_hash(p) != revision and not is_ready(p) and not is_terminating(p)),
-            None,
-        )
+        return next((o for o, p in pods.items() if revision_hash(p) != revision and not is_healthy(p)), None)
 
     def delete_outdated_pods(self, within: str) -> None:
         """Update an OnDelete set as an operator does: delete the highest ordinal first, the next when all pods are ready."""
         self.wait(self._is_observed, within)
         for ordinal in sorted(self.workload.updated_ordinals, reverse=True):
-            revision = (self.workload_object().get("status") or {}).get("updateRevision")
+            revision = status_of(self.workload_object()).get("updateRevision")
             pod = self.application.pods(self.workload).get(ordinal)
             if pod is None or revision_hash(pod) == revision:
                 continue
@@ -345,7 +343,7 @@ class DrillRunner:
     def _are_all_ready(self) -> bool:
         pods = self.application.all_pods(self.workload)
         replicas = self.workload_object()["spec"]["replicas"]
-        return len(pods) == replicas and all(is_ready(p) and not is_terminating(p) for p in pods)
+        return len(pods) == replicas and all(is_healthy(p) for p in pods)
 
     def is_rolled_out(self) -> bool:
         """Whether all pods are ready, and all that the partition does not hold back have the newest revision."""
@@ -378,7 +376,7 @@ class DrillRunner:
         )
 
     def _host(self, node: str) -> str:
-        found = self.world.reader.get("nodes", "", node)
+        found = self.node(node)
         return str(found["metadata"]["labels"][HOSTNAME]) if found is not None else node
 
     def wait(self, condition: Callable[[], bool], within: str) -> bool:

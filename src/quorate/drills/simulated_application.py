@@ -26,10 +26,11 @@ from quorate.drills.models.sharded import create_group
 from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
 from quorate.kube import Obj
+from quorate.kube.budgets import is_healthy
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import name_of, uid_of
-from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.objects import has_condition, name_of, uid_of
+from quorate.kube.pod import is_ready, is_terminating, node_of
 from quorate.model.application import Application
 from quorate.model.replication import Member
 from quorate.model.wording import short_duration
@@ -104,7 +105,7 @@ class SimulatedApplication(Members):
         pods = self.member_pods()
         if len(pods) != len(self.members):
             return False
-        return all(self.serves(name) and is_ready(p) and not is_terminating(p) for name, p in pods.items())
+        return all(self.serves(name) and is_healthy(p) for name, p in pods.items())
 
     @property
     def members_isolated(self) -> bool:
@@ -289,7 +290,7 @@ class SimulatedApplication(Members):
             "serving" if serves else "running" if runs else "down",
             self._leads(name),
             is_ready(pod),
-            pod["spec"].get("nodeName") or "",
+            node_of(pod),
             revision_hash(pod),
             "" if serves else self._unavailable_member(name, pod).cause,
         )
@@ -341,7 +342,7 @@ class SimulatedApplication(Members):
         service = self.world.reader.get("services", workload.namespace, workload.service) if workload.service else None
         if service is None or service["spec"].get("publishNotReadyAddresses"):
             return True
-        return any(is_ready(p) and not is_terminating(p) and self._has_power(p) for p in pods.values())
+        return any(is_healthy(p) and self._has_power(p) for p in pods.values())
 
     def _unavailable_member(self, name: str, pod: Obj | None) -> UnavailableMember:
         if pod is None:
@@ -361,8 +362,7 @@ class SimulatedApplication(Members):
             return unavailability.DISK_FULL
         if node is not None and network_of(node):
             return unavailability.CUT_OFF
-        scheduled = condition(pod, "PodScheduled")
-        if scheduled is not None and scheduled["status"] == "False":
+        if has_condition(pod, "PodScheduled", "False"):
             return unavailability.AWAITS_NODE if self.awaits_node(pod) else unavailability.UNSCHEDULABLE
         if not self.is_running(pod):
             return self._deletion_causes.get(name, unavailability.STARTING)

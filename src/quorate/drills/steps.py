@@ -17,11 +17,11 @@ from quorate.drills.members import BAD, DISK_FULL, REVISION
 from quorate.drills.runner import DrillRunner, not_ready_reason, shorten
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting, has_failed_sync
-from quorate.kube.claims import PROVISIONED_BY, storage_class_name
+from quorate.kube.claims import CLAIMS, PROVISIONED_BY, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import annotations_of, controller_of, labels_of, name_of, uid_of
+from quorate.kube.objects import annotations_of, controller_of, labels_of, name_of, uid_of, without
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import micro_time_text, parse_duration
@@ -61,15 +61,11 @@ def _is_duration(value: Any) -> bool:
 def _is_member(value: Any) -> bool:
     if isinstance(value, str):
         return value in MEMBER_NAMES or re.fullmatch(r"[1-9]\d?%|100%", value) is not None
-    return isinstance(value, int) and not isinstance(value, bool) and value > 0
+    return type(value) is int and value > 0
 
 
 def _are_members(value: Any) -> bool:
     return all(map(_is_member, value)) and bool(value) if isinstance(value, list) else _is_member(value)
-
-
-def _is_number(value: Any) -> bool:
-    return isinstance(value, int) and not isinstance(value, bool)
 
 
 _MEMBER = {
@@ -89,7 +85,7 @@ MEMBERS = ArgumentType(
     {"anyOf": [_MEMBER, {"type": "array", "items": _MEMBER, "minItems": 1}]},
     _are_members,
 )
-NUMBER = ArgumentType("a number", {"type": "integer"}, _is_number)
+NUMBER = ArgumentType("a number", {"type": "integer"}, lambda value: type(value) is int)
 GOOD_OR_BAD = ArgumentType("good or bad", {"enum": ["good", "bad"]}, lambda value: value in ("good", "bad"))
 STEP_LISTS = ArgumentType(
     "a list of lists of steps",
@@ -120,20 +116,20 @@ def cut_network(run: DrillRunner, around: Members = "leader", zone_of: Members =
 
 def restore_network(run: DrillRunner) -> None:
     """Connect all nodes again."""
-    for node in list(run.world.reader.list("nodes")):
+    for node in run.nodes():
         if NETWORK in annotations_of(node):
             run.annotate("nodes", name_of(node), NETWORK, None)
 
 
 def registry_down(run: DrillRunner) -> None:
     """No image registry can be reached: a container starts only where its node has the image, and not with pull policy Always."""
-    for node in list(run.world.reader.list("nodes")):
+    for node in run.nodes():
         run.annotate("nodes", name_of(node), REGISTRY_DOWN, "*")
 
 
 def registry_up(run: DrillRunner) -> None:
     """The image registries can be reached again."""
-    for node in list(run.world.reader.list("nodes")):
+    for node in run.nodes():
         run.annotate("nodes", name_of(node), REGISTRY_DOWN, None)
 
 
@@ -181,8 +177,6 @@ def _end(run: DrillRunner, annotation: str) -> None:
 
 
 # Steps on single members: their pods, processes and volumes.
-
-CLAIMS = "persistentvolumeclaims"
 
 
 def delete_pod(run: DrillRunner, of: Members = "leader") -> None:
@@ -240,7 +234,7 @@ def _replace_claim(run: DrillRunner, workload: Workload) -> None:
             run.client.delete("pods", namespace, name_of(pod))
     if not run.wait(lambda: run.world.reader.get(CLAIMS, namespace, name) is None, "10m"):
         raise StepError(f"claim {name} is still in use 10m after it was deleted")
-    spec = {k: v for k, v in old["spec"].items() if k != "volumeName"}
+    spec = without(old["spec"], "volumeName")
     meta = {"name": name, "namespace": namespace}
     run.client.create(CLAIMS, {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec})
 
@@ -256,7 +250,7 @@ def _provide_disk(run: DrillRunner, claim: Obj) -> None:
     )
     if not any(is_same):
         meta = {"name": f"{name_of(old)}-new", "labels": labels_of(old)}
-        spec = {k: v for k, v in old["spec"].items() if k != "claimRef"}
+        spec = without(old["spec"], "claimRef")
         run.client.create("persistentvolumes", {**old, "metadata": meta, "spec": spec, "status": {}})
 
 
@@ -296,7 +290,7 @@ def uncordon(run: DrillRunner) -> None:
 def _uncordon(run: DrillRunner, name: str) -> None:
     if name in run.drained_nodes:
         run.drained_nodes.remove(name)
-        if run.world.reader.get("nodes", "", name) is not None:
+        if run.node(name) is not None:
             run.client.patch("nodes", "", name, {"spec": {"unschedulable": None}})
 
 
@@ -336,7 +330,7 @@ def reclaim(run: DrillRunner, nodes: Members = "leader", notice: Time = "2m") ->
 
 def replace_lost_volumes(run: DrillRunner) -> None:
     """Let members whose volumes were on deleted nodes begin with empty ones, as an operator does."""
-    hosts = {"", *(n["metadata"]["labels"].get(HOSTNAME) for n in run.world.reader.list("nodes"))}
+    hosts = {"", *(n["metadata"]["labels"].get(HOSTNAME) for n in run.nodes())}
     run.world.run_for(EVICTION_RETRY)  # until the scheduler has tried to place them
     lost = [name for name, pod in run.member_pods().items() if run.application.awaits_node(pod) not in hosts]
     if lost:
@@ -355,7 +349,7 @@ def crash(run: DrillRunner, nodes: Members = "leader", zone_of: Members = None) 
 def out_of_service(run: DrillRunner) -> None:
     """Add the out-of-service taint, as an operator does once a node is known to be off: its pods and volumes are released."""
     for name in run.crashed_nodes:
-        node = run.world.reader.get("nodes", "", name)
+        node = run.node(name)
         if node is None:
             continue
         taint = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
@@ -366,7 +360,7 @@ def out_of_service(run: DrillRunner) -> None:
 def power_on(run: DrillRunner) -> None:
     """Turn on the power of all nodes again, and remove the out-of-service taint."""
     for name in run.crashed_nodes:
-        node = run.world.reader.get("nodes", "", name)
+        node = run.node(name)
         if node is None:
             continue
         taints = [t for t in node["spec"].get("taints") or () if t["key"] != OUT_OF_SERVICE]
@@ -461,7 +455,7 @@ def _evictable(run: DrillRunner, node: str) -> list[Obj]:
 
 def delete_node(run: DrillRunner, name: str) -> Obj:
     """Delete the Node object and return it."""
-    node = run.world.reader.get("nodes", "", name)
+    node = run.node(name)
     assert node is not None
     run.client.delete("nodes", "", name)
     return node
@@ -469,7 +463,7 @@ def delete_node(run: DrillRunner, name: str) -> Obj:
 
 def add_node(run: DrillRunner, old: Obj) -> None:
     """Register a new node of the same size, with the same labels."""
-    numbers = [int(name_of(n).rpartition("-")[2]) for n in run.world.reader.list("nodes")]
+    numbers = [int(name_of(n).rpartition("-")[2]) for n in run.nodes()]
     run.last_node = max([run.last_node, int(name_of(old).rpartition("-")[2]), *numbers]) + 1
     name = f"node-{run.last_node}"
     labels = {**old["metadata"]["labels"], HOSTNAME: name}

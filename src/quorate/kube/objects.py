@@ -3,7 +3,7 @@
 What is returned belongs to the object: do not change it.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Any
 
@@ -112,7 +112,7 @@ def field_at(obj: Obj | None, *path: str) -> Obj:
     return obj or {}
 
 
-def without(mapping: Obj, *keys: str) -> Obj:
+def without(mapping: Mapping[str, Any], *keys: str) -> Obj:
     return {key: value for key, value in mapping.items() if key not in keys}
 
 
@@ -135,6 +135,11 @@ def reference_to(obj: Obj, api_version: str, kind: str) -> Obj:
     meta = obj["metadata"]
     identity = {"kind": kind, "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]}
     return {**identity, "apiVersion": api_version, "resourceVersion": meta["resourceVersion"]}
+
+
+def with_spec(obj: Obj, **fields: Any) -> Obj:
+    """Return a copy of an object or of a template with these fields in its spec."""
+    return {**obj, "spec": {**obj["spec"], **fields}}
 
 
 # Owner references, as garbage collection and adoption use them.

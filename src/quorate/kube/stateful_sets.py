@@ -1,11 +1,12 @@
 """The names of a StatefulSet's pods and claims, which only this module builds or parses, and what its spec says about them."""
 
-import re
 from functools import lru_cache
-
 from quorate.kube import Obj
 from quorate.kube.claims import CLAIMS as CLAIMS
-from quorate.kube.objects import field_at, status_of
+from quorate.kube.objects import field_at
+from quorate.kube.objects import name_of
+from quorate.kube.objects import status_of
+import re
 
 # What the spec of a StatefulSet says about its pods.
 
@@ -26,6 +27,18 @@ def is_on_delete(obj: Obj) -> bool:
 
 def partition_of(obj: Obj) -> int:
     return int(field_at(obj["spec"], "updateStrategy", "rollingUpdate").get("partition") or 0)
+
+
+def claim_templates(obj: Obj) -> list[Obj]:
+    return obj["spec"].get("volumeClaimTemplates") or []
+
+
+def template_names(obj: Obj) -> list[str]:
+    return [name_of(template) for template in claim_templates(obj)]
+
+
+def min_ready_seconds(obj: Obj) -> int:
+    return int(obj["spec"].get("minReadySeconds") or 0)
 
 
 def is_unobserved(obj: Obj) -> bool:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from quorate.kube import Obj
-from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
+from quorate.kube.claims import CLAIMS, VOLUME_ATTACHMENTS, VOLUMES, is_attached, volume_of
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import is_terminating, status_of
@@ -56,7 +56,7 @@ def _is_rolled_out(stateful_set: Obj) -> bool:
     return all(status.get(field, 0) == wanted for field in ("replicas", "updatedReplicas", "readyReplicas"))
 
 
-SETS, CLAIMS, VOLUMES = "statefulsets.apps", "persistentvolumeclaims", "persistentvolumes"
+SETS = "statefulsets.apps"
 RESOURCES = (SETS, CLAIMS, VOLUMES, VOLUME_ATTACHMENTS, "namespaces")
 """Changes of other resources are ignored."""
 ROLLOUTS, DELETED, ATTACH = "quorate_rollout_total", "quorate_claims_deleted_total", "quorate_volume_attach_seconds"

@@ -9,7 +9,7 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Duration
-from quorate.kube.objects import spec_of, status_of, uid_of
+from quorate.kube.objects import field_at, spec_of, status_of, uid_of
 from quorate.kube.pod import condition
 from quorate.simulator.apiserver.columns.jsonpath import first
 from quorate.simulator.apiserver.store import Change
@@ -34,7 +34,7 @@ def rolled_out(obj: Obj) -> bool:
         return updated >= replicas and status.get("replicas", 0) <= updated <= available
     if status.get("readyReplicas", 0) < replicas:
         return False
-    partition = ((spec.get("updateStrategy") or {}).get("rollingUpdate") or {}).get("partition") or 0
+    partition = field_at(spec, "updateStrategy", "rollingUpdate").get("partition") or 0
     if partition:
         return bool(updated >= replicas - partition)
     return status.get("updateRevision") == status.get("currentRevision")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from quorate.kube.claims import VOLUME_ATTACHMENTS
+from quorate.kube.claims import CLAIMS, VOLUME_ATTACHMENTS
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.objects import status_of
@@ -15,7 +15,7 @@ from quorate.model.fix import Fix, ObjectRef
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
-from quorate.watch.groups import CLAIMS, Group
+from quorate.watch.groups import Group
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.state import Alert, AlertSeverity, Member, Workload
 

@@ -4,12 +4,14 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from itertools import takewhile
 
+from quorate.drills.members import revision_hash
 from quorate.kube import Obj
+from quorate.kube.claims import CLAIMS
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.names import ZONE
-from quorate.kube.objects import finalizers_of, has_condition, labels_of, name_of, spec_of, status_of
-from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
+from quorate.kube.objects import field_at, finalizers_of, has_condition, labels_of, name_of, spec_of, status_of
+from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
 from quorate.model.discovery import Namespace
@@ -21,7 +23,7 @@ from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of,
 from quorate.monitoring.slo.objective import Needs
 from quorate.watch.state import Member, MemberState, Node, Revisions, Volume, workload_id
 
-SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
+SETS, DEPLOYMENTS = "statefulsets.apps", "deployments.apps"
 INDEX = "workload"
 REMEMBERED = 15 * MINUTE
 """How long a pod of an operator counts as missing. Only the operator knows whether it is to come back."""
@@ -69,7 +71,7 @@ class Group:
 
 
 def _runs(pod: Obj) -> bool:
-    containers = status_of(pod).get("containerStatuses") or ()
+    containers = container_statuses(pod)
     is_running = phase(pod) == "Running" and all("running" in (c.get("state") or {}) for c in containers)
     return is_running and not is_terminating(pod)
 
@@ -240,7 +242,7 @@ def revisions_of(group: Group) -> Revisions:
 
 def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
     meta, spec, status = pod["metadata"], pod["spec"], status_of(pod)
-    labels, node = meta.get("labels") or {}, objects.get("nodes", "", spec.get("nodeName") or "")
+    node = objects.get("nodes", "", spec.get("nodeName") or "")
     containers = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
     state = _state(pod)
     return Member(
@@ -250,7 +252,7 @@ def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
         "" if state == "ready" else _reason(pod, node, containers),
         spec.get("nodeName") or "",
         node_of(node).zone if node is not None else "",
-        labels.get("controller-revision-hash") or labels.get("pod-template-hash") or "",
+        revision_hash(pod),
         sum(container.get("restartCount", 0) for container in containers),
         tuple(_volume(objects, group, name) for name in claims_of(pod)),
     )
@@ -280,6 +282,6 @@ def _volume(objects: Indexer, group: Group, name: str) -> Volume:
     if claim is None:
         return Volume(name, "Missing")
     status = status_of(claim)
-    sizes = status.get("capacity") or (claim["spec"].get("resources") or {}).get("requests") or {}
+    sizes = status.get("capacity") or field_at(claim["spec"], "resources", "requests")
     state = "Terminating" if is_terminating(claim) else status.get("phase") or "Pending"
     return Volume(name, state, str(sizes.get("storage", "")))

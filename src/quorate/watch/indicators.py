@@ -17,6 +17,7 @@ from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import conditions_of, name_of
 from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
+from quorate.kube.stateful_sets import REVISIONS
 from quorate.kube.times import human_duration
 from quorate.model.evidence import Evidence, ListRequest, UnreadResource
 from quorate.model.wording import some
@@ -78,7 +79,6 @@ def worst_first(indicator: Indicator, values: Iterable[Value]) -> tuple[Value, .
 
 # Measures what the objects of a cluster tell of the indicators. They have no past, so some values are only stand-ins.
 
-REVISIONS = "controllerrevisions.apps"
 MORE_RESOURCES = (VOLUME_ATTACHMENTS, REVISIONS)
 """What must be read besides the input of an audit."""
 ATTACH_PATIENCE = 30

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from quorate.diagnose.api import Diagnosis
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget
-from quorate.kube.claims import VOLUME_ATTACHMENTS, by_volume
+from quorate.kube.claims import CLAIMS, VOLUME_ATTACHMENTS, by_volume
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.objects import labels_of, name_of, namespace_of
@@ -22,7 +22,7 @@ from quorate.model.events import instant
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
-from quorate.watch.groups import CLAIMS, DEPLOYMENTS, SETS, Group, Part, node_of, parts_in, parts_of, workloads_of_pod
+from quorate.watch.groups import DEPLOYMENTS, SETS, Group, Part, node_of, parts_in, parts_of, workloads_of_pod
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload, workload_id
 from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between

@@ -16,6 +16,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import name_of
 from quorate.model.replication import depends_on_config_maps
+from quorate.model.wording import some
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.client import ClusterClient
@@ -299,9 +300,11 @@ class Watcher:
             *(line for more in self.more_warnings for line in more()),
         ]
         if unmatched := self.monitor.unmatched(self.namespace):
-            warnings.append(f"objectives name StatefulSets that do not exist: {_some(unmatched)}")
+            warnings.append(f"objectives name StatefulSets that do not exist: {some(unmatched, MAX_NAMED)}")
         if failures := self.monitor.failures.copy():
-            warnings.append(f"cannot judge {_some([f'{what} ({error})' for what, error in failures.items()])}")
+            warnings.append(
+                f"cannot judge {some([f'{what} ({error})' for what, error in failures.items()], MAX_NAMED)}"
+            )
         for reason in sorted(set(unread.values())):
             warnings.append(f"cannot read {', '.join(sorted(r for r in unread if unread[r] == reason))}: {reason}")
         is_stale = bool(problem) or time.monotonic() - real > PATIENCE
@@ -325,10 +328,6 @@ def _latest(changes: Iterable[Change]) -> list[Change]:
     """
     last = {(resource, key_of(new or old or {})): (resource, old, new) for resource, old, new in changes}
     return sorted(last.values(), key=lambda c: (c[0] == "pods" and c[2] and ready_changed_at(c[2])) or sys.maxsize)
-
-
-def _some(names: Sequence[str]) -> str:
-    return ", ".join(names[:MAX_NAMED]) + (f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else "")
 
 
 def _identity(cluster: ClusterClient, namespace: str) -> str:

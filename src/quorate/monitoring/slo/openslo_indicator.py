@@ -5,7 +5,6 @@ from collections.abc import Sequence
 
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.config import Field, Text, suggestion
-from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import duration, functions, selectors
 from quorate.monitoring.slo.objective import Indicator, Ratio, Sampled
@@ -65,7 +64,7 @@ def alpha_indicator(entry: Field) -> Indicator:
 def referenced(reference: Field, kind: str, every: Sequence[Field]) -> Field:
     """Return the document of this kind that the field names. Raises ConfigError unless there is exactly one."""
     candidates = [d for d in every if isinstance(d.value, dict) and d.value.get("kind") == kind]
-    names = [name_of(document).read(Text).strip() for document in candidates]
+    names = [document["metadata"]["name"].read(Text).strip() for document in candidates]
     name = reference.read(Text).strip()
     if name not in names:
         raise reference.error(f"no {kind} is named {name} in the files given ({suggestion(name, names)})")

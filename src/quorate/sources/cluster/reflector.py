@@ -18,6 +18,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.indexer import Indexer, key_of
+from quorate.kube.objects import without
 from quorate.kube.times import parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.managed_fields import LAST_APPLIED
@@ -361,8 +362,7 @@ def kind_of(resource: str) -> APIResource | None:
 
 def _trim(obj: Obj) -> Obj:
     """Drop the metadata that no metric shows; it is the largest part of many objects."""
-    meta = dict(obj["metadata"])
-    meta.pop("managedFields", None)
+    meta = without(obj["metadata"], "managedFields")
     if LAST_APPLIED in (meta.get("annotations") or {}):
         meta["annotations"] = {k: v for k, v in meta["annotations"].items() if k != LAST_APPLIED}
     return {**obj, "metadata": meta}

@@ -8,11 +8,13 @@ from quorate.kube.objects import (
     WORKLOADS,
     controller_of,
     hash_label,
+    label_of,
     labels_of,
     name_of,
     namespace_of,
     status_of,
     uid_of,
+    without,
 )
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
@@ -67,7 +69,7 @@ def add_inferred_workloads(objects: Indexer, read: Iterable[str], listed: Contai
     inferred = infer_workloads(objects, read, listed)
     for workload in inferred:
         objects.apply(WORKLOADS[workload["kind"]], None, workload, 0)
-    labels = (f"{workload['kind']}/{name_of(workload)}" for workload in inferred)
+    labels = (label_of(workload) for workload in inferred)
     return [f"{label} itself is not in the dump: its spec is inferred from its pods" for label in labels]
 
 
@@ -102,10 +104,7 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
     spec: Obj = {
         "selector": {"matchLabels": labels},
         # The scheduler has set nodeName in the pod.
-        "template": {
-            "metadata": {"labels": labels},
-            "spec": {k: v for k, v in newest["spec"].items() if k != "nodeName"},
-        },
+        "template": {"metadata": {"labels": labels}, "spec": without(newest["spec"], "nodeName")},
     }
     status: Obj = {}
     if ref["kind"] == "StatefulSet":

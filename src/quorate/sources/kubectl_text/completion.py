@@ -9,7 +9,7 @@ from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import WORKLOADS, field_at, labels_of, name_of, namespace_of, owners_of, spec_of, status_of
-from quorate.kube.pod import is_ready
+from quorate.kube.pod import container_statuses, is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.pod_state import SETTLED
@@ -22,7 +22,6 @@ from quorate.sources.kubectl_text.fields import (
     new_object,
     of_kind,
     scheduled_status,
-    statuses_of,
 )
 
 # Complete objects that were read from text with what the rest of the text tells.
@@ -84,8 +83,8 @@ def _explain_waiting(objects: Sequence[Obj]) -> None:
     }
     for pod in of_kind(objects, "Pod"):
         message = messages.get(key_of(pod))
-        statuses = statuses_of(pod) if message else ()
-        for waiting in ((s.get("state") or {}).get("waiting") or {} for s in statuses):
+        statuses = container_statuses(pod) if message else ()
+        for waiting in (field_at(s, "state", "waiting") for s in statuses):
             if str(waiting.get("reason")).startswith("CreateContainer") and not waiting.get("message"):
                 waiting["message"] = message
 
@@ -408,7 +407,7 @@ def add_probes(objects: Iterable[Obj]) -> None:
         probes = found.get((meta.get("namespace") or "default", meta["name"])) if pod["kind"] == "Pod" else None
         if not probes:
             continue
-        statuses = statuses_of(pod)
+        statuses = container_statuses(pod)
         containers = spec_of(pod).get("containers") or []
         if len(statuses) > 1 or any(c["name"] != UNNAMED_CONTAINER for c in (*statuses, *containers)):
             continue

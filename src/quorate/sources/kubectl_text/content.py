@@ -8,13 +8,14 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import Instant
 from quorate.kube.objects import metadata_of, name_of, namespace_of, spec_of, status_of
+from quorate.kube.pod import container_statuses
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.evidence import LogKey
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import Command
 from quorate.sources.kubectl_text.events import pod_in
-from quorate.sources.kubectl_text.fields import bare_pod, controlled_by, kind_named, new_object, of_kind, statuses_of
+from quorate.sources.kubectl_text.fields import bare_pod, controlled_by, kind_named, new_object, of_kind
 
 # Which object a log or event is about that was pasted without a name: the only one of the text that it can be.
 
@@ -220,7 +221,7 @@ def adopt(objects: Sequence[Obj]) -> None:
 
 def _container_ids(pod: Obj) -> list[str]:
     """Return the ids of a pod's containers, cut to the length that `ps` prints."""
-    statuses = statuses_of(pod)
+    statuses = container_statuses(pod)
     return [str(c["containerID"]).rpartition("/")[2][:12] for c in statuses if c.get("containerID")]
 
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
@@ -216,7 +216,7 @@ _CONDITION = lazy_regex(
 
 def _conditions_of_node(section: Section) -> list[list[str]]:
     """Return the rows of a node's conditions, also where their heading was left out, or a terminal has wrapped the lines."""
-    lines = [line for child in section.children for line in child.all_text()]
+    lines = section.text_below()
     first = next((i for i, line in enumerate(lines) if _CONDITION.match(line)), len(lines))
     count = next((i for i, line in enumerate(lines[first:]) if _HEADING.match(line)), len(lines))
     text = "  ".join(lines[first : first + count])
@@ -296,7 +296,7 @@ def storage_class(section: Section) -> Obj:
 
 def quota(section: Section) -> Obj:
     hard, used = {}, {}
-    for line in (line for child in section.children for line in child.all_text()):
+    for line in section.text_below():
         found = re.match(r"([a-z][\w./-]*)\s+(\d\S*)\s+(\d\S*)$", line)
         if found is not None:
             used[found[1]], hard[found[1]] = found[2], found[3]
@@ -315,6 +315,10 @@ def _pods(section: Section) -> Obj:
     return {"selector": _label_selector(section), "template": template(section.section("Pod Template"))}
 
 
+def _numbers(section: Section, **keys: str) -> dict[str, int]:
+    return {field: number(section.get(key)) or 0 for field, key in keys.items()}
+
+
 def stateful_set(section: Section) -> Obj:
     desired, total, *_ = [*counts(section.get("Replicas")), 0, 0]
     strategy: Obj = {"type": section.get("Update Strategy") or "RollingUpdate"}
@@ -322,17 +326,15 @@ def stateful_set(section: Section) -> Obj:
     if rolling is not None and rolling.get("Partition"):
         strategy["rollingUpdate"] = {"partition": number(rolling.get("Partition"))}
     claims: list[Obj] = []
-    claim: Obj | None = None
     for child in section.below("Volume Claims"):
         if child.key == "Name":
-            claim = {"metadata": {"name": child.value}, "spec": {}}
-            claims.append(claim)
-        elif claim is not None and child.key == "StorageClass" and child.value:
-            claim["spec"]["storageClassName"] = child.value
-        elif claim is not None and child.key == "Capacity":
-            claim["spec"]["resources"] = {"requests": {"storage": child.value}}
-        elif claim is not None and child.key == "Access Modes":
-            claim["spec"]["accessModes"] = child.value.strip("[]").split()
+            claims.append({"metadata": {"name": child.value}, "spec": {}})
+        elif claims and child.key == "StorageClass" and child.value:
+            claims[-1]["spec"]["storageClassName"] = child.value
+        elif claims and child.key == "Capacity":
+            claims[-1]["spec"]["resources"] = {"requests": {"storage": child.value}}
+        elif claims and child.key == "Access Modes":
+            claims[-1]["spec"]["accessModes"] = child.value.strip("[]").split()
     spec = {"replicas": desired, **_pods(section), "updateStrategy": strategy, **given(volumeClaimTemplates=claims)}
     return {"spec": spec, "status": {"replicas": total}}
 
@@ -372,17 +374,15 @@ def replica_set(section: Section) -> Obj:
 
 
 def daemon_set(section: Section) -> Obj:
-    count = {
-        name: number(section.get(key)) or 0
-        for key, name in (
-            ("Desired Number of Nodes Scheduled", "desiredNumberScheduled"),
-            ("Current Number of Nodes Scheduled", "currentNumberScheduled"),
-            ("Number of Nodes Scheduled with Up-to-date Pods", "updatedNumberScheduled"),
-            ("Number of Nodes Scheduled with Available Pods", "numberAvailable"),
-            ("Number of Nodes Misscheduled", "numberMisscheduled"),
-        )
-    }
-    return {"spec": {**_pods(section)}, "status": {**count, "numberReady": count["numberAvailable"]}}
+    count = _numbers(
+        section,
+        desiredNumberScheduled="Desired Number of Nodes Scheduled",
+        currentNumberScheduled="Current Number of Nodes Scheduled",
+        updatedNumberScheduled="Number of Nodes Scheduled with Up-to-date Pods",
+        numberAvailable="Number of Nodes Scheduled with Available Pods",
+        numberMisscheduled="Number of Nodes Misscheduled",
+    )
+    return {"spec": _pods(section), "status": {**count, "numberReady": count["numberAvailable"]}}
 
 
 def _job_spec(section: Section) -> Obj:
@@ -467,15 +467,13 @@ def _metric(name: str, field: str, percent: str) -> Obj:
 
 def budget(section: Section) -> Obj:
     status = section.section("Status") or Section("")
-    counts = {
-        name: number(status.get(key)) or 0
-        for key, name in (
-            ("Allowed disruptions", "disruptionsAllowed"),
-            ("Current", "currentHealthy"),
-            ("Desired", "desiredHealthy"),
-            ("Total", "expectedPods"),
-        )
-    }
+    counts = _numbers(
+        status,
+        disruptionsAllowed="Allowed disruptions",
+        currentHealthy="Current",
+        desiredHealthy="Desired",
+        expectedPods="Total",
+    )
     limits = {
         name: number_or_text(v)
         for key, name in (("Min available", "minAvailable"), ("Max unavailable", "maxUnavailable"))
@@ -487,51 +485,41 @@ def budget(section: Section) -> Obj:
 # Find the kind of a `kubectl describe` by the keys that only it has, and read it.
 
 
-class Description(NamedTuple):
-    """A kind with the keys by which its description is known."""
-
-    kind: str
-    keys: tuple[str, ...]
-    read: Callable[[Section], Obj]
-
-
-KINDS = (
-    Description("Node", ("System Info",), node),
-    Description("Node", ("Roles",), node),
-    Description("Deployment", ("StrategyType",), deployment),
-    Description("Deployment", ("NewReplicaSet",), deployment),
-    Description("DaemonSet", ("Desired Number of Nodes Scheduled",), daemon_set),
-    Description("StatefulSet", ("Update Strategy",), stateful_set),
-    Description("StatefulSet", ("Volume Claims",), stateful_set),
-    Description("CronJob", ("Concurrency Policy",), cron_job),
-    Description("Job", ("Pods Statuses",), job),
-    Description("ReplicaSet", ("Replicas", "Pods Status"), replica_set),
-    Description("HorizontalPodAutoscaler", ("Reference",), autoscaler),
-    Description("PodDisruptionBudget", ("Min available",), budget),
-    Description("PodDisruptionBudget", ("Max unavailable",), budget),
-    Description("StorageClass", ("Provisioner",), storage_class),
-    Description("PersistentVolume", ("Reclaim Policy",), volume),
-    Description("PersistentVolumeClaim", ("Volume", "StorageClass"), claim),
-    Description("Ingress", ("Rules", "Address"), ingress),
-    Description("NetworkPolicy", ("Created on", "Spec"), network_policy),
-    Description("Service", ("Session Affinity",), service),
-    Description("Service", ("Endpoints", "IP"), service),
-)
+KINDS: dict[str, tuple[Callable[[Section], Obj], list[str]]] = {
+    "Node": (node, ["System Info", "Roles"]),
+    "Deployment": (deployment, ["StrategyType", "NewReplicaSet"]),
+    "DaemonSet": (daemon_set, ["Desired Number of Nodes Scheduled"]),
+    "StatefulSet": (stateful_set, ["Update Strategy", "Volume Claims"]),
+    "CronJob": (cron_job, ["Concurrency Policy"]),
+    "Job": (job, ["Pods Statuses"]),
+    "ReplicaSet": (replica_set, ["Replicas & Pods Status"]),
+    "HorizontalPodAutoscaler": (autoscaler, ["Reference"]),
+    "PodDisruptionBudget": (budget, ["Min available", "Max unavailable"]),
+    "StorageClass": (storage_class, ["Provisioner"]),
+    "PersistentVolume": (volume, ["Reclaim Policy"]),
+    "PersistentVolumeClaim": (claim, ["Volume & StorageClass"]),
+    "Ingress": (ingress, ["Rules & Address"]),
+    "NetworkPolicy": (network_policy, ["Created on & Spec"]),
+    "Service": (service, ["Session Affinity", "Endpoints & IP"]),
+}
+"""The reader of each kind, and the keys by which its description is known: any entry, with both keys of "A & B"."""
 
 _CERTIFICATE_CONDITION = lazy_regex(r"(\w+): (True|False|Unknown), Reason: (\w*), Message: (.*)")
 
 
 def described(section: Section, requested: str, now: Instant) -> Obj | None:
     """Return the object of a description; None if its kind is not known. `requested` is the kind that the command names, or ""."""
-    found = next((k for k in KINDS if all(section.section(key) is not None for key in k.keys)), None)
-    found = found or next((k for k in KINDS if k.kind == requested), None)  # only a part of it was pasted
+    known = (
+        kind for kind, (_, signs) in KINDS.items() for keys in signs if all(map(section.section, keys.split(" & ")))
+    )
+    found = next(known, requested if requested in KINDS else None)  # Perhaps only a part of it was pasted.
     has = {key for key in ("Containers", "Status", "Node", "Start Time") if section.section(key) is not None}
     is_pod = "Containers" in has or {"Node", "Start Time"} <= has
     is_pod = is_pod or ("Status" in has and ("Node" in has or requested == "Pod"))
     if found is None and is_pod:
         obj = pod(section)
     elif found is not None:
-        obj = {"apiVersion": kind_named(found.kind)[0].api_version, "kind": found.kind, **found.read(section)}
+        obj = {"apiVersion": kind_named(found)[0].api_version, "kind": found, **KINDS[found][0](section)}
     elif section.section("API Version", "Api Version") is not None:
         obj = _custom(section)
     elif conditions := _conditions(section):
@@ -541,9 +529,7 @@ def described(section: Section, requested: str, now: Instant) -> Obj | None:
             "spec": {},
             "status": {"conditions": conditions},
         }
-    elif any(
-        line.startswith("Resource ") for child in section.children for line in child.all_text()
-    ) and section.section("Namespace"):
+    elif any(line.startswith("Resource ") for line in section.text_below()) and section.section("Namespace"):
         obj = {"apiVersion": "v1", "kind": "ResourceQuota", **quota(section)}
     elif (
         section.get("Status") in ("Active", "Terminating")

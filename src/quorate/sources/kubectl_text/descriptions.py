@@ -85,13 +85,13 @@ class Section:
         """Yield the value and all lines below it."""
         if self.value and self.value != "<none>":
             yield self.value
-        for child in self.children:
-            yield from child.all_text()
+        yield from self.text_below()
 
-    def all_text(self) -> Iterator[str]:
-        yield self.text
-        for child in self.children:
-            yield from child.all_text()
+    def text_below(self) -> list[str]:
+        return [line for child in self.children for line in child.all_text()]
+
+    def all_text(self) -> list[str]:
+        return [self.text, *self.text_below()]
 
 
 def parse_sections(lines: list[str]) -> Section:
@@ -105,7 +105,8 @@ def parse_sections(lines: list[str]) -> Section:
         indent = len(line) - len(line.lstrip())
         found = _KEY.match(text)
         key, value = (found[1].strip(), (found[2] or "").strip()) if found is not None else ("", text)
-        if indent == 0 and key not in TOP_KEYS and not _is_pods_count(key) and len(open_) > 1:
+        # An autoscaler has a key such as "Deployment pods".
+        if indent == 0 and key not in TOP_KEYS and not key.endswith(" pods") and len(open_) > 1:
             open_[-1].children.append(Section("", text, text, open_[-1].indent + 1))
             continue
         while open_[-1].indent >= indent:
@@ -114,11 +115,6 @@ def parse_sections(lines: list[str]) -> Section:
         open_[-1].children.append(section)
         open_.append(section)
     return root
-
-
-def _is_pods_count(key: str) -> bool:
-    """The key "Deployment pods" of an autoscaler."""
-    return key.endswith(" pods")
 
 
 def cells_of(row: str) -> list[str]:
@@ -297,8 +293,8 @@ def pod_spec(section: Section) -> Obj:
 def _container(section: Section) -> Obj:
     out: Obj = {"name": section.key, "image": section.get("Image")}
     for key, name in (("Command", "command"), ("Args", "args")):
-        if section.section(key):
-            out[name] = [line for child in section.below(key) for line in child.all_text()]
+        if words := section.section(key):
+            out[name] = words.text_below()
     ports = re.findall(r"(\d+)(?: \(([^)]*)\))?/(\w+)", section.get("Ports", "Port"))
     host_ports = chain(re.findall(r"(\d+)(?: \([^)]*\))?/\w+", section.get("Host Ports", "Host Port")), repeat("0"))
     out["resources"] = {key.lower(): section.pairs(key) for key in ("Limits", "Requests") if section.section(key)}
@@ -352,7 +348,7 @@ def _probe(text: str) -> Obj | None:
 
 
 def _variable(section: Section) -> Obj:
-    value = "\n".join([section.value, *(line for child in section.children for line in child.all_text())])
+    value = "\n".join([section.value, *section.text_below()])
     key_ref = _KEY_REF.search(value)
     if key_ref is not None:
         reference = {"name": key_ref["name"], "key": key_ref["key"], "optional": key_ref["optional"] == "true"}

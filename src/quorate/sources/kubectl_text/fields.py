@@ -7,7 +7,6 @@ from typing import Any
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import parse_time, time_text
 from quorate.model.unseen import UNNAMED_CONTAINER
@@ -81,11 +80,6 @@ def scheduled_status(containers: list[Obj], ready: bool | None = None, phase: st
 
 def of_kind(objects: Iterable[Obj], *kinds: str) -> list[Obj]:
     return [obj for obj in objects if obj["kind"] in kinds]
-
-
-def statuses_of(pod: Obj) -> list[Obj]:
-    """Return those of its containers."""
-    return status_of(pod).get("containerStatuses") or []
 
 
 def controlled_by(api_version: str, kind: str, name: str) -> Obj:

@@ -8,6 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.objects import name_of, spec_of, status_of
+from quorate.kube.pod import container_statuses
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
 from quorate.model.redaction import may_be_secret
@@ -16,7 +17,7 @@ from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.content import base_name
 from quorate.sources.kubectl_text.events import event, is_kubelet_line, pod_in
-from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind, statuses_of
+from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind
 
 # Messages of events that were copied without their row: the words tell who wrote them, and why.
 
@@ -331,7 +332,7 @@ def tell_done(objects: Sequence[Obj], text: str) -> None:
     """
     proxy = next((name for words, name in _PROXIES if words.search(text)), "")
     for pod in objects if proxy else ():
-        statuses = statuses_of(pod)
+        statuses = container_statuses(pod)
         running = [s for s in statuses if s["ready"]]
         is_table = all(s["name"] == UNNAMED_CONTAINER and "running" in s["state"] for s in statuses)
         if pod["kind"] != "Pod" or not _OF_CRON_JOB.search(name_of(pod)) or not is_table:
@@ -352,7 +353,7 @@ def tell_ready(objects: Sequence[Obj], text: str) -> None:
         return
     for condition in status_of(pods[0]).get("conditions") or ():
         condition["status"] = "True"
-    for status in statuses_of(pods[0]):
+    for status in container_statuses(pods[0]):
         if "running" in status["state"]:
             status["ready"] = True
 

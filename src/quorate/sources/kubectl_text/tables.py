@@ -183,18 +183,7 @@ Cells = dict[str, str]
 
 
 PHASES = frozenset(("Running", "Succeeded", "Failed", "Unknown", "Pending"))
-STATES = frozenset(
-    (
-        "Running",
-        "Terminating",
-        "Completed",
-        "NotReady",
-        "ContainerCreating",
-        "PodInitializing",
-        "SchedulingGated",
-        *PHASES,
-    )
-)
+STATES = PHASES | {"Terminating", "Completed", "NotReady", "ContainerCreating", "PodInitializing", "SchedulingGated"}
 WAITING = lazy_regex(
     r"CrashLoopBackOff|ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable|"
     r"SignatureValidationFailed|CreateContainer\w*Error|RunContainerError|PreStartHookError|PreCreateHookError|PostStartHookError|"
@@ -274,13 +263,8 @@ def _pod(out: Obj, cells: Cells, now: Instant) -> None:
         status["phase"] = "Succeeded"
     if state in ("Pending", "SchedulingGated") and not cells.get("NODE"):
         status["phase"] = "Pending"
-        status["conditions"] = [
-            {
-                "type": "PodScheduled",
-                "status": "False",
-                "reason": "SchedulingGated" if state == "SchedulingGated" else "",
-            }
-        ]
+        reason = state if state == "SchedulingGated" else ""
+        status["conditions"] = [{"type": "PodScheduled", "status": "False", "reason": reason}]
         return
     if state and state not in STATES and not state.startswith("Init:") and not WAITING.fullmatch(state):
         status |= {"phase": "Failed", "reason": state}

@@ -14,7 +14,7 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Indexer
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import spec_of, with_spec
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.evidence import Evidence, is_namespaced
@@ -102,7 +102,7 @@ def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
         resource = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps"}.get(ref.kind, "")
         obj = objects.get(resource, ref.namespace, ref.name) if resource and minimum > 1 else None
         if obj is not None and obj.get("spec") and "replicas" not in obj["spec"]:
-            objects.apply(resource, obj, {**obj, "spec": {**obj["spec"], "replicas": minimum}}, 0)
+            objects.apply(resource, obj, with_spec(obj, replicas=minimum), 0)
             scaled.add(ref)
     return frozenset(scaled)
 

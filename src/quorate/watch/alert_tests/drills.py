@@ -20,6 +20,7 @@ from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS, budgets_selecting
+from quorate.kube.claims import CLAIMS
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.objects import annotations_of, name_of, status_of
@@ -32,7 +33,7 @@ from quorate.watch.alert_tests import built_in, made_up
 
 # What the drills for alerts do beyond the steps of a rehearsal. A step that does not apply raises NotApplicableError.
 
-SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
+SETS, DEPLOYMENTS = "statefulsets.apps", "deployments.apps"
 FAULT = "sim.quorate.dev/fault"
 
 

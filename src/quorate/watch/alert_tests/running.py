@@ -16,6 +16,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import prepare
 from quorate.errors import ConfigError
 from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import without
 from quorate.model.manifests import Manifest
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
@@ -91,7 +92,7 @@ def _fires(case: Case, task: EngineTask, alerts: Sequence[Sequence[FiringAlert]]
 
 
 def _alert(alert: FiringAlert) -> Obj:
-    labels = {name: value for name, value in alert.labels.items() if name != "alertname"}
+    labels = without(alert.labels, "alertname")
     return {"exp_labels": labels, **({"exp_annotations": dict(alert.annotations)} if alert.annotations else {})}
 
 

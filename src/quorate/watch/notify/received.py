@@ -9,6 +9,7 @@ import msgspec
 import orjson
 
 from quorate.kube.clock import HOUR, Instant
+from quorate.kube.objects import without
 from quorate.model.events import instant
 from quorate.model.redaction import redact
 from quorate.watch.state import AlertSeverity
@@ -50,7 +51,7 @@ class ReceivedAlert:
 
     @property
     def key(self) -> str:
-        return _digest({name: value for name, value in self.labels.items() if name not in REPLICA_LABELS})
+        return _digest(without(self.labels, *REPLICA_LABELS))
 
     def has_expired(self, wall_time: Instant) -> bool:
         return wall_time - self.seen_at > EXPIRY[self.severity]

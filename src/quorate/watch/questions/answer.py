@@ -8,17 +8,17 @@ from typing import Literal
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.pod import is_terminating
+from quorate.kube.pod import is_terminating, node_of
 from quorate.kube.taints import OUT_OF_SERVICE, tolerated
 from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.replication import copies_needed
-from quorate.model.wording import join_words, short_duration
+from quorate.model.wording import join_words, plural, short_duration, verb
 from quorate.simulator.cluster_copy import copy_cluster
 from quorate.software.entry import Loss
-from quorate.watch.questions.cluster import LiveCluster, Target, key_of, node_of, target_of
+from quorate.watch.questions.cluster import LiveCluster, Target, key_of, target_of
 from quorate.watch.questions.copies import (
     ASSUMED_START,
     COPY,
@@ -49,7 +49,7 @@ def cautions(record: Record, loss: Loss) -> list[str]:
         copies = found.settings[software.replication.factor_setting]
         number = round(copies.number)
         if len(lost) > min(number, application.replicas) - copies_needed(found, application.replicas):
-            kept = f"{number} {'copy' if number == 1 else 'copies'} ({copies.where or 'the default'})"
+            kept = f"{plural(number, 'copy', 'copies')} ({copies.where or 'the default'})"
             out.append(f"Data that {software.name} keeps in {kept} may take no writes without {names}.")
     if loss in software.failover.takes:
         low, high = (
@@ -118,7 +118,7 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
         )
         sentences += cautions(record, "hung" if target.loses_power else "stopped")
     if before < owner.wanted and not was_down:
-        sentences.append(f"Only {before} of {owner.wanted} {'is' if before == 1 else 'are'} ready now.")
+        sentences.append(f"Only {before} of {owner.wanted} {verb(before, 'is')} ready now.")
     if blocking:
         sentences.insert(len(sentences) if outages else 0, blocking)
     if back is None and owner.is_stateful:
@@ -179,7 +179,7 @@ def _still_missing(record: Record, play: Play, target: Target) -> Iterator[str]:
     elif stuck and not record.unplaced:
         where = "its dead node" if len(stuck) == 1 else target.question.target
         where = f"{'in' if target.question.event == 'zone-dies' and len(stuck) > 1 else 'on'} {where}"
-        yield f"{join_words(stuck)} {'stays' if len(stuck) == 1 else 'stay'} {where} until somebody acts."
+        yield f"{join_words(stuck)} {verb(stuck, 'stays')} {where} until somebody acts."
     elif record.unplaced:
         name, message = next(iter(record.unplaced.items()))
         yield f"{'Its new pod' if owner.kind in REPLICATED else name} finds no node: {message}."

@@ -1,6 +1,6 @@
 """The live cluster of a question: its pods by owner, which of them work, and the nodes or the pod that the question names."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from statistics import median_low
@@ -10,7 +10,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.names import ZONE
 from quorate.kube.objects import labels_of, spec_of, status_of
-from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
+from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, node_of
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
@@ -145,7 +145,7 @@ class LiveCluster:
         return median_low(times) if times else None
 
     def _crashes(self, pod: Obj) -> bool:
-        for status in _containers(pod):
+        for status in container_statuses(pod):
             state = status.get("state") or {}
             if (state.get("waiting") or {}).get("reason") == "CrashLoopBackOff":
                 return True
@@ -168,10 +168,6 @@ def key_of(obj: Obj) -> PodKey:
     return obj["metadata"].get("namespace") or "default", obj["metadata"]["name"]
 
 
-def node_of(pod: Obj) -> str:
-    return pod["spec"].get("nodeName") or ""
-
-
 def _owner(pod: Obj) -> Owner:
     """Return the owner as it is if its object was not read."""
     owner = owner_of(pod)
@@ -182,13 +178,9 @@ def _is_dead(node: Obj) -> bool:
     return is_unreachable(node) or (condition(node, "Ready") is not None and not is_ready(node))
 
 
-def _containers(pod: Obj) -> Sequence[Obj]:
-    return status_of(pod).get("containerStatuses") or ()
-
-
 def _start_time(pod: Obj) -> Iterator[Duration]:
     start, end = (instant((condition(pod, t) or {}).get("lastTransitionTime")) for t in ("PodScheduled", "Ready"))
-    restarted = any(status.get("restartCount") for status in _containers(pod))
+    restarted = any(status.get("restartCount") for status in container_statuses(pod))
     if start is not None and end is not None and 0 <= end - start <= LONGEST_START and not restarted:
         yield end - start
 

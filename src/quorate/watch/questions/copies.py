@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, has_failed_sync, is_observed
-from quorate.kube.claims import BIND_COMPLETED, CSI_DRIVERS, driver_of, must_attach
+from quorate.kube.claims import BIND_COMPLETED, CLAIMS, CSI_DRIVERS, VOLUMES, driver_of, must_attach
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import ZONE
 from quorate.kube.objects import (
@@ -19,8 +19,9 @@ from quorate.kube.objects import (
     spec_of,
     status_of,
 )
-from quorate.kube.pod import amounts, host_ports, is_ready, is_terminating, phase, pod_requests
+from quorate.kube.pod import amounts, host_ports, is_ready, is_terminating, node_of, phase, pod_requests
 from quorate.kube.selectors import node_selector_matches, selector
+from quorate.kube.stateful_sets import template_names
 from quorate.kube.times import duration_text, time_text
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
@@ -32,16 +33,7 @@ from quorate.simulator.nodes.simulated.annotations import DOWN, PREFIX, behaviou
 from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch.groups import SETS
-from quorate.watch.questions.cluster import (
-    REVISION,
-    WITH_THEIR_NODE,
-    LiveCluster,
-    Owner,
-    PodKey,
-    Target,
-    key_of,
-    node_of,
-)
+from quorate.watch.questions.cluster import REVISION, WITH_THEIR_NODE, LiveCluster, Owner, PodKey, Target, key_of
 
 # Pods as the copy has them: all that decides where they run, and nothing that they would need to start.
 
@@ -146,7 +138,6 @@ def _without_label_keys(value: Any) -> Any:
 
 # Claims and volumes as the copy has them: bound, and usable on the same nodes as the real ones.
 
-CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 DISKS = frozenset(
     {"awsElasticBlockStore", "azureDisk", "cinder", "fc", "gcePersistentDisk", "iscsi", "rbd", "vsphereVolume"}
 )
@@ -490,7 +481,7 @@ def _model(owner: Owner) -> Obj:
     revision = status_of(owner.obj).get("updateRevision")
     template = owner.obj["spec"]["template"]
     model = next((pod for pod in owner.pods if labels_of(pod).get(REVISION) == revision), template)
-    own = {name_of(claim) for claim in owner.obj["spec"].get("volumeClaimTemplates") or ()}
+    own = template_names(owner.obj)
     spec = model.get("spec") or newest["spec"]
     volumes = [volume for volume in spec.get("volumes") or () if volume["name"] not in own]
     return {**model, "spec": {**spec, "volumes": volumes, "priority": priority_of(newest)}}

@@ -8,13 +8,13 @@ from quorate.drills.steps import EVICTION_RETRY, evict_until_gone
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.objects import labels_of, uid_of
-from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.pod import condition, is_ready, is_terminating, node_of
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
 from quorate.watch.groups import Part
-from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of, node_of
+from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of
 from quorate.watch.questions.copies import (
     NEVER_READY,
     OWNER,
