@@ -1,7 +1,6 @@
 """Renders all metrics of a cluster in Prometheus' text format (version 0.0.4)."""
 
-from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
 from quorate.kube import Obj
@@ -15,15 +14,6 @@ from quorate.monitoring.restore_drills import DRILL_PREFIX, drill_namespace
 from quorate.simulator.runtime.controller import Key
 
 # Metrics that take several objects to compute.
-
-
-@dataclass(frozen=True, slots=True)
-class JoinedFamily:
-    """A gauge. `samples` returns all of its samples, with all their labels."""
-
-    name: str
-    about: str
-    samples: Callable[[Reader], Iterable[Sample]]
 
 
 def _last_volume_snapshots(reader: Reader) -> Iterator[Sample]:
@@ -49,17 +39,18 @@ def _running_drills(reader: Reader) -> Iterator[Sample]:
 
 
 JOINED = (
-    JoinedFamily(
+    (
         "quorate_claim_last_volumesnapshot_time_seconds",
         "Unix time at which the newest ready VolumeSnapshot of a claim was taken.",
         _last_volume_snapshots,
     ),
-    JoinedFamily(
+    (
         "quorate_restore_drill_running",
         "1 while the namespace of a StatefulSet's restore drill exists.",
         _running_drills,
     ),
 )
+"""Gauges: the name, the help text, and the function that returns all samples with all their labels."""
 
 
 # The exposition.
@@ -92,7 +83,7 @@ class Exposition:
             for i, header in enumerate(_headers(metrics)):
                 out.append(header)
                 out += [row[i] for row in rows]
-        out += [family_text(family.name, family.about, family.samples(reader)) for family in JOINED]
+        out += [family_text(name, about, samples(reader)) for name, about, samples in JOINED]
         return b"".join(out)
 
     def _rows(self, metrics: ResourceMetrics, reader: Reader) -> list[Row]:

@@ -6,20 +6,27 @@ from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import SECOND
 from quorate.kube.cron import ScheduleError, parse
-from quorate.kube.objects import conditions_of, labels_of, name_of, namespace_of, owners_of
+from quorate.kube.objects import conditions_of, controller_of, labels_of, name_of, namespace_of, owners_of
 from quorate.kube.quantity import scaled_value
 from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.kube.times import parse_time
-from quorate.monitoring.family import Sample, decimal, in_states, resource_amounts, sanitize, seconds, text, value_at
+from quorate.monitoring.family import (
+    Labels,
+    Sample,
+    decimal,
+    in_states,
+    resource_amounts,
+    sanitize,
+    seconds,
+    text,
+    value_at,
+)
 
 
 def planned_change(obj: Obj) -> Iterable[Sample]:
     name, kind = name_of(obj), labels_of(obj).get(RECORD_LABEL)
-    return (
-        [((("statefulset", name.removeprefix(RECORD_PREFIX)), ("kind", kind)), 1)]
-        if kind and name.startswith(RECORD_PREFIX)
-        else []
-    )
+    if kind and name.startswith(RECORD_PREFIX):
+        yield (("statefulset", name.removeprefix(RECORD_PREFIX)), ("kind", kind)), 1
 
 
 def next_schedule_time(obj: Obj) -> Iterable[Sample]:
@@ -67,12 +74,13 @@ def rolling_update_pods(field: str, up: bool, obj: Obj) -> Iterable[Sample]:
     return (((), scaled_value(value, value_at(obj, "spec.replicas") or 0, round_up=up)),)
 
 
-def _port(port: Obj) -> tuple[tuple[str, str], ...]:
-    return (
-        ("port_protocol", text(port, "protocol")),
-        ("port_number", text(port, "port")),
-        ("port_name", text(port, "name")),
-    )
+def _labels(obj: Obj, **paths: str) -> Labels:
+    """Return each label with the text at its path."""
+    return tuple((label, text(obj, path)) for label, path in paths.items())
+
+
+def _port(port: Obj) -> Labels:
+    return _labels(port, port_protocol="protocol", port_number="port", port_name="name")
 
 
 def endpoints_addresses(obj: Obj) -> Iterable[Sample]:
@@ -89,19 +97,6 @@ def endpoints_ports(obj: Obj) -> Iterable[Sample]:
             yield _port(port), 1
 
 
-ENDPOINT_FIELDS = (
-    ("ready", "conditions.ready"),
-    ("serving", "conditions.serving"),
-    ("terminating", "conditions.terminating"),
-    ("hostname", "hostname"),
-    ("targetref_kind", "targetRef.kind"),
-    ("targetref_name", "targetRef.name"),
-    ("targetref_namespace", "targetRef.namespace"),
-    ("endpoint_nodename", "nodeName"),
-    ("endpoint_zone", "zone"),
-)
-
-
 def slice_hints(obj: Obj) -> Iterable[Sample]:
     """Zone hints for the first address of each endpoint, as its addresses are interchangeable."""
     for endpoint in obj.get("endpoints") or ():
@@ -111,7 +106,18 @@ def slice_hints(obj: Obj) -> Iterable[Sample]:
 
 def slice_endpoints(obj: Obj) -> Iterable[Sample]:
     for endpoint in obj.get("endpoints") or ():
-        labels = tuple((label, text(endpoint, path)) for label, path in ENDPOINT_FIELDS)
+        labels = _labels(
+            endpoint,
+            ready="conditions.ready",
+            serving="conditions.serving",
+            terminating="conditions.terminating",
+            hostname="hostname",
+            targetref_kind="targetRef.kind",
+            targetref_name="targetRef.name",
+            targetref_namespace="targetRef.namespace",
+            endpoint_nodename="nodeName",
+            endpoint_zone="zone",
+        )
         for address in endpoint.get("addresses") or ():
             yield (*labels, ("address", address)), 1
 
@@ -160,15 +166,14 @@ def job_suspended(obj: Obj) -> Iterable[Sample]:
 
 
 def owners(obj: Obj) -> Iterable[Sample]:
-    refs = obj["metadata"].get("ownerReferences") or [{}]
-    for ref in refs:
+    for ref in owners_of(obj) or [{}]:
         is_controller = str(bool(ref.get("controller"))).lower() if ref else ""
         kind, name = ref.get("kind", ""), ref.get("name", "")
         yield (("owner_kind", kind), ("owner_name", name), ("owner_is_controller", is_controller)), 1
 
 
 def lease_owner(obj: Obj) -> Iterable[Sample]:
-    for ref in obj["metadata"].get("ownerReferences") or [{}]:
+    for ref in owners_of(obj) or [{}]:
         labels = (
             ("owner_kind", ref.get("kind", "")),
             ("owner_name", ref.get("name", "")),
@@ -193,24 +198,20 @@ ROLE = "node-role.kubernetes.io/"
 
 
 def node_info(obj: Obj) -> Iterable[Sample]:
-    fields = (
-        ("kernel_version", "kernelVersion"),
-        ("os_image", "osImage"),
-        ("container_runtime_version", "containerRuntimeVersion"),
-        ("kubelet_version", "kubeletVersion"),
-        ("kubeproxy_version", "kubeProxyVersion"),
+    labels = _labels(
+        obj,
+        kernel_version="status.nodeInfo.kernelVersion",
+        os_image="status.nodeInfo.osImage",
+        container_runtime_version="status.nodeInfo.containerRuntimeVersion",
+        kubelet_version="status.nodeInfo.kubeletVersion",
+        kubeproxy_version="status.nodeInfo.kubeProxyVersion",
+        provider_id="spec.providerID",
+        pod_cidr="spec.podCIDR",
+        system_uuid="status.nodeInfo.systemUUID",
     )
-    about = value_at(obj, "status.nodeInfo") or {}
     addresses = value_at(obj, "status.addresses") or ()
     internal = next((a["address"] for a in addresses if a["type"] == "InternalIP"), "")
-    labels = (
-        *((label, text(about, field)) for label, field in fields),
-        ("provider_id", text(obj, "spec.providerID")),
-        ("pod_cidr", text(obj, "spec.podCIDR")),
-        ("system_uuid", text(about, "systemUUID")),
-        ("internal_ip", internal),
-    )
-    return ((labels, 1),)
+    yield (*labels, ("internal_ip", internal)), 1
 
 
 def node_roles(obj: Obj) -> Iterable[Sample]:
@@ -223,12 +224,8 @@ def node_amounts(path: str, obj: Obj) -> Iterable[Sample]:
 
 
 def claim_info(obj: Obj) -> Iterable[Sample]:
-    labels = (
-        ("storageclass", storage_class_name(obj)),
-        ("volumename", text(obj, "spec.volumeName")),
-        ("volumemode", text(obj, "spec.volumeMode")),
-    )
-    return ((labels, 1),)
+    labels = _labels(obj, volumename="spec.volumeName", volumemode="spec.volumeMode")
+    yield (("storageclass", storage_class_name(obj)), *labels), 1
 
 
 def claim_condition_times(obj: Obj) -> Iterable[Sample]:
@@ -255,14 +252,9 @@ def _statuses(field: str, obj: Obj) -> list[Obj]:
 
 
 def pod_info(obj: Obj) -> Iterable[Sample]:
-    refs = owners_of(obj)
-    controller: Obj = next((ref for ref in refs if ref.get("controller")), {})
     labels = (
-        ("host_ip", text(obj, "status.hostIP")),
-        ("pod_ip", text(obj, "status.podIP")),
-        ("node", text(obj, "spec.nodeName")),
-        ("created_by_kind", controller.get("kind", "")),
-        ("created_by_name", controller.get("name", "")),
+        *_labels(obj, host_ip="status.hostIP", pod_ip="status.podIP", node="spec.nodeName"),
+        *_labels(controller_of(obj) or {}, created_by_kind="kind", created_by_name="name"),
         ("priority_class", text(obj, "spec.priorityClassName")),
         ("host_network", str(bool(value_at(obj, "spec.hostNetwork"))).lower()),
     )
@@ -275,7 +267,7 @@ def pod_ips(obj: Obj) -> Iterable[Sample]:
 
 
 def pod_completed(obj: Obj) -> Iterable[Sample]:
-    ends = [value_at(s, "state.terminated.finishedAt") for s in value_at(obj, "status.containerStatuses") or ()]
+    ends = [value_at(s, "state.terminated.finishedAt") for s in _statuses("container", obj)]
     found = [seconds(end) for end in ends if end]
     return (((), max(found)),) if found else ()
 
@@ -284,7 +276,7 @@ def pod_reasons(obj: Obj) -> Iterable[Sample]:
     """Compare the known reasons with those of the pod, its conditions and its terminated containers."""
     found: set[str | None] = {text(obj, "status.reason")}
     found.update(c.get("reason") for c in conditions_of(obj))
-    found.update(value_at(s, "state.terminated.reason") for s in value_at(obj, "status.containerStatuses") or ())
+    found.update(value_at(s, "state.terminated.reason") for s in _statuses("container", obj))
     return [((("reason", one),), int(one in found)) for one in POD_REASONS]
 
 
@@ -312,11 +304,10 @@ def pod_tolerations(obj: Obj) -> Iterable[Sample]:
 
 def pod_ordinal(obj: Obj) -> Iterable[Sample]:
     """The ordinal and the revision of a StatefulSet's pod."""
-    meta = obj["metadata"]
-    labels = meta.get("labels") or {}
-    for ref in meta.get("ownerReferences") or ():
+    labels = labels_of(obj)
+    for ref in owners_of(obj):
         if ref.get("controller") and ref.get("kind") == "StatefulSet":
-            index = labels.get("apps.kubernetes.io/pod-index") or meta["name"].rpartition("-")[2]
+            index = labels.get("apps.kubernetes.io/pod-index") or name_of(obj).rpartition("-")[2]
             if index.isdecimal():
                 revision = labels.get("controller-revision-hash", "")
                 yield (("statefulset", ref["name"]), ("revision", revision)), int(index)
@@ -359,10 +350,8 @@ def quota_amounts(obj: Obj) -> Iterable[Sample]:
 
 
 def stateful_set_retention(obj: Obj) -> Iterable[Sample]:
-    labels = tuple(
-        (label, text(obj, f"spec.persistentVolumeClaimRetentionPolicy.{field}"))
-        for label, field in (("when_deleted", "whenDeleted"), ("when_scaled", "whenScaled"))
-    )
+    policy = value_at(obj, "spec.persistentVolumeClaimRetentionPolicy")
+    labels = _labels(policy, when_deleted="whenDeleted", when_scaled="whenScaled")
     return ((labels, 1),) if any(value for _, value in labels) else ()
 
 

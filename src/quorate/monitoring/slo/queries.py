@@ -46,9 +46,8 @@ def read_query(field: Field, *, needs_window: bool = True) -> str:
         if str(error).startswith(("unclosed", "unterminated", "unexpected right")) or re.search(r"[=~]\s*[,}]", query):
             raise field.error(f"is no PromQL: {error}") from None
         if WINDOW in query or not needs_window:
-            return (
-                query  # It may be of another dialect, such as MetricsQL. promtool decides, unless --no-check is given.
-            )
+            # It may be of another dialect, such as MetricsQL. promtool decides, unless --no-check is given.
+            return query
     if needs_window and _MARK not in windows(over(query, "1234m")):
         raise field.error(f"has no {WINDOW}: write it as the range, like rate(requests_total[{WINDOW}])")
     if needs_window and not selectors(over(query, "5m")):

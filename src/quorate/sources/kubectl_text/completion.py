@@ -8,7 +8,17 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import WORKLOADS, field_at, labels_of, name_of, namespace_of, owners_of, spec_of, status_of
+from quorate.kube.objects import (
+    WORKLOADS,
+    conditions_of,
+    field_at,
+    labels_of,
+    name_of,
+    namespace_of,
+    owners_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.pod import container_statuses, is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
@@ -19,6 +29,7 @@ from quorate.sources.kubectl_text.fields import (
     container_status,
     controlled_by,
     given,
+    involved,
     new_object,
     of_kind,
     scheduled_status,
@@ -62,13 +73,13 @@ def _explain_scheduling(objects: Sequence[Obj]) -> None:
     latest: dict[tuple[str, str], Obj] = {}
     for obj in objects:
         if obj["kind"] == "Event" and obj.get("reason") == "FailedScheduling":
-            about = obj.get("involvedObject") or {}
+            about = involved(obj)
             key = (str(about.get("namespace")), str(about.get("name")))
             if key not in latest or str(obj.get("lastTimestamp")) >= str(latest[key].get("lastTimestamp")):
                 latest[key] = obj
     for pod in of_kind(objects, "Pod"):
         event = latest.get(key_of(pod))
-        for condition in status_of(pod).get("conditions") or ():
+        for condition in conditions_of(pod):
             is_unscheduled = event and (condition.get("type"), condition.get("status")) == ("PodScheduled", "False")
             if event and is_unscheduled and not condition.get("message"):
                 condition["message"], condition["reason"] = event["message"], condition.get("reason") or "Unschedulable"
@@ -95,7 +106,7 @@ def _link_owners(objs: Sequence[Obj], expected: Iterable[Key]) -> None:
     A description names only kind and name of an owner. A table names none, but controllers name their pods after themselves.
     """
     by_key: dict[Key, Obj] = {(o["kind"], *key_of(o)): o for o in objs}
-    mentioned = [(o, o.get("involvedObject") or {}) for o in objs if o["kind"] == "Event"]
+    mentioned = [(o, involved(o)) for o in objs if o["kind"] == "Event"]
     mentioned += [(o, ref) for o in objs for ref in owners_of(o) if isinstance(ref, dict)]
     keys = [*expected, *((str(m.get("kind")), namespace_of(o), str(m.get("name"))) for o, m in mentioned)]
     for kind, namespace, name in (*keys, *implied(objs)):
@@ -249,7 +260,7 @@ def objects_of_events(objects: Sequence[Obj], listed: Container[str], now: Insta
     known = {(o["kind"], o["metadata"].get("namespace"), name_of(o)) for o in objects}
     latest: dict[tuple[str, str | None, str], Obj] = {}
     for event in objects:
-        about = event.get("involvedObject") or {}
+        about = involved(event)
         resource = by_kind(str(about.get("apiVersion") or ""), str(about.get("kind")))
         key = (str(about.get("kind")), about.get("namespace"), str(about.get("name")))
         if event["kind"] != "Event" or resource is None or key in known:
@@ -286,7 +297,7 @@ def without_waiting(objects: Sequence[Obj]) -> list[Obj]:
     """Leave out that a pod without a name waits for its claims, if the text shows the claims that are not bound."""
     if not any(o["kind"] == "PersistentVolumeClaim" and status_of(o).get("phase") == "Pending" for o in objects):
         return [*objects]
-    return [o for o in objects if (o.get("involvedObject") or {}).get("name") != UNNAMED or not _waits_for_claim(o)]
+    return [o for o in objects if involved(o).get("name") != UNNAMED or not _waits_for_claim(o)]
 
 
 def _waits_for_claim(event: Obj) -> bool:
@@ -298,7 +309,7 @@ def pods_of_events(objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
     """Yield the pods that events are about. Those whose last events do not tell a state have none."""
     by_pod: dict[tuple[str, str], list[Obj]] = {}
     for event in objects:
-        about = event.get("involvedObject") or {}
+        about = involved(event)
         if event["kind"] == "Event" and about.get("kind") == "Pod":
             by_pod.setdefault((str(about.get("namespace") or "default"), str(about.get("name"))), []).append(event)
     for (namespace, name), events in by_pod.items():
@@ -337,20 +348,20 @@ def _status(event: Obj) -> Obj | None:
     if reason in _REJECTED:
         return {"phase": "Failed", "reason": reason, "message": message}
     if crash is not None:
-        return _waiting(crash["name"] or UNNAMED_CONTAINER, "CrashLoopBackOff", message)
+        return _waiting("CrashLoopBackOff", message, crash["name"])
     if pull is not None:
-        return _waiting(UNNAMED_CONTAINER, "ImagePullBackOff", message, pull["image"])
+        return _waiting("ImagePullBackOff", message, image=pull["image"])
     if reason == "Failed" and (config := _CONFIG.match(message)) is not None:
         container = re.search(r"container: ([a-z0-9-]+)\)", message)
-        return _waiting(container[1] if container else UNNAMED_CONTAINER, "CreateContainerConfigError", config[1])
+        return _waiting("CreateContainerConfigError", config[1], container[1] if container else "")
     if (begun := _NOT_STARTED.match(message)) is not None:
-        return _waiting(begun["name"] or UNNAMED_CONTAINER, "RunContainerError", message.removeprefix("Error: "))
+        return _waiting("RunContainerError", message.removeprefix("Error: "), begun["name"])
     if message == "Error: ErrImageNeverPull":
-        return _waiting(UNNAMED_CONTAINER, "ErrImageNeverPull", message)
+        return _waiting("ErrImageNeverPull", message)
     if reason == "Failed" and (refused := _NOT_CREATED.match(message)) is not None:
-        return _waiting(UNNAMED_CONTAINER, "CreateContainerError", refused[1])
+        return _waiting("CreateContainerError", refused[1])
     if reason in _CREATING:
-        return _waiting(UNNAMED_CONTAINER, "ContainerCreating", "")
+        return _waiting("ContainerCreating", "")
     if reason == "Unhealthy" and message.startswith(("Readiness", "Liveness", "Startup")):
         return scheduled_status([container_status(UNNAMED_CONTAINER)], ready=False)
     return {} if reason in _STARTS else None
@@ -374,8 +385,10 @@ def _is_recent(event: Obj, last: Obj) -> bool:
     return times[0] is not None and times[1] is not None and times[1] - times[0] < SETTLED
 
 
-def _waiting(container: str, reason: str, message: str, image: str = "") -> Obj:
-    status = container_status(container, {"waiting": {"reason": reason, "message": message}}, image=image)
+def _waiting(reason: str, message: str, container: str = "", image: str = "") -> Obj:
+    status = container_status(
+        container or UNNAMED_CONTAINER, {"waiting": {"reason": reason, "message": message}}, image=image
+    )
     return scheduled_status(
         [status], False, "Running" if reason in ("CrashLoopBackOff", "RunContainerError") else "Pending"
     )
@@ -391,15 +404,13 @@ _FAILED = lazy_regex(
 )
 
 
-def add_probes(objects: Iterable[Obj]) -> None:
+def add_probes(objects: Sequence[Obj]) -> None:
     """Give pods with one container that is not known the probes that the kubelet speaks of."""
-    objects = list(objects)
     found: dict[tuple[str, str], dict[str, Obj]] = {}
     for event in objects:
-        about = event.get("involvedObject") or {}
+        about = involved(event)
         match = _FAILED.match(str(event.get("message"))) if about.get("kind") == "Pod" else None
-        probe = _probe(match) if match is not None else None
-        if match is not None and probe is not None:
+        if match and (probe := _probe(match)):
             key = str(about.get("namespace") or "default"), str(about.get("name"))
             found.setdefault(key, {})[f"{match['which'].lower()}Probe"] = probe
     for pod in objects:

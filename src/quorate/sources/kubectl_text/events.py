@@ -17,6 +17,7 @@ from quorate.sources.kubectl_text.fields import (
     container_status,
     described_time,
     given,
+    involved,
     kind_named,
     new_object,
     parse_age,
@@ -113,7 +114,7 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
     known = {(o["kind"], name_of(o)): o for o in objects if o["kind"] != "Event" and is_custom(o)}
     events_by_object: dict[tuple[str, str], list[Obj]] = {}
     for event in objects:
-        about = event.get("involvedObject") or {}
+        about = involved(event)
         if event["kind"] != "Event" or not is_custom(about):
             continue
         if about["name"] == UNNAMED and len(only := [*known.values()] or [*seen]) == 1:
@@ -408,7 +409,7 @@ def _container_status(name: str, cells: dict[str, str]) -> Obj:
     is_running = cells.get("STATE") in ("Running", "Up")
     code = re.search(r"\((\d+)\)", cells.get("STATE", ""))
     if is_running:
-        state: Obj = {"running": {"startedAt": None}}
+        state: Obj | None = None
     elif code is not None:
         state = {"terminated": {"exitCode": int(code[1]), "reason": "Completed" if code[1] == "0" else "Error"}}
     else:
@@ -485,7 +486,7 @@ def own_lines(lines: Iterable[str]) -> list[str]:
 
 def is_own(event: Obj) -> bool:
     """Whether an event tells of the controller that recorded it, so that its line belongs to its log, too."""
-    return (event.get("involvedObject") or {}).get("kind") in _OWN
+    return involved(event).get("kind") in _OWN
 
 
 def recorded_events(lines: Iterable[str], now: Instant) -> Iterator[Obj]:

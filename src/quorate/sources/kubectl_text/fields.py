@@ -82,6 +82,11 @@ def of_kind(objects: Iterable[Obj], *kinds: str) -> list[Obj]:
     return [obj for obj in objects if obj["kind"] in kinds]
 
 
+def involved(obj: Obj) -> Obj:
+    """Return the reference to what an event is about; {} for other kinds."""
+    return obj.get("involvedObject") or {}
+
+
 def controlled_by(api_version: str, kind: str, name: str) -> Obj:
     """Return an owner reference, without the uid that no text tells."""
     return {"apiVersion": api_version, "kind": kind, "name": name, "controller": True}
