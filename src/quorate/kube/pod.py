@@ -32,11 +32,6 @@ def node_of(pod: Obj) -> str:
     return pod["spec"].get("nodeName") or ""
 
 
-def container_statuses(pod: Obj) -> list[Obj]:
-    """Without those of the init containers."""
-    return (pod.get("status") or {}).get("containerStatuses") or []
-
-
 def is_ready(obj: Obj) -> bool:
     """Whether a pod or a node is ready."""
     found = condition(obj, "Ready")

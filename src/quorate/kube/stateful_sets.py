@@ -1,12 +1,11 @@
 """The names of a StatefulSet's pods and claims, which only this module builds or parses, and what its spec says about them."""
 
+import re
 from functools import lru_cache
+
 from quorate.kube import Obj
 from quorate.kube.claims import CLAIMS as CLAIMS
-from quorate.kube.objects import field_at
-from quorate.kube.objects import name_of
-from quorate.kube.objects import status_of
-import re
+from quorate.kube.objects import field_at, name_of, status_of
 
 # What the spec of a StatefulSet says about its pods.
 
