@@ -295,3 +295,10 @@ def test_the_items_of_a_yaml_list_may_refer_to_each_other(tmp_path: Path, first:
     (tmp_path / "list.yaml").write_text(f"apiVersion: v1\nitems:\n{''.join(items)}kind: PodList\n")
     found = Dump([tmp_path]).objects
     assert [(o["kind"], o["metadata"]["labels"]) for o in found] == [("Pod", {"namespace": "a"})] * 2
+
+
+def test_many_tiny_values_count_for_the_memory_that_they_take(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(files, "MIN_BUDGET", 1 << 20)
+    path = packed(tmp_path / "dump.zip", {"pod.json": POD, "more.json": b"[" + b"[]," * 50_000 + b"[]]"})
+    with pytest.raises(DumpError, match="it expands to more than 1 MB"):
+        Dump([path])

@@ -42,6 +42,8 @@ MIN_BUDGET, MAX_EXPANSION = 64 << 20, 200
 """What is kept of an archive may be so many times as large as the archive; the JSON of a cluster packs 20 to 50 times."""
 FILE_COST = 1 << 10
 """What each file counts against that budget, so that empty ones are limited, too."""
+VALUE_COST = 16
+"""What each line, comma and opening bracket counts: once parsed, tiny values take many times their size."""
 
 DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
     b"\x1f\x8b": gzip.open,
@@ -183,7 +185,8 @@ class _Unpacker:
         blocks: deque[bytes] = deque(maxlen=None if keeps_all else MAX_TEXT // BLOCK + 1)
         size = 0
         while block := content.read(BLOCK):
-            self._spend(unpacked=len(block), kept=len(block) if keeps_all else 0)
+            cost = len(block) + VALUE_COST * sum(map(block.count, b"\n,[{")) if keeps_all else 0
+            self._spend(unpacked=len(block), kept=cost)
             blocks.append(block)
             size += len(block)
         if not keeps_all and (is_log(path) or path.endswith(TEXT_SUFFIXES)):
