@@ -32,3 +32,8 @@ def test_exact_text_keeps_only_its_secrets(capsys: pytest.CaptureFixture[str]) -
 def test_a_diff_keeps_its_line_ends(capsys: pytest.CaptureFixture[str]) -> None:
     output.print_diff(" - name: DB_PASSWORD\r\n   value: a\r\n+b\rc\r\n")
     assert capsys.readouterr().out == " - name: DB_PASSWORD\r\n   value: ***\r\n+b\ufffdc\r\n"
+
+
+def test_a_masked_diff_says_that_it_is_no_patch(capsys: pytest.CaptureFixture[str]) -> None:
+    output.print_diff(" password: a1\n+replicas: 3\n")
+    assert "may not apply" in capsys.readouterr().err

@@ -81,7 +81,10 @@ def print_diff(diff: str, *, err: bool = False) -> None:
     if isinstance(stream, io.TextIOWrapper):
         stream.reconfigure(errors="surrogateescape")
     parts = re.split(r"(\r(?=\n)|[\udca0-\udcff]+)", diff)
-    stream.write(redact("".join(part if number % 2 else printable(part) for number, part in enumerate(parts))))
+    exact = "".join(part if number % 2 else printable(part) for number, part in enumerate(parts))
+    stream.write(masked := redact(exact))
+    if masked != exact:
+        warn("secrets in this diff are masked, so it may not apply as a patch. The files keep their secrets")
 
 
 def is_terminal(err: bool = False) -> bool:
