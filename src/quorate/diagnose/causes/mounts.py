@@ -436,6 +436,8 @@ def volume_permission(case: Case) -> Hypothesis | None:
     if problem is None:
         return None
     file, pod = problem.named("file"), problem.first
+    if not file and logged(case, "forbidden") is not None:
+        return None  # Clients of the Kubernetes API call its 403 "Permission denied", too.
     mount = problem.volume_at(file)
     mounts = [m["mountPath"] for m in problem.spec.get("volumeMounts") or () if not m.get("readOnly")]
     named = re.search(r"server root dir (/[^\s)]+)", problem.text)

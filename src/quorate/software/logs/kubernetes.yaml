@@ -1,7 +1,7 @@
 software: Kubernetes
 phrases:
 - kind: forbidden
-  pattern: 'is forbidden: User "{user}" cannot (?P<verb>\w+) resource "{name}"'
+  pattern: 'is forbidden: User \\*"{user}\\*" cannot (?P<verb>\w+) resource \\*"{name}\\*"'
   examples: 'pods is forbidden: User "system:serviceaccount:shop:default" cannot list resource "pods" in API group "" in the namespace "shop"'
 - kind: forbidden
   pattern: 'User "{user}" cannot (?P<verb>\w+) {name} (?:at the cluster scope|in the namespace)'
