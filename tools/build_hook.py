@@ -14,7 +14,7 @@ def compile_folders() -> None:
     from quorate.kube.compiled import COMPILED
     from quorate.software import entry, log_phrases
 
-    for files in (log_phrases.phrase_folder(), playbook.FILES, entry.FILES):
+    for files in (log_phrases.KIND_FILES, log_phrases.phrase_folder(), playbook.FILES, entry.FILES):
         partial = files.folder / f"{COMPILED}.{os.getpid()}"  # two builds may run at once
         partial.write_bytes(files.compile())
         partial.replace(files.folder / COMPILED)

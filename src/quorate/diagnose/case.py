@@ -1,10 +1,10 @@
 """The object of a diagnosis and the facts that follow from the evidence. Causes decide what they mean."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
-from typing import Literal
+from functools import cached_property, wraps
+from typing import Literal, TypeVar, cast
 
 from quorate.checks.scope import Scope
 from quorate.diagnose.logs.messages import Meaning, meaning_of
@@ -56,6 +56,7 @@ from quorate.model.wording import verb
 
 # The diagnosed object alone: its generation, revisions and update strategy.
 
+Result = TypeVar("Result")
 ASKED_FOR = "objects that were asked for"
 """Where the cache of the evidence keeps their uids."""
 
@@ -235,6 +236,11 @@ class DiagnosedObject:
         rolling = field_at(self.spec, "updateStrategy", "rollingUpdate")
         return int(rolling.get("partition") or 0)
 
+    @property
+    def has_pods(self) -> bool:
+        """Whether it is a workload or a pod."""
+        return self.kind in WORKLOADS or self.kind == "Pod"
+
     def held_back(self, pod: PodState) -> bool:
         """Whether the partition keeps the pod from being updated. It counts replicas from the first ordinal."""
         if self.kind != "StatefulSet" or self.strategy != "RollingUpdate":
@@ -262,7 +268,6 @@ def _without_hash(template: Obj) -> Obj:
 
 _POD_OF_SET = lazy_regex(r"(?i)^create Pod (\S+) in StatefulSet \S+ failed error: (.*)", re.S)
 _CLAIM_OF_SET = lazy_regex(r"(?i)^create Claim (\S+) (?:for )?Pod \S+ in StatefulSet \S+ failed error: (.*)", re.S)
-_PLAIN = lazy_regex(r"^Error creating: (.*)", re.S)
 _JOB = lazy_regex(r"^Error creating job: (.*)", re.S)
 _REPLICA_SET = lazy_regex(r'^Failed to create new replica set "?([^":]+)"?: (.*)', re.S)
 
@@ -271,7 +276,7 @@ _REPLICA_SET = lazy_regex(r'^Failed to create new replica set "?([^":]+)"?: (.*)
 class CreationFailure:
     """A `what` that could not be created, with the message of the API server. `last` is None for a condition."""
 
-    what: Literal["pod", "claim", "replicaset", "revision", "job"]
+    what: Literal["pod", "claim", "replicaset", "job"]
     name: str
     message: str
     where: str
@@ -287,26 +292,26 @@ def creation_failures_of(case: "Case") -> list[CreationFailure]:
 
 
 def _event(event: Event) -> CreationFailure | None:
+    what: Literal["pod", "claim", "replicaset", "job"] = "pod"
+    name, message = "", event.message.removeprefix("(combined from similar events): ")
     if event.reason == "ReplicaSetCreateError":
-        match = _REPLICA_SET.match(event.message)
-        name, message = (match[1], match[2]) if match else ("", event.message)
-        return CreationFailure(
-            "replicaset", name, message, f"event on {event.regarding}", event.first, event.last, event.count
-        )
-    if event.reason != "FailedCreate":
+        what, (name, message) = "replicaset", _replica_set_in(event.message)
+    elif event.reason != "FailedCreate":
         return None
-    text = event.message.removeprefix("(combined from similar events): ")
-    what: Literal["pod", "claim", "job"] = "pod"
-    name, message = "", text
-    if match := _POD_OF_SET.match(text):
+    elif match := _POD_OF_SET.match(message):
         name, message = match[1], match[2]
-    elif match := _CLAIM_OF_SET.match(text):
+    elif match := _CLAIM_OF_SET.match(message):
         what, name, message = "claim", match[1], match[2]
-    elif match := _JOB.match(text):
+    elif match := _JOB.match(message):
         what, message = "job", match[1]
-    elif match := _PLAIN.match(text):
-        message = match[1]
+    else:
+        message = message.removeprefix("Error creating: ")
     return CreationFailure(what, name, message, f"event on {event.regarding}", event.first, event.last, event.count)
+
+
+def _replica_set_in(message: str) -> tuple[str, str]:
+    match = _REPLICA_SET.match(message)
+    return (match[1], match[2]) if match else ("", message)
 
 
 def _conditions(case: "Case") -> list[CreationFailure]:
@@ -319,8 +324,7 @@ def _conditions(case: "Case") -> list[CreationFailure]:
             out.append(CreationFailure("pod", "", failure.get("message") or "", where, transition_at(failure)))
     progressing = condition(case.obj, "Progressing")
     if progressing is not None and progressing.get("reason") == "ReplicaSetCreateError":
-        match = _REPLICA_SET.match(progressing.get("message") or "")
-        name, message = (match[1], match[2]) if match else ("", progressing.get("message") or "")
+        name, message = _replica_set_in(progressing.get("message") or "")
         where = f"{case.label} condition Progressing"
         out.append(CreationFailure("replicaset", name, message, where, transition_at(progressing)))
     return out
@@ -546,12 +550,7 @@ class Case(DiagnosedObject):
     @cached_property
     def usual_start(self) -> Duration | None:
         """The median time from creation to ready of its ready pods; None if there are none."""
-        times = []
-        for pod in self.in_stage("ready"):
-            created = created_at(pod.pod)
-            if created is not None and pod.since is not None and pod.restarts == 0:
-                times.append(max(0, pod.since - created))
-        return sorted(times)[len(times) // 2] if times else None
+        return median_start(self.in_stage("ready"))
 
     def startup_limit(self, pod: PodState) -> Duration:
         """Return how long the pod may stay unready before that counts as a problem."""
@@ -598,9 +597,15 @@ class Case(DiagnosedObject):
         """Whether the object is a claim that is bound only when a pod uses it (WaitForFirstConsumer), and no pod does."""
         if self.kind != "PersistentVolumeClaim" or self.pods:
             return False
-        name = storage_class_name(self.obj)
-        found = self.evidence.get("storageclasses.storage.k8s.io", "", name) if name else None
+        found = self.class_named(storage_class_name(self.obj))
         return waits_for_consumer(found) or bool(self.events_of(self.obj, "WaitForFirstConsumer"))
+
+    def class_named(self, name: str) -> Obj | None:
+        return self.evidence.get("storageclasses.storage.k8s.io", "", name) if name else None
+
+    def pods_with_claim(self, name: str) -> Sequence[Obj]:
+        """Return the pods of any workload that use a claim."""
+        return self.evidence.objects.indexed("pods", "claim", f"{self.namespace}/{name}")
 
     def pods_using(self, claim: Obj) -> list[PodState]:
         return [p for p in self.pods if name_of(claim) in claim_names(p.pod)]
@@ -614,6 +619,10 @@ class Case(DiagnosedObject):
         for revision in self.revisions if self.kind == "Deployment" else ():
             found += self.evidence.events_of(revision.obj)
         return sorted(found, key=lambda t: t.last)
+
+    def last_event(self, *reasons: str) -> Event | None:
+        """Return the newest event about the object itself with one of these reasons."""
+        return next(reversed(self.events_of(self.obj, *reasons)), None)
 
     def events_of(self, obj: Obj, *reasons: str) -> list[Event]:
         return self.evidence.events_of(obj, *reasons)
@@ -658,6 +667,9 @@ class Case(DiagnosedObject):
         """Its calls of Services that exist."""
         return [call for call in self.calls if call.service is not None]
 
+    def setting_with(self, text: str) -> Setting | None:
+        return next((s for s in self.settings if text in s.value), None)
+
     def service_of_host(self, host: str) -> Obj | None:
         """Return the Service that its pods reach by this name or address."""
         return service_of_host(self.evidence, host, self.namespace)
@@ -673,6 +685,10 @@ class Case(DiagnosedObject):
     def meaning_of(self, message: str) -> Meaning | None:
         """Return what a message means that a kubelet, a driver or a probe passes on; None if it is not known."""
         return meaning_of(self.evidence, message)
+
+    def called_servers(self) -> list[Obj]:
+        """Return the workloads behind the Services that it calls, once for each call."""
+        return [server for c in self.calls if c.service is not None for server in self.servers_of(c.service)]
 
     def servers_of(self, service: Obj) -> list[Obj]:
         """Return the workloads behind a Service."""
@@ -746,15 +762,37 @@ def time_to_failure(probe: Obj | None) -> Duration:
     return (int(probe.get("initialDelaySeconds") or 0) + tries) * SECOND
 
 
+def first_of(words: Sequence[str], max_: int) -> str:
+    """Return "a, b and 3 more"."""
+    return ", ".join(words[:max_]) + (f" and {len(words) - max_} more" if len(words) > max_ else "")
+
+
 def names(pods: Sequence[PodState], max_: int = 3) -> str:
     """Return "web-0, web-1 and 3 more"."""
-    names_ = [p.name for p in pods[:max_]]
-    more = len(pods) - len(names_)
-    if more:
-        return f"{', '.join(names_)} and {more} more"
-    return " and ".join([", ".join(names_[:-1]), names_[-1]]) if len(names_) > 1 else "".join(names_)
+    words = [p.name for p in pods]
+    return f"{', '.join(words[:-1])} and {words[-1]}" if 1 < len(words) <= max_ else first_of(words, max_)
 
 
 def clause(pods: Sequence[PodState], singular: str) -> str:
     """Return the pods as the subject of a verb: "web-0 is", "web-0 and web-1 are"."""
     return f"{names(pods)} {verb(pods, singular)}"
+
+
+def per_case(function: Callable[[Case], Result]) -> Callable[[Case], Result]:
+    """Keep the result of a function for all cases of the same object, as `remembered` does."""
+
+    @wraps(function)
+    def from_cache(case: Case) -> Result:
+        key, cache = (function, uid_of(case.obj)), case.evidence.cache
+        if key not in cache:
+            cache[key] = function(case)
+        return cast(Result, cache[key])
+
+    return from_cache
+
+
+def median_start(pods: Sequence[PodState]) -> Duration | None:
+    """Return the median time from creation to ready of those ready pods that have not restarted; None if there are none."""
+    made = ((created_at(p.pod), p.since) for p in pods if p.restarts == 0)
+    times = sorted(max(0, ready - at) for at, ready in made if at is not None and ready is not None)
+    return times[len(times) // 2] if times else None

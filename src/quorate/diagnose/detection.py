@@ -7,7 +7,7 @@ from quorate.diagnose.advice.following import followable
 from quorate.diagnose.advice.safety import gated
 from quorate.diagnose.advice.source import advise_at_source
 from quorate.diagnose.advice.steps import corrects_template
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.causes import explanations, load
 from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis, calibrated, in_order, rank_findings
 from quorate.diagnose.kind_names import built_in_resource, find_custom
@@ -85,25 +85,22 @@ def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]
     return None if first is None else replace(first, caused_by=first.caused_by or subject)
 
 
+@per_case
 def _detect(case: Case) -> tuple[list[Hypothesis], list[str]]:
     """Return what the causes find in the case alone. It is kept, as callers of the object need it, too."""
-    known: dict[str, tuple[list[Hypothesis], list[str]]] = case.evidence.cache.setdefault("findings", {})
-    uid = uid_of(case.obj)
-    if uid not in known:
-        found, unexamined = [], []
-        # Whatever its configuration says, a Job that has done its work lacks nothing.
-        is_done = case.kind == "Job" and case.status.get("completionTime") and not is_terminating(case.obj)
-        for cause in () if is_done else load():
-            try:
-                # That it crashes or is late is no answer where the reason is known, and gone.
-                finding = cause.detect(case) if cause.tells_why or not case.server_fixed else None
-            except MALFORMED as error:
-                unexamined.append(f"{cause.id}: {type(error).__name__}: {error}")
-                continue
-            if finding is not None:
-                found.append(_advised(case, calibrated(finding, cause.tells_why, bool(case.evidence.text))))
-        known[uid] = found, unexamined
-    return known[uid]
+    found, unexamined = [], []
+    # Whatever its configuration says, a Job that has done its work lacks nothing.
+    is_done = case.kind == "Job" and case.status.get("completionTime") and not is_terminating(case.obj)
+    for cause in () if is_done else load():
+        try:
+            # That it crashes or is late is no answer where the reason is known, and gone.
+            finding = cause.detect(case) if cause.tells_why or not case.server_fixed else None
+        except MALFORMED as error:
+            unexamined.append(f"{cause.id}: {type(error).__name__}: {error}")
+            continue
+        if finding is not None:
+            found.append(_advised(case, calibrated(finding, cause.tells_why, bool(case.evidence.text))))
+    return found, unexamined
 
 
 def _advised(case: Case, finding: Hypothesis) -> Hypothesis:

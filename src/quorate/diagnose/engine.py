@@ -42,7 +42,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
     findings = _relevant(verdict, findings)
     if verdict == "problem":
         findings = _with_update(case, findings)
-    blast_radius = blast_radius_of(case, findings)
+    blast_radius = blast_radius_of(case)
     findings = [replace(f, blast_radius=blast_radius) for f in findings]
     onset = onset_of(case, symptoms)
     if onset is None and verdict == "problem":

@@ -265,6 +265,10 @@ def rank_findings(findings: Iterable[Hypothesis], explains: Mapping[str, frozens
     return in_order(replace(f, explained_by=_explanation(f, relevant, explains)) for f in relevant)
 
 
+def most_certain(*findings: Hypothesis | None) -> Hypothesis | None:
+    return max(filter(None, findings), key=lambda f: f.confidence, default=None)
+
+
 def in_order(findings: Iterable[Hypothesis]) -> list[Hypothesis]:
     return sorted(findings, key=lambda f: (_SEVERITY_ORDER[f.severity], bool(f.explained_by), -f.confidence, f.cause))
 

@@ -61,6 +61,12 @@ def kinds_of_custom_resources(evidence: Evidence) -> dict[str, list[str]]:
     return found
 
 
+def custom_objects(evidence: Evidence, *kinds: str, namespace: str | None = None) -> list[Obj]:
+    """Return the custom resources of these kinds, which are written in lower case."""
+    resources = kinds_of_custom_resources(evidence)
+    return [obj for kind in kinds for r in resources.get(kind, ()) for obj in evidence.list(r, namespace)]
+
+
 def find_custom(evidence: Evidence, kind: str, namespace: str, name: str, group: str = "") -> Obj | None:
     """Return the custom resource of this kind, in the namespace or cluster-scoped; None if none was read."""
     resources = kinds_of_custom_resources(evidence).get(kind.lower(), ())

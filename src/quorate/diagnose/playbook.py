@@ -19,10 +19,6 @@ from quorate.kube.config import Field, Section, Text, Texts, document, listed
 from quorate.software import log_phrases
 from quorate.software.log_phrases import Phrase, has_phrases
 
-# Playbooks: steps that name checks, rules that correlate them with the onset, and suspected causes.
-#
-# playbook_file.py reads their files.
-
 FOLDER = "quorate.diagnose.playbooks"
 
 
@@ -74,12 +70,7 @@ class Playbook:
         return not self.kinds or kind in self.kinds
 
 
-def _parse(name: str, text: bytes) -> Playbook:
-
-    return parse(text, name)
-
-
-FILES = CompiledFolder(Path(__file__).with_name("playbooks"), _parse)
+FILES = CompiledFolder(Path(__file__).with_name("playbooks"), lambda name, text: parse(text, name))
 
 
 @lru_cache(maxsize=1)

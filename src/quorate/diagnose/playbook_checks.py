@@ -1,6 +1,6 @@
 """The checks that the steps and rules of playbooks name: each reads a case, and tells what it has found."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
@@ -43,10 +43,19 @@ class Observation:
     """
 
     read: tuple[str, ...]
-    lines: tuple[str, ...]
-    signals: tuple[Signal, ...] = ()
+    lines: Sequence[str]
+    signals: Sequence[Signal] = ()
     known: bool = True
     message: str = ""
+
+
+def _unread(read: tuple[str, ...], what: str) -> Observation:
+    return Observation(read, (f"{what} were not read",), known=False, message=f"{what} were not read")
+
+
+def _signal(at: Instant | None, message: str, until: Instant | None = None) -> list[Signal]:
+    """Return a signal if its time is known."""
+    return [] if at is None else [Signal(at, message, until)]
 
 
 def of_events(events: Iterable[Event], max_: int = 4) -> tuple[tuple[str, ...], tuple[Signal, ...]]:
@@ -74,12 +83,12 @@ def _budgets(case: Case) -> Observation:
     """The disruption budgets over the pods, and what they allow."""
     read = (f"poddisruptionbudgets in {case.namespace}",)
     if not case.was_read("poddisruptionbudgets.policy"):
-        return Observation(read, ("the budgets were not read",), known=False, message="the budgets were not read")
+        return _unread(read, "the budgets")
     lines = [
         f"{b.name}: {b.summary}, allows {b.allowed} now{'; it never allows one' if b.never_allows else ''}"
         for b in case.budgets
     ]
-    return Observation(read, tuple(lines) or ("none selects its pods: a drain may evict them all at once",))
+    return Observation(read, lines or ("none selects its pods: a drain may evict them all at once",))
 
 
 @_check
@@ -87,7 +96,7 @@ def _capacity(case: Case) -> Observation:
     """The free capacity of the nodes, and whether it is too small for a pod."""
     read = ("nodes: status.allocatable, spec.unschedulable, spec.taints", "pods on them: requests")
     if not case.all_nodes:
-        return Observation(read, ("the nodes were not read",), known=False, message="the nodes were not read")
+        return _unread(read, "the nodes")
     lines, signals = [], []
     for resource in ("cpu", "memory"):
         node = most_free_node(case.evidence, resource)
@@ -105,25 +114,22 @@ def _capacity(case: Case) -> Observation:
         failure = scheduling_failure(case, pod)
         if failure is not None and failure.count("Insufficient", "Too many pods") and pod.since is not None:
             signals.append(Signal(pod.since, f"{pod.name} did not fit on any node", case.now))
-    return Observation(read, tuple(lines), tuple(signals))
+    return Observation(read, lines, signals)
 
 
 @_check
 def _claims(case: Case) -> Observation:
     """The claims of the pods: bound, pending, lost or being deleted."""
     read = (f"persistentvolumeclaims of {case.resource}, and their events",)
-    claims_read = case.was_read("persistentvolumeclaims")
-    if not claims_read:
-        return Observation(read, ("the claims were not read",), known=False, message="the claims were not read")
+    if not case.was_read("persistentvolumeclaims"):
+        return _unread(read, "the claims")
     lines, signals = [], []
     pending_by_name = {p.name: p for p in pending_claims(case)}
     for claim in case.claims:
         name, phase = name_of(claim), status_of(claim).get("phase") or "Pending"
         if name in pending_by_name:
             pending = pending_by_name[name]
-            normal = (
-                " (waits for its pod to be scheduled: normal for its class)" if waits_for_node(case, pending) else ""
-            )
+            normal = " (waits for its pod to be scheduled: normal for its class)" if waits_for_node(pending) else ""
             lines.append(f"{name} {phase}, class {pending.class_name or 'none'}{normal}")
             if pending.since is not None and not normal:
                 signals.append(Signal(pending.since, f"claim {name} has waited to be bound", case.now))
@@ -133,7 +139,7 @@ def _claims(case: Case) -> Observation:
             lines.append(f"{name} {phase}" + (", being deleted" if is_terminating(claim) else ""))
     bound = sum(1 for c in case.claims if status_of(c).get("phase") == "Bound")
     lines.append(f"{bound} of {len(case.claims)} bound" if case.claims else "it has no claims")
-    return Observation(read, tuple(lines), tuple(signals))
+    return Observation(read, lines, signals)
 
 
 COUNTS = ("replicas", "updatedReplicas", "readyReplicas", "availableReplicas", "unavailableReplicas", "currentReplicas")
@@ -154,7 +160,7 @@ def _conditions(case: Case) -> Observation:
             signals.append(Signal(at, f"{entry.get('type')} became False ({entry.get('reason')})"))
     if case.kind == "StatefulSet":
         lines.append("a StatefulSet has no conditions and no progress deadline")
-    return Observation(read, tuple(lines), tuple(signals))
+    return Observation(read, lines, signals)
 
 
 @_check
@@ -176,8 +182,7 @@ def _control_plane(case: Case) -> Observation:
         else:
             age = case.age(leader.renewed) if leader.renewed is not None else "a time that is not known"
             lines.append(f"{component}: {leader.holder or 'no instance'} leads, not renewed for {age}")
-            if leader.renewed is not None:
-                signals.append(Signal(leader.renewed, f"the last renewal of {component}", case.now))
+            signals += _signal(leader.renewed, f"the last renewal of {component}", case.now)
     for pod in _managers(case):
         name, ready = name_of(pod), is_ready(pod)
         restarts = [c for c in status_of(pod).get("containerStatuses") or () if c.get("restartCount")]
@@ -187,16 +192,16 @@ def _control_plane(case: Case) -> Observation:
             lines.append(f"its log: kubectl logs -n kube-system {name} --tail=100")
         for status in restarts:
             terminated = field_at(status, "lastState", "terminated")
-            at = instant(terminated.get("finishedAt"))
-            if at is not None:
-                signals.append(Signal(at, f"{name} ended with code {terminated.get('exitCode')}"))
+            signals += _signal(
+                instant(terminated.get("finishedAt")), f"{name} ended with code {terminated.get('exitCode')}"
+            )
     waiting = peers(case).waiting
     if waiting:
         lines.append(
             f"{plural(len(waiting), 'other object')} of this kind {verb(len(waiting), 'is')} not observed "
             f"either: {', '.join(waiting[:3])}"
         )
-    return Observation(read, tuple(lines), tuple(signals), has_lease, "" if has_lease else "no Leases were read")
+    return Observation(read, lines, signals, has_lease, "" if has_lease else "no Leases were read")
 
 
 def _managers(case: Case) -> list[Obj]:
@@ -217,7 +222,7 @@ def _crashes(case: Case) -> Observation:
             f"{pod.name} ({pod.container}): {describe_exit(crash.exit)}, restarted {pod.restarts} times{words}"
         )
         signals += [Signal(p.since, f"{p.name} crashes", case.now) for p in crash.pods if p.since is not None]
-    return Observation(read, tuple(lines) or ("no container crashes",), tuple(signals))
+    return Observation(read, lines or ("no container crashes",), signals)
 
 
 @_check
@@ -240,7 +245,7 @@ def _dns(case: Case) -> Observation:
     name = str(case.spec.get("serviceName") or case.name)
     read = (f"service {name}: clusterIP, selector, publishNotReadyAddresses", "pods k8s-app=kube-dns in kube-system")
     if not case.was_read("services"):
-        return Observation(read, ("the Services were not read",), known=False, message="the Services were not read")
+        return _unread(read, "the Services")
     service = case.service_named(name)
     lines, signals = [], []
     if service is None:
@@ -266,13 +271,12 @@ def _dns(case: Case) -> Observation:
         if ready is not None and ready.get("status") != "True" and at is not None:
             lines.append(f"{name_of(server)} is not ready")
             signals.append(Signal(at, lines[-1], case.now))
-    return Observation(read, tuple(lines), tuple(signals))
+    return Observation(read, lines, signals)
 
 
 def _lasting(case: Case, obj: Obj, message: str) -> list[Signal]:
     """Return a signal for a state whose start is not known: it is at most as old as its object."""
-    created = created_at(obj)
-    return [Signal(created, message, case.now)] if created is not None else []
+    return _signal(created_at(obj), message, case.now)
 
 
 @_check
@@ -281,7 +285,7 @@ def _error_events(case: Case) -> Observation:
     read = (f"events about {case.resource}, type Warning",)
     lines, signals = of_events(t for t in case.events if t.warning)
     if not case.was_read("events"):
-        return Observation(read, ("events were not read",), known=False, message="events were not read")
+        return _unread(read, "events")
     return Observation(read, lines or ("none",), signals)
 
 
@@ -302,15 +306,14 @@ def _finalizers(case: Case) -> Observation:
         finalizers = finalizers_of(pod.pod)
         late = "past its grace period" if overdue(case, pod) else f"within its {grace_period(pod.pod) // 1_000_000} s"
         lines.append(f"{pod.name} is Terminating, {late}; finalizers: {', '.join(finalizers) or 'none'}")
-        if pod.since is not None:
-            signals.append(Signal(pod.since, f"{pod.name} was asked to stop", case.now))
+        signals += _signal(pod.since, f"{pod.name} was asked to stop", case.now)
     for claim in case.claims:
         at = deleted_at(claim)
         if at is not None:
             name = name_of(claim)
             lines.append(f"claim {name} is Terminating; finalizers: {', '.join(finalizers_of(claim)) or 'none'}")
             signals.append(Signal(at, f"claim {name} was deleted", case.now))
-    return Observation(read, tuple(lines) or ("nothing is being deleted",), tuple(signals))
+    return Observation(read, lines or ("nothing is being deleted",), signals)
 
 
 @_check
@@ -328,7 +331,7 @@ def _generation(case: Case) -> Observation:
     if case.unobserved and case.spec_changed_at is not None:
         lines.append(f"written {case.age(case.spec_changed_at)} ago")
         signals = (Signal(case.spec_changed_at, "the newest spec was written", case.now),)
-    return Observation(read, tuple(lines), signals)
+    return Observation(read, lines, signals)
 
 
 @_check
@@ -354,7 +357,7 @@ def _history(case: Case) -> Observation:
     # A rollback reuses the old revision with its creation time, so only managedFields show when it happened.
     known = bool(case.spec_writes)
     message = "" if known else "no managedFields: when the spec was last written, or rolled back, is not known"
-    return Observation(read, tuple(lines) or ("no history",), tuple(signals), known or bool(signals), message)
+    return Observation(read, lines or ("no history",), signals, known or bool(signals), message)
 
 
 @_check
@@ -379,7 +382,7 @@ def _nodes(case: Case) -> Observation:
     """The nodes of the pods: those that do not answer or are cordoned."""
     read = ("nodes of its pods: conditions, spec.unschedulable",)
     if not case.all_nodes:
-        return Observation(read, ("the nodes were not read",), known=False, message="the nodes were not read")
+        return _unread(read, "the nodes")
     lines, signals = [], []
     for name in sorted({p.node for p in case.pods if p.node} | set(case.unreachable_nodes)):
         node = case.node_named(name)
@@ -390,11 +393,10 @@ def _nodes(case: Case) -> Observation:
         at = transition_at(ready)
         if ready.get("status") != "True":
             lines.append(f"{name} is not ready: {ready.get('reason')}")
-            if at is not None:
-                signals.append(Signal(at, f"{name} stopped answering", case.now))
+            signals += _signal(at, f"{name} stopped answering", case.now)
         if node["spec"].get("unschedulable"):
             lines.append(f"{name} is cordoned")
-    return Observation(read, tuple(lines) or ("all of them answer",), tuple(signals))
+    return Observation(read, lines or ("all of them answer",), signals)
 
 
 @_check
@@ -416,19 +418,16 @@ def _pods(case: Case) -> Observation:
     read = (f"pods of {case.resource}",)
     lines, signals = [], []
     healthy = [p for p in case.pods if p.is_healthy]
-    for pod in case.pods:
-        if pod.is_healthy:
-            continue
+    for pod in case.unhealthy_pods:
         reason = f": {pod.reason}{f' ({pod.message[:160]})' if pod.message else ''}" if pod.reason else ""
         lines.append(f"{pod.name} {STAGE_WORDS.get(pod.stage, pod.stage)}{reason}")
-        if pod.since is not None:
-            signals.append(Signal(pod.since, f"{pod.name} {STAGE_WORDS.get(pod.stage, pod.stage)}"))
+        signals += _signal(pod.since, f"{pod.name} {STAGE_WORDS.get(pod.stage, pod.stage)}")
     lines.append(
         f"{len(healthy)} of {case.desired} ready"
         + (f"; missing: {', '.join(case.missing[:4])}" if case.missing else "")
     )
     known = case.was_read("pods")
-    return Observation(read, tuple(lines), tuple(signals), known, "" if known else "the pods were not read")
+    return Observation(read, lines, signals, known, "" if known else "the pods were not read")
 
 
 @_check
@@ -451,7 +450,7 @@ def _probes(case: Case) -> Observation:
             for event in case.events_of(pod.pod, "Unhealthy"):
                 lines.append(f"{pod.name}: {event.message.strip()}")
                 signals.append(Signal(event.first, f"a probe of {pod.name} failed", event.last))
-    return Observation(read, tuple(lines[:6]) or ("no pod fails a probe",), tuple(signals))
+    return Observation(read, lines[:6] or ("no pod fails a probe",), signals)
 
 
 @_check
@@ -477,7 +476,7 @@ def _quota(case: Case) -> Observation:
     """The quotas of the namespace, and which are used up."""
     read = (f"resourcequotas in {case.namespace}",)
     if not case.was_read("resourcequotas"):
-        return Observation(read, ("the quotas were not read",), known=False, message="the quotas were not read")
+        return _unread(read, "the quotas")
     lines = []
     for quota in case.listed("resourcequotas"):
         status = status_of(quota)
@@ -489,7 +488,7 @@ def _quota(case: Case) -> Observation:
     signals = [
         Signal(r.first, f"refused by quota: {r.message.strip()[:120]}", r.last) for r in refused if r.first is not None
     ]
-    return Observation(read, tuple(lines[:8]) or ("there is none",), tuple(signals))
+    return Observation(read, lines[:8] or ("there is none",), signals)
 
 
 @_check
@@ -510,10 +509,8 @@ def _replicasets(case: Case) -> Observation:
         for entry in status.get("conditions") or ():
             if entry.get("type") == "ReplicaFailure" and entry.get("status") == "True":
                 lines.append(f"{revision.name}: ReplicaFailure: {entry.get('message')}")
-                at = transition_at(entry)
-                if at is not None:
-                    signals.append(Signal(at, f"ReplicaFailure of {revision.name}"))
-    return Observation(read, tuple(lines) or ("there is none",), tuple(signals), case.was_read("replicasets.apps"))
+                signals += _signal(transition_at(entry), f"ReplicaFailure of {revision.name}")
+    return Observation(read, lines or ("there is none",), signals, case.was_read("replicasets.apps"))
 
 
 @_check
@@ -526,9 +523,8 @@ def _scheduling_failures(case: Case) -> Observation:
         lines.append(
             f"{pod.name}: {failure.text if failure is not None else pod.message or 'no scheduler has reported on it'}"
         )
-        if pod.since is not None:
-            signals.append(Signal(pod.since, f"{pod.name} has waited for a node", case.now))
-    return Observation(read, tuple(lines) or ("every pod has a node",), tuple(signals))
+        signals += _signal(pod.since, f"{pod.name} has waited for a node", case.now)
+    return Observation(read, lines or ("every pod has a node",), signals)
 
 
 SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io"
@@ -546,12 +542,10 @@ def _snapshots(case: Case) -> Observation:
         error = status_of(snapshot).get("error") or {}
         if source in own_claims and error:
             lines.append(f"{name_of(snapshot)} of {source}: {error.get('message')}")
-            at = instant(error.get("time"))
-            if at is not None:
-                signals.append(Signal(at, f"snapshot of {source} failed"))
+            signals += _signal(instant(error.get("time")), f"snapshot of {source} failed")
     if not snapshots:
         return Observation(read, ("none was read",), known=False, message="no VolumeSnapshots were read")
-    return Observation(read, tuple(lines) or ("none of its claims' snapshots has failed",), tuple(signals))
+    return Observation(read, lines or ("none of its claims' snapshots has failed",), signals)
 
 
 @_check
@@ -576,9 +570,8 @@ def _strategy(case: Case) -> Observation:
         reason = "paused: nothing is rolled out, but the generation is observed all the same"
     if reason:
         lines.append(reason)
-        if case.spec_changed_at is not None:
-            signals.append(Signal(case.spec_changed_at, reason))
-    return Observation(read, tuple(lines), tuple(signals))
+        signals += _signal(case.spec_changed_at, reason)
+    return Observation(read, lines, signals)
 
 
 @_check
@@ -622,6 +615,4 @@ def _volumes(case: Case) -> Observation:
             else "the volumes were not read"
         )
         lines = [f"{none}, and there are no events about attaching or mounting"]
-    return Observation(
-        read, tuple(lines[:8]), tuple(signals), known or bool(signals), "" if known else "the volumes were not read"
-    )
+    return Observation(read, lines[:8], signals, known or bool(signals), "" if known else "the volumes were not read")

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cache, partial
 from typing import Literal
 
 from quorate.diagnose.case import Case
@@ -60,41 +60,22 @@ class PlaybookRun:
 
 
 def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Sequence[Hypothesis]) -> PlaybookRun:
-    observations: dict[str, Observation] = {}
+    observe = cache(lambda name: CHECKS[name](case))
 
-    def observe(name: str) -> Observation:
-        if name not in observations:
-            observations[name] = CHECKS[name](case)
-        return observations[name]
+    def run(rule: Rule, within: Duration) -> RuleRun:
+        observations = [observe(n) for n in rule.checks]
+        if onset is None:
+            return _without_onset(rule, observations, findings)
+        return _checked(_correlate(rule, observations, case, onset, within), rule, case, findings)
 
     steps = tuple(_step(s.instruction, [observe(n) for n in s.checks]) for s in book.steps)
-    if onset is None:
-        rules = [_without_onset(r, [observe(n) for n in r.checks], findings) for r in book.rules]
-    else:
-        rules = [_correlate(r, [observe(n) for n in r.checks], case, onset, r.within) for r in book.rules]
-    rules = [_checked(run_, rule, case, findings) for run_, rule in zip(rules, book.rules, strict=True)]
-    widened = ""
-    timed = [r for r in book.rules if not r.pattern]
-    if (
-        onset is not None
-        and timed
-        and not any(r.result == "correlated" for r, rule in zip(rules, book.rules, strict=True) if not rule.pattern)
-    ):
-        rules = [
-            run_
-            if rule.pattern
-            else _checked(
-                _correlate(rule, [observe(n) for n in rule.checks], case, onset, max(rule.within, book.widen_within)),
-                rule,
-                case,
-                findings,
-            )
-            for run_, rule in zip(rules, book.rules, strict=True)
-        ]
+    rules, widened = [run(rule, rule.within) for rule in book.rules], ""
+    timed = [r.result for r, rule in zip(rules, book.rules, strict=True) if not rule.pattern]
+    if onset is not None and timed and "correlated" not in timed:
+        rules = [run(r, r.within if r.pattern else max(r.within, book.widen_within)) for r in book.rules]
         lines = [line for n in book.widen_checks for line in observe(n).lines]
-        widened = f"{book.widen_summary or 'nothing correlates in the given windows'}" + (
-            f" | {'; '.join(lines[:6])}" if lines else ""
-        )
+        widened = book.widen_summary or "nothing correlates in the given windows"
+        widened += f" | {'; '.join(lines[:6])}" if lines else ""
     return PlaybookRun(
         book.name,
         book.title,
@@ -103,7 +84,7 @@ def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Se
         steps,
         tuple(rules),
         widened,
-        tuple(_dismissed(book, case, findings)),
+        tuple(_dismissed(book, findings)),
         book.mitigation,
     )
 
@@ -219,20 +200,15 @@ def _offset(signal: Signal, onset: Instant, distance: Duration) -> str:
     return f"{human_duration(distance)} {'before' if signal.at < onset else 'after'} the onset"
 
 
-def _dismissed(book: Playbook, case: Case, findings: Sequence[Hypothesis]) -> list[DismissedSuspect]:
+def _dismissed(book: Playbook, findings: Sequence[Hypothesis]) -> list[DismissedSuspect]:
     """Return the suspects that do not apply. One whose cause was found is included only if it has a `truth`."""
     found_causes = {f.cause for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE}
     out = []
     for suspect in book.suspects:
         matching = [c for c in suspect.causes if c in found_causes]
-        if matching and not suspect.truth:
-            continue
-        if matching:
-            out.append(
-                DismissedSuspect(
-                    suspect.summary, f"{suspect.truth} ({matching[0]} is the cause here, but in another way)"
-                )
-            )
-        else:
+        if not matching:
             out.append(DismissedSuspect(suspect.summary, suspect.truth or "no sign of it was found"))
+        elif suspect.truth:
+            message = f"{suspect.truth} ({matching[0]} is the cause here, but in another way)"
+            out.append(DismissedSuspect(suspect.summary, message))
     return out

@@ -21,7 +21,7 @@ from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import WORKLOADS, controller_of, labels_of, namespace_of, uid_of
+from quorate.kube.objects import WORKLOADS, controller_of, labels_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating
 from quorate.model.components import matches
 from quorate.model.events import about_of
@@ -199,7 +199,7 @@ def _for_pods(case: Case) -> Iterator[ListRequest]:
         yield from (*_STORAGE, OPERATORS)  # The driver of a claim runs somewhere, too.
     if any("free storage" in p.message for p in case.in_stage("unscheduled")):
         yield ListRequest("csistoragecapacities.storage.k8s.io", "everywhere")
-    if any(_troubled(c) for c in case.claims):
+    if any(status_of(c).get("phase") == "Lost" or is_terminating(c) for c in case.claims):
         yield from _STORAGE[1:3]
     if case.missing_count or case.unobserved:
         yield from _ADMISSION
@@ -215,13 +215,6 @@ def _for_pods(case: Case) -> Iterator[ListRequest]:
         yield from (ListRequest("pods", "everywhere"), ListRequest("csinodes.storage.k8s.io", "cluster"))
     if stages & {"unready", "crashing"}:
         yield from (ListRequest("pods", "kube-system"), ListRequest("endpointslices.discovery.k8s.io"))
-
-
-def _troubled(claim: dict[str, object]) -> bool:
-    status = claim.get("status")
-    meta = claim["metadata"]
-    lost = isinstance(status, dict) and status.get("phase") == "Lost"
-    return lost or (isinstance(meta, dict) and bool(meta.get("deletionTimestamp")))
 
 
 def callers(cases: Sequence[Case]) -> list[Case]:
@@ -391,7 +384,7 @@ def _by_state(progress: Progress) -> Iterator[Request]:
 
 def _addresses(progress: Progress) -> Iterator[Request]:
     """Whom a workload calls may be written in a ConfigMap."""
-    cases = [c for c in progress.cases if c.kind in WORKLOADS or c.kind == "Pod"]
+    cases = [c for c in progress.cases if c.has_pods]
     if any(r.holder == "ConfigMap" for c in cases for r in config_references(c.template)):
         yield ListRequest("configmaps")
 

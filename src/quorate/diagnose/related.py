@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from quorate.diagnose.workload import claim_owner, workload_of
+from quorate.diagnose.workload import claim_owner, pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, labels_of, name_of, namespace_of, spec_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Selector, SelectorIndex, of_labels, selector
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 
 # Pods and workloads by their labels, and Services by those that they select: found by index, because large namespaces have
 # thousands.
@@ -35,23 +35,21 @@ def with_labels(evidence: Evidence, resource: str, namespace: str, wanted: Selec
 
 def services_selecting(evidence: Evidence, namespace: str, labels: Mapping[str, str]) -> list[Obj]:
     """Return the Services that select pods with these labels, by name."""
-    key = f"services in {namespace} by selector"
-    if key not in evidence.cache:
-        services = evidence.list("services", namespace)
-        evidence.cache[key] = SelectorIndex((of_labels(s["spec"].get("selector")), s) for s in services)
-    index: SelectorIndex = evidence.cache[key]
-    return index.matching(labels)
+    return _services_by_selector(evidence, namespace).matching(labels)
 
 
+@remembered
+def _services_by_selector(evidence: Evidence, namespace: str) -> SelectorIndex:
+    return SelectorIndex((of_labels(s["spec"].get("selector")), s) for s in evidence.list("services", namespace))
+
+
+@remembered
 def _index(evidence: Evidence, resource: str, namespace: str) -> Index:
-    key = f"{resource} in {namespace} by label"
-    if key not in evidence.cache:
-        index: Index = evidence.cache.setdefault(key, {})
-        for obj in evidence.list(resource, namespace):
-            for pair in labels_of_pods(obj).items():
-                index.setdefault(pair, []).append(obj)
-    found: Index = evidence.cache[key]
-    return found
+    index: Index = {}
+    for obj in evidence.list(resource, namespace):
+        for pair in labels_of_pods(obj).items():
+            index.setdefault(pair, []).append(obj)
+    return index
 
 
 # The workloads that another object concerns: those behind a Service, of an autoscaler or a custom resource.
@@ -87,7 +85,7 @@ def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
             jobs = evidence.owned("jobs.batch", obj)
             return sorted(jobs, key=lambda j: str(j["metadata"].get("creationTimestamp") or ""))[-1:]
         case "Node":
-            pods = evidence.objects.indexed("pods", "node", name_of(obj))
+            pods = pods_on(evidence, name_of(obj))
             named = [m for e in evidence.events_of(obj, "DisruptionBlocked") for m in _BUDGET.findall(e.message)]
             budgets = _present(*(evidence.get("poddisruptionbudgets.policy", *place) for place in named))
             return unique((*(workload_of(evidence, p) for p in pods), *budgets))
@@ -128,15 +126,10 @@ def _services(evidence: Evidence, clients: Iterable[Obj]) -> list[Obj]:
     return unique(_present(*(evidence.get("services", r.get("namespace") or "", r.get("name") or "") for r in refs)))
 
 
+@remembered
 def selected_workloads(evidence: Evidence, namespace: str, labels: Selector) -> list[Obj]:
     """Return the workloads whose pods, or whose templates, have these labels."""
-    known: dict[tuple[str, Selector], list[Obj]] = evidence.cache.setdefault("selected workloads", {})
-    if (namespace, labels) not in known:
-        known[namespace, labels] = _selected_workloads(evidence, namespace, labels)
-    return known[namespace, labels]
 
-
-def _selected_workloads(evidence: Evidence, namespace: str, labels: Selector) -> list[Obj]:
     found = [workload_of(evidence, p) for p in with_labels(evidence, "pods", namespace, labels)]
     for kind, resource in WORKLOADS.items():
         for workload in with_labels(evidence, resource, namespace, labels):

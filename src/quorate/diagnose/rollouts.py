@@ -1,31 +1,47 @@
 """What the revisions of a workload have changed, which one was healthy, and how to go back to it."""
 
-import json
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
-
-from quorate.diagnose.advice.steps import corrects_template, is_complete
+from quorate.diagnose.advice.steps import corrects_template
+from quorate.diagnose.advice.steps import is_complete
 from quorate.diagnose.case import Case
-from quorate.diagnose.fixing.executor import PlanStep, RemedyError
+from quorate.diagnose.case import per_case
+from quorate.diagnose.fixing.executor import PlanStep
+from quorate.diagnose.fixing.executor import RemedyError
+from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.pods.states import preparing_job
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import containers_in, spec_of, uid_of
+from quorate.kube.clock import HOUR
+from quorate.kube.clock import Instant
+from quorate.kube.objects import all_containers_in
+from quorate.kube.objects import containers_in
+from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.times import human_duration
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
 from quorate.model.events import created_at
-from quorate.model.fix import RESTARTED_AT, Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
+from quorate.model.fix import Delete
+from quorate.model.fix import Fix
+from quorate.model.fix import Manual
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import RESTARTED_AT
+from quorate.model.fix import Remedy
+from quorate.model.fix import Step
+from quorate.model.fix import Wait
+from quorate.model.fix import restart
 from quorate.model.managed_fields import managed_fields_of
-from quorate.model.pod_state import SETTLED, PodState
+from quorate.model.pod_state import PodState
+from quorate.model.pod_state import SETTLED
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs
+from typing import Any
+import json
 
 # Choose a revision that is known to have been healthy, and go back to it.
 
@@ -69,6 +85,8 @@ TEMPLATE_CAUSES = frozenset(
     }
 )
 """Causes that a change of the pod template can introduce."""
+
+
 KINDS_WITH_REVISIONS = ("StatefulSet", "Deployment", "DaemonSet")
 
 
@@ -203,7 +221,7 @@ def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
     blocking = blocking_pods(case, keep)
     if not blocking:
         return ()
-    wait = Wait(ObjectRef.of(case.obj), "observed")
+    wait = Wait(case.ref, "observed")
     return (
         PlanStep(f"wait until the controller has observed the template of {case.label}", wait),
         *(
@@ -300,6 +318,12 @@ def caused_by_update(case: Case, pods: list[str]) -> bool:
     return is_new and any(p.stage == "ready" for p in case.outdated) and not reason_against_update(case)
 
 
+def cite_update(assessment: Assessment, case: Case, pods: list[PodState], weight: float, what: str) -> None:
+    """Add that only pods of the newest revision have the trouble, if that is so. `what` follows these words."""
+    if caused_by_update(case, [p.name for p in pods]):
+        assessment.supports(weight, f"only pods of the newest revision {what}", f"{case.label} status.updateRevision")
+
+
 def reason_against_update(case: Case) -> str:
     """Say why the newest revision did not begin the trouble, whenever it was made; "" if nothing speaks against it."""
     troubled = unhealthy_pods(case)
@@ -342,22 +366,17 @@ class TemplateChange:
         return f"changed {self.what} from {_short(self.old)} to {_short(self.new)}"
 
 
+@per_case
 def latest_changes(case: Case) -> tuple[TemplateChange, ...]:
     """Return what the newest revision changed; nothing if it is the first one that is known."""
-    key = f"template changes of {uid_of(case.obj)}"
-    if key not in case.evidence.cache:
-        present = newest(case)
-        older = [r for r in case.revisions if present is not None and r.number < present.number]
-        changes: tuple[TemplateChange, ...] = ()
-        if present is not None and older:
-            old, new = (dict(_fields(spec_of(template_of(case.kind, r)))) for r in (older[-1], present))
-            names = [n for n in dict.fromkeys((*new, *old)) if old.get(n, "") != new.get(n, "")]
-            changes = tuple(TemplateChange(n, old.get(n, ""), new.get(n, "")) for n in names)
-            # That a mount came or went says the same as that its volume did.
-            changes = tuple(c for c in changes if not c.what.startswith("volume ") or (c.old and c.new))
-        case.evidence.cache[key] = changes
-    found: tuple[TemplateChange, ...] = case.evidence.cache[key]
-    return found
+    present = newest(case)
+    older = [r for r in case.revisions if present is not None and r.number < present.number]
+    if present is None or not older:
+        return ()
+    old, new = (dict(_fields(spec_of(template_of(case.kind, r)))) for r in (older[-1], present))
+    changes = (TemplateChange(n, old.get(n, ""), new.get(n, "")) for n in {**new, **old})
+    # That a mount came or went says the same as that its volume did.
+    return tuple(c for c in changes if c.old != c.new and (not c.what.startswith("volume ") or (c.old and c.new)))
 
 
 def update_that_began_it(case: Case) -> str:
@@ -386,7 +405,7 @@ def recent_update(case: Case) -> str:
 
 def _fields(spec: Obj) -> Iterator[tuple[str, str]]:
     """Yield the fields of a pod spec, each with its value as text."""
-    containers = [c for f in ("initContainers", "containers") for c in spec.get(f) or ()]
+    containers = all_containers_in(spec)
     for container in containers:
         of = f" of container {container.get('name')}" if len(containers) > 1 else ""
         for variable in container.get("env") or ():

@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, first_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
@@ -61,13 +61,8 @@ class PendingClaim:
 
 def pending_claims(case: Case) -> list[PendingClaim]:
     """Return the claims of the case that are not bound, by name."""
-    out = []
-    for claim in case.pending_claims:
-        name = storage_class_name(claim)
-        found = case.evidence.get(CLASSES, "", name) if name else None
-        since = created_at(claim)
-        out.append(PendingClaim(claim, name, found, case.events_of(claim), since))
-    return out
+    classes = ((claim, storage_class_name(claim)) for claim in case.pending_claims)
+    return [PendingClaim(c, name, case.class_named(name), case.events_of(c), created_at(c)) for c, name in classes]
 
 
 OFTEN = 4
@@ -83,7 +78,7 @@ def has_class_name(claim: Obj) -> bool:
     return has_class(claim) and bool(storage_class_name(claim))
 
 
-def waits_for_node(case: Case, claim: PendingClaim) -> bool:
+def waits_for_node(claim: PendingClaim) -> bool:
     """Whether the claim waits for its pod to be scheduled, which is normal for its class."""
     if not claim.delayed or claim.volume_name:
         return False
@@ -95,9 +90,8 @@ def concerned_objects(case: Case, claims: list[PendingClaim]) -> list[str]:
     return [*(f.label for f in claims), *users]
 
 
-def list_names(claims: list[PendingClaim], max_: int = 3) -> str:
-    shown = ", ".join(f.name for f in claims[:max_])
-    return shown + (f" and {len(claims) - max_} more" if len(claims) > max_ else "")
+def list_names(claims: list[PendingClaim]) -> str:
+    return first_of([claim.name for claim in claims], 3)
 
 
 # Advice that gives another storage class to a claim that was never bound. The field is immutable.

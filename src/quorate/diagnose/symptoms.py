@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
+from quorate.diagnose.hypothesis import BlastRadius
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS, name_of, status_of
+from quorate.kube.objects import WORKLOADS, has_condition, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_ready, is_terminating
 from quorate.model.command import Command, get
 from quorate.model.events import PINGED, created_at, deleted_at, transition_at
@@ -214,26 +214,18 @@ def onset_of(case: Case, symptoms: list[Symptom]) -> Instant | None:
     """Return the earliest time of the present symptoms; None if there are none or their times are not known."""
     if not symptoms:
         return None
-    times: list[Instant] = [s.since for s in symptoms if s.since is not None]
-    times += [p.since for p in case.unhealthy_pods if p.since is not None]
-    times += [r.first for r in case.creation_failures if r.first is not None]
-    for claim in case.pending_claims:
-        created = created_at(claim)
-        if created is not None:
-            times.append(created)
-    progressing = condition(case.obj, "Progressing")
-    if progressing is not None and progressing.get("status") == "False":
+    times = [s.since for s in symptoms] + [p.since for p in case.unhealthy_pods]
+    times += [*(r.first for r in case.creation_failures), *map(created_at, case.pending_claims)]
+    if has_condition(case.obj, "Progressing", "False"):
         # It has been failing since its last progress, not only since the deadline.
-        at = transition_at(progressing)
-        if at is not None:
-            times.append(at)
-    return min(times, default=None)
+        times.append(transition_at(condition(case.obj, "Progressing")))
+    return min((at for at in times if at is not None), default=None)
 
 
 # The blast radius of a problem: replicas, quorum, claims at risk, Services without endpoints.
 
 
-def blast_radius_of(case: Case, findings: list[Hypothesis]) -> BlastRadius:
+def blast_radius_of(case: Case) -> BlastRadius:
     unhealthy = [p.name for p in case.unhealthy_pods]
     # Between two crashes a pod serves.
     serving = case.ready + _between_crashes(case)
@@ -315,7 +307,7 @@ def next_steps(case: Case) -> tuple[Command, ...]:
             previous = bool(pod.restarts) and pod.running_since is None and pod.stage != "failed"
             steps.append(case.show_logs(pod.name, pod.container, previous=previous))
         steps.append(case.describe("pod", pod.name))
-    if case.ready and not pods and (case.kind in WORKLOADS or case.kind == "Pod"):
+    if case.ready and not pods and (case.has_pods):
         steps.append(case.show_logs(case.resource, all_containers=True, tail=100))
     steps += [case.describe("pvc", name_of(c)) for c in case.pending_claims[:1]]
     if not case.was_read("events"):
@@ -328,7 +320,7 @@ def next_steps(case: Case) -> tuple[Command, ...]:
 def unseen_parts(case: Case) -> list[str]:
     """Return what could show trouble of an object that seems healthy, but was not read."""
     parts = []
-    if (case.kind in WORKLOADS or case.kind == "Pod") and case.desired:
+    if case.has_pods and case.desired:
         if not case.pods_read or case.in_stage("unseen"):
             parts.append("pods")
         if case.evidence.read is not None and not case.evidence.logs:

@@ -19,7 +19,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.suggestions import nearest
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 
 
 class TargetError(QuorateError):
@@ -160,8 +160,7 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
     if elsewhere:
         return TargetError(f"nothing is named {target.name}{where}; {_offer(elsewhere)}")
     here = [o for o in known if target.namespace in (None, o["metadata"].get("namespace"))]
-    suggestions = nearest(target.name, (name_of(o) for o in here), 3)
-    hint = f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
+    hint = _did_you_mean(target.name, here)
     unread = {u.resource: u.message for u in evidence.unread if not evidence.was_read(u.resource, target.namespace)}
     kinds = [resource for resource in WORKLOADS.values() if resource in unread]
     if kinds:
@@ -175,9 +174,12 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
 def check_namespace(evidence: Evidence, name: str | None) -> None:
     """Raise TargetError if it is known that there is no such namespace."""
     if name and evidence.was_read("namespaces") and evidence.get("namespaces", "", name) is None:
-        suggestions = nearest(name, (name_of(o) for o in evidence.list("namespaces")), 3)
-        hint = f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
-        raise TargetError(f"there is no namespace {name}{hint}")
+        raise TargetError(f"there is no namespace {name}{_did_you_mean(name, evidence.list('namespaces'))}")
+
+
+def _did_you_mean(name: str, objects: Iterable[Obj]) -> str:
+    suggestions = nearest(name, map(name_of, objects), 3)
+    return f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
 
 
 def _offer(objects: Iterable[Obj]) -> str:
@@ -220,9 +222,8 @@ def _missing(evidence: Evidence, target: Target, everywhere: Iterable[Obj], name
         )
     check_namespace(evidence, target.name if target.kind == "Namespace" else target.namespace)
     here = [o for o in everywhere if target.namespace in (None, o["metadata"].get("namespace", target.namespace))]
-    suggestions = nearest(target.name, (name_of(o) for o in here), 3)
-    if suggestions:
-        raise TargetError(f"no {target.kind.lower()} {target.name}{where} (did you mean {', '.join(suggestions)}?)")
+    if similar := _did_you_mean(target.name, here):
+        raise TargetError(f"no {target.kind.lower()} {target.name}{where}{similar}")
     same_name = [
         f"{o['kind'].lower()}/{name_of(o)}" for o in workloads(evidence, target.namespace) if name_of(o) == target.name
     ]
@@ -237,12 +238,10 @@ def hint_for(message: str) -> str:
 
 def workloads(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
     """Return everything to diagnose in a namespace: workloads, and pods and pending claims without a known workload."""
-    known: dict[str | None, list[Obj]] = evidence.cache.setdefault("workloads", {})
-    if namespace not in known:
-        known[namespace] = _workloads(evidence, namespace)
-    return list(known[namespace])
+    return list(_workloads(evidence, namespace))
 
 
+@remembered
 def _workloads(evidence: Evidence, namespace: str | None) -> list[Obj]:
     out: list[Obj] = []
     for kind, resource in WORKLOADS.items():

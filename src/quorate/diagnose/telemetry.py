@@ -159,8 +159,7 @@ def alert_about(case: Case, kind: str) -> Sign | None:
 
 
 def _concerns(case: Case, labels: Mapping[str, str]) -> bool:
-    def label(name: str) -> str:
-        return labels.get(f"exported_{name}") or labels.get(name) or ""
+    label = Alert("", labels, None).label
 
     namespace = label("destination_workload_namespace") or label("namespace")
     if namespace and namespace != case.namespace:
@@ -179,17 +178,16 @@ def troubled_server(case: Case) -> ObjectRef | None:
     Where no setting says whom it calls, as with a registry, it is the one that has reached a limit.
     """
     found = []
-    for call in case.calls:
-        for server in case.servers_of(call.service) if call.service is not None else ():
-            other = case.other(server)
-            signs = signs_about(other)
-            if server is not case.obj and (signs or other.unhealthy_pods):
-                since = min((s.since for s in signs if s.since is not None), default=case.now)
-                found.append((not other.unhealthy_pods, since, ObjectRef(other.kind, other.namespace, other.name)))
+    for server in case.called_servers():
+        other = case.other(server)
+        signs = signs_about(other)
+        if server is not case.obj and (signs or other.unhealthy_pods):
+            since = min((s.since for s in signs if s.since is not None), default=case.now)
+            found.append((not other.unhealthy_pods, since, other.ref))
     if found:
         return min(found, key=lambda f: f[:2])[2]
     neighbour = limited_neighbour(case)
-    return None if neighbour is None else ObjectRef(neighbour.kind, neighbour.namespace, neighbour.name)
+    return None if neighbour is None else neighbour.ref
 
 
 def limited_neighbour(case: Case) -> Case | None:

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, median_start
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Duration, Instant
 from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import condition
-from quorate.model.events import Event, created_at, instant, transition_at
+from quorate.model.events import created_at, instant, transition_at
 from quorate.model.managed_fields import SYSTEM_MANAGERS
 from quorate.model.pod_state import PodState
 
@@ -37,9 +37,7 @@ def timeline_of(case: Case) -> list[TimelineEntry]:
     for pod in case.pods:
         entries += _of_pod(pod)
     for claim in case.claims:
-        created = created_at(claim)
-        if created is not None:
-            entries.append(TimelineEntry(created, "was created", f"PersistentVolumeClaim/{name_of(claim)}", "metadata"))
+        entries += _creation(claim, f"PersistentVolumeClaim/{name_of(claim)}")
     unique = {(m.at, m.regarding, m.message): m for m in entries}
     return sorted(unique.values(), key=lambda m: (m.at, m.regarding, m.message))
 
@@ -50,21 +48,19 @@ def shorten(entries: list[TimelineEntry], onset: Instant | None) -> list[Timelin
     if len(recent) <= MAX_ENTRIES:
         return recent
     important = [m for m in recent if m.warning or m.source != "event"]
-    shown = (
-        important
-        if len(important) <= MAX_ENTRIES
-        else [*important[: MAX_ENTRIES // 2], *important[-MAX_ENTRIES // 2 :]]
-    )
-    return shown
+    if len(important) <= MAX_ENTRIES:
+        return important
+    return [*important[: MAX_ENTRIES // 2], *important[-MAX_ENTRIES // 2 :]]
+
+
+def _creation(obj: Obj, label: str, message: str = "was created") -> Iterator[TimelineEntry]:
+    if (created := created_at(obj)) is not None:
+        yield TimelineEntry(created, message, label, "metadata")
 
 
 def _of_events(case: Case) -> Iterator[TimelineEntry]:
-    events: list[Event] = list(case.events)
-    for pod in case.pods:
-        events += case.evidence.events_of(pod.pod)
-    for claim in case.claims:
-        events += case.evidence.events_of(claim)
-    for event in events:
+    objects = (*(p.pod for p in case.pods), *case.claims)
+    for event in (*case.events, *(e for obj in objects for e in case.events_of(obj))):
         until = event.last if event.last > event.first else None
         yield TimelineEntry(
             event.first, f"{event.reason}: {event.message}", event.regarding, "event", until, event.count, event.warning
@@ -72,9 +68,7 @@ def _of_events(case: Case) -> Iterator[TimelineEntry]:
 
 
 def _of_object(case: Case) -> Iterator[TimelineEntry]:
-    created = created_at(case.obj)
-    if created is not None:
-        yield TimelineEntry(created, "was created", case.label, "metadata")
+    yield from _creation(case.obj, case.label)
     for write in case.spec_writes:
         if write.at is not None and write.manager not in SYSTEM_MANAGERS:
             yield TimelineEntry(write.at, f"{write.manager} wrote its spec ({write.what})", case.label, "managedFields")
@@ -93,10 +87,7 @@ def _of_conditions(label: str, status: Obj) -> Iterator[TimelineEntry]:
 
 
 def _of_pod(pod: PodState) -> Iterator[TimelineEntry]:
-    meta = pod.pod["metadata"]
-    created = instant(meta.get("creationTimestamp"))
-    if created is not None:
-        yield TimelineEntry(created, "was created", pod.label, "metadata")
+    yield from _creation(pod.pod, pod.label)
     if pod.stage == "terminating" and pod.since is not None:
         yield TimelineEntry(pod.since, "was asked to stop", pod.label, "metadata", warning=True)
     yield from _of_conditions(pod.label, status_of(pod.pod))
@@ -133,9 +124,7 @@ def last_progress(case: Case) -> TimelineEntry | None:
     """Return the last progress: a pod was created, became ready or was asked to stop, or the spec was written."""
     entries: list[TimelineEntry] = []
     for pod in case.pods:
-        created = created_at(pod.pod)
-        if created is not None:
-            entries.append(TimelineEntry(created, f"{pod.name} was created", pod.label, "metadata"))
+        entries += _creation(pod.pod, pod.label, f"{pod.name} was created")
         ready = condition(pod.pod, "Ready")
         at = transition_at(ready)
         if ready is not None and ready.get("status") == "True" and at is not None:
@@ -144,18 +133,11 @@ def last_progress(case: Case) -> TimelineEntry | None:
             entries.append(TimelineEntry(pod.since, f"{pod.name} was asked to stop", pod.label, "metadata"))
     if case.spec_changed_at is not None:
         entries.append(TimelineEntry(case.spec_changed_at, "its spec was written", case.label, "managedFields"))
-    created = created_at(case.obj)
-    if created is not None:
-        entries.append(TimelineEntry(created, f"{case.label} was created", case.label, "metadata"))
+    entries += _creation(case.obj, case.label, f"{case.label} was created")
     return max(entries, key=lambda m: m.at, default=None)
 
 
 def time_per_pod(case: Case) -> Duration | None:
     """Return the median time from creation to ready of the updated pods, or of all pods if none is updated."""
-    updated = [p for p in case.in_stage("ready") if case.updated(p)] or case.in_stage("ready")
-    times = []
-    for pod in updated:
-        created = created_at(pod.pod)
-        if created is not None and pod.since is not None and pod.restarts == 0:
-            times.append(max(1_000_000, pod.since - created))
-    return sorted(times)[len(times) // 2] if times else None
+    median = median_start([p for p in case.in_stage("ready") if case.updated(p)] or case.in_stage("ready"))
+    return None if median is None else max(1_000_000, median)

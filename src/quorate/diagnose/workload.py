@@ -1,6 +1,6 @@
 """Workloads with their pods and revisions."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
@@ -9,6 +9,7 @@ from quorate.kube.objects import (
     annotations_of,
     containers_in,
     controller_of,
+    has_condition,
     labels_of,
     name_of,
     namespace_of,
@@ -18,7 +19,7 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""
@@ -102,15 +103,10 @@ def _annotated(replica_set: Obj) -> int:
 
 def pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     """Return the pods that the workload controls, by name."""
-    if obj["kind"] == "Pod":
-        return [obj]
-    known: dict[str, list[Obj]] = evidence.cache.setdefault("pods of workloads", {})
-    uid = uid_of(obj)
-    if uid not in known:
-        known[uid] = _pods_of(evidence, obj)
-    return list(known[uid])
+    return [obj] if obj["kind"] == "Pod" else list(_pods_of(evidence, obj))
 
 
+@remembered
 def _pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     if obj["kind"] not in KINDS or obj["kind"] in OTHERS:
         return []
@@ -121,9 +117,9 @@ def _pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     if obj["kind"] == "Deployment":
         owners = evidence.owned("replicasets.apps", obj)
         if not owners and not evidence.was_read("replicasets.apps", namespace_of(obj)):
-            return sorted(_by_name(evidence, obj), key=lambda p: name_of(p))
+            return sorted(_by_name(evidence, obj), key=name_of)
     found = [pod for owner in owners for pod in evidence.owned("pods", owner)]
-    return sorted(found, key=lambda p: name_of(p))
+    return sorted(found, key=name_of)
 
 
 def _by_name(evidence: Evidence, deployment: Obj) -> list[Obj]:
@@ -161,7 +157,7 @@ def desired_pods(obj: Obj) -> int:
         case "DaemonSet":
             return int(status.get("desiredNumberScheduled") or 0)
         case "Job":
-            return 0 if spec.get("suspend") or _over(status) else int(spec.get("parallelism", 1))
+            return 0 if spec.get("suspend") or outcome(obj) else int(spec.get("parallelism", 1))
         case "Pod":
             return 0 if is_finished(obj) or is_terminating(obj) else 1
         case "StatefulSet" | "Deployment" | "ReplicaSet" | "ReplicationController":
@@ -169,12 +165,6 @@ def desired_pods(obj: Obj) -> int:
             return 1 if replicas is None else int(replicas)
         case _:
             return 0
-
-
-def _over(status: Obj) -> bool:
-    """Whether a Job has completed or failed."""
-    ends = ("Complete", "Failed")
-    return any(c.get("type") in ends and c.get("status") == "True" for c in status.get("conditions") or ())
 
 
 def has_succeeded_since(evidence: Evidence, job: Obj) -> bool:
@@ -224,3 +214,17 @@ def claim_owner(evidence: Evidence, claim: Obj) -> Obj:
             if meta["name"].startswith(prefix) and meta["name"][len(prefix) :].isdecimal():
                 return stateful_set
     return claim
+
+
+def outcome(job: Obj) -> str | None:
+    """Return "Complete" or "Failed"; None while the Job runs."""
+    return next((end for end in ("Complete", "Failed") if has_condition(job, end)), None)
+
+
+def container_named(containers: Iterable[Obj], name: object) -> Obj:
+    """Return the container of this name; empty if there is none."""
+    return next((c for c in containers if c.get("name") == name), {})
+
+
+def pods_on(evidence: Evidence, node: str) -> Sequence[Obj]:
+    return evidence.objects.indexed("pods", "node", node)

@@ -24,7 +24,7 @@ def correct_setting(case: Case, setting: Setting, old: str, new: str) -> Fix:
         return Fix(
             f"Correct {old} where {case.label} has it{right}. It is in none of its variables, arguments and ConfigMaps, so it may be "
             "in a Secret or in the image",
-            (list_variables(case),) if case.kind in (*WORKLOADS, "Pod") else (),
+            (list_variables(case),) if case.has_pods else (),
         )
     value = _corrected(setting.value, old, new or VALUE)
     summary = f"Correct {old} in {setting.where}{f': {new} is right' if new else ''}"

@@ -11,6 +11,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.cluster.autoscaling import vertical_autoscaler
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.workload import container_named
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.objects import containers_in, controller_of, label_of, name_of, resources_of
@@ -228,7 +229,7 @@ def _bounds(autoscaler: Obj, workload: Obj, name: str, requests: Obj) -> Source:
     meta = autoscaler["metadata"]
     label = f"VerticalPodAutoscaler/{meta['name']}"
     name = "*" if name == ALL_CONTAINERS else name
-    container: Obj = next((c for c in containers_in(pod_spec(workload)) if c["name"] == name), {})
+    container = container_named(containers_in(pod_spec(workload)), name)
     present = resources_of(container, "requests")
     new = {resource: amount for resource, amount in requests.items() if not has_placeholder(amount)}
     bound = "maxAllowed" if any(k in present and compare(v, present[k]) < 0 for k, v in new.items()) else "minAllowed"

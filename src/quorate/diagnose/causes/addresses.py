@@ -40,7 +40,7 @@ from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, command_words, containers_in, label_of, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import is_respelt
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, remove_field, set_env
+from quorate.model.fix import Fix, Patch, Step, remove_field, set_env
 from quorate.model.logs.lines import lasting_lines
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import Server, catalogue
@@ -105,7 +105,7 @@ def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypot
 @cause("It calls an IP address that its server does not have", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
 def address_outdated(case: Case) -> Hypothesis | None:
     """A workload is given an IP address for a server of the cluster, and nothing has that address any more."""
-    refused = [p for p in logged_problems(case) if p.message.kind == "refused"]
+    refused = [p for p in logged_problems(case) if p.kind == "refused"]
     return next((f for p in refused for f in (*_aliases(case, p), *_written(case, p)) if f is not None), None)
 
 
@@ -454,7 +454,7 @@ def _other_container(case: Case, problem: LoggedProblem, port: str) -> tuple[str
         }
         for setting in settings_of(case.evidence, {**alone, "spec": {"containers": [container], "volumes": volumes}}):
             if listens.search(f"{setting.key} {setting.value}"):
-                at = f"{setting.where}" if setting.holder.startswith("ConfigMap/") else setting.place
+                at = setting.where if setting.holder.startswith("ConfigMap/") else setting.place
                 return container["name"], at
     return "", ""
 
@@ -462,7 +462,7 @@ def _other_container(case: Case, problem: LoggedProblem, port: str) -> tuple[str
 def _argument(problem: LoggedProblem, port: str) -> str:
     """Return the argument or variable that names the port."""
     spec = problem.spec
-    words = [*map(str, spec.get("command") or ()), *map(str, spec.get("args") or ())]
+    words = [*map(str, command_words(spec))]
     words += [f"{v['name']}={v['value']}" for v in spec.get("env") or () if v.get("value")]
     found = [w for w in words if port and re.search(rf"(?<!\d){port}$", w)]
     # Of two listeners of one program, that for its clients stays where it is.
@@ -587,7 +587,7 @@ def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client:
         sentence,
         _set_before(server, found),
         [server, *server.pods, client, *problem.pods],
-        caused_by=ObjectRef.of(server.obj) if at_client else None,
+        caused_by=server.ref if at_client else None,
     )
 
 

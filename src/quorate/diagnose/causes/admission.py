@@ -13,7 +13,6 @@ from quorate.diagnose.cluster.admission import (
     retried_soon,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.network.calls import declared_ports
 from quorate.diagnose.network.policies import closed_from_outside
 from quorate.diagnose.network.ports import ports_of
 from quorate.kube import Obj
@@ -43,7 +42,7 @@ KNOWN_MESSAGES = (
 def creation_refused(case: Case) -> Hypothesis | None:
     """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
     for refusal in case.creation_failures:
-        if refusal.what in ("replicaset", "revision") or any(w in refusal.message for w in KNOWN_MESSAGES):
+        if refusal.what == "replicaset" or any(w in refusal.message for w in KNOWN_MESSAGES):
             continue
         if not refusal.message.strip():
             return _untold(case, refusal)
@@ -85,7 +84,7 @@ def change_refused(case: Case) -> Hypothesis | None:
 
     Or it refuses that a controller deletes an old pod.
     """
-    event = next(reversed(case.events_of(case.obj, REFUSED)), None)
+    event = case.last_event(REFUSED)
     if event is None:
         return _of_controller(case)
     if EVICTION in event.message:
@@ -379,7 +378,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
     if failure is not None:
         assessment, match, subject = failure.assess(case), failure.match, f"{failure.subject} cannot be created"
     else:
-        event = next(reversed(case.events_of(case.obj, WEBHOOK_FAILED)), None)
+        event = case.last_event(WEBHOOK_FAILED)
         found_message = _FAILED_CALL.search(event.message) or _CALL.search(event.message) if event is not None else None
         if event is None or found_message is None:
             return None
@@ -447,8 +446,7 @@ def _closed_by(case: Case, service: Obj) -> tuple[Obj, int] | None:
     """Return the policy that admits no address outside of the pods to the port of a webhook, and that port."""
     for pod in case.ready_behind(service)[:1]:
         for port in ports_of(service)[:1]:
-            named = (p.number for p in declared_ports(pod["spec"]) if p.name == port.target)
-            number = port.target if isinstance(port.target, int) else next(named, None)
+            number = port.number_at(pod)
             if number is not None and (policy := closed_from_outside(case.evidence, pod, number)) is not None:
                 return policy, number
     return None

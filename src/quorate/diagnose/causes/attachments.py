@@ -151,12 +151,7 @@ def volume_in_use(case: Case) -> Hypothesis | None:
         return None
     pod = blocked_pods.first
     assessment = blocked_pods.assess(case)
-    users = [
-        name_of(p)
-        for n in claim_names(pod.pod)
-        for p in case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{n}")
-        if name_of(p) != pod.name
-    ]
+    users = [name_of(p) for n in claim_names(pod.pod) for p in case.pods_with_claim(n) if name_of(p) != pod.name]
     if users:
         assessment.supports(0.5, f"{users[0]} uses it", f"Pod/{users[0]} spec.volumes")
     sentence = blocked_pods.because(
@@ -302,11 +297,7 @@ def _old_pod_with(case: Case, claims: list[str], message: str) -> PodState | Non
 
 def _held_elsewhere(case: Case, node: str, claims: list[str]) -> tuple[str, str] | None:
     """(volume, node) of an attachment of the pod's volumes to another node."""
-    volumes = set()
-    for name in claims:
-        claim = case.claim_named(name)
-        if claim is not None:
-            volumes.add(claim["spec"].get("volumeName"))
+    volumes = {claim["spec"].get("volumeName") for claim in filter(None, map(case.claim_named, claims))}
     for attachment in case.evidence.list(ATTACHMENTS):
         volume = (attachment["spec"].get("source") or {}).get("persistentVolumeName")
         if volume in volumes and attachment["spec"].get("nodeName") != node:

@@ -278,7 +278,7 @@ REFUSED = lazy_regex(r"access ?denied|not authorized|unauthorized|forbidden|\b40
 def cloud_access_refused(case: Case) -> Hypothesis | None:
     """A cloud does not let a workload in: its ServiceAccount has no identity there, or its pods were made before it had one."""
     problem, archive = logged(case, "no-identity"), logged(case, "archive")
-    refused = archive if archive is not None and REFUSED.search(archive.message.text) else None
+    refused = archive if archive is not None and REFUSED.search(archive.text) else None
     problem = problem or refused
     if problem is None:
         return None

@@ -26,12 +26,13 @@ from quorate.diagnose.network.complaints import complaining_callers, complaints_
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.nodes.scheduling import selector_text
-from quorate.diagnose.related import labels_of_pods
+from quorate.diagnose.related import backend_names, labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.objects import (
     WORKLOADS,
+    annotations_of,
     containers_in,
     field_at,
     has_condition,
@@ -114,14 +115,8 @@ def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
 
 def _load(metric: Obj, current: Iterable[Obj]) -> tuple[str, float] | None:
     """Return the name of a metric and its value as a share of its target; None if it is not known."""
-    source = {
-        "Resource": "resource",
-        "ContainerResource": "containerResource",
-        "Pods": "pods",
-        "Object": "object",
-        "External": "external",
-    }
-    field = source.get(str(metric.get("type")), "")
+    kind = str(metric.get("type"))
+    field = kind[:1].lower() + kind[1:]
     spec = metric.get(field) or {}
     name = str(spec.get("name") or (spec.get("metric") or {}).get("name") or "")
     target = spec.get("target") or {}
@@ -432,9 +427,8 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [case, label])
 
 
-def _applied_replicas(target: dict[str, object]) -> int | None:
-    meta = target["metadata"]
-    text = (meta.get("annotations") or {}).get(APPLIED) if isinstance(meta, dict) else None
+def _applied_replicas(target: Obj) -> int | None:
+    text = annotations_of(target).get(APPLIED)
     try:
         replicas = spec_of(json.loads(text)).get("replicas") if isinstance(text, str) else None
     except ValueError:
@@ -473,7 +467,7 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
     complaints = [
         (pod, m)
         for pod in case.pods[:3]
-        for m in messages_of(case.evidence, pod.pod, pod.container or _main(pod.pod))
+        for m in messages_of(case.evidence, pod.pod, pod.container or pod.containers[0]["name"])
         if m.kind in MISSED
     ]
     missed = next(((p, m) for p, m in complaints if max(_ordinals(name, m.named("host")), default=0) >= end), None)
@@ -524,15 +518,9 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [case, *case.unhealthy_pods])
 
 
-def _main(pod: dict[str, object]) -> str:
-    spec = pod["spec"]
-    assert isinstance(spec, dict)
-    return str(spec["containers"][0]["name"])
-
-
 def _named(case: Case, name: re.Pattern[str]) -> tuple[set[int], str]:
     """Return the ordinals in the setting that names the most members of the set, and where it is."""
-    found = [(_ordinals(name, s.value), f"{s.where}") for s in case.settings]
+    found = [(_ordinals(name, s.value), s.where) for s in case.settings]
     # A row from the first member on: "db-15" alone is a version.
     rows = [f for f in found if len(f[0]) > 1 and f[0] == set(range(case.start, case.start + len(f[0])))]
     return max(rows, key=lambda f: len(f[0]), default=(set(), ""))
@@ -714,10 +702,9 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         else ""
     )
     replicas = _earlier_replicas(case)
-    advice = Fix(
-        f"Scale it up again{'' if replicas else ', to as many replicas as it had'}; if it was stopped on purpose, its callers must do without it",
-        (scale(case.ref, replicas or 1),),
-        remedies=(Remedy("scale", case.label, (("to", replicas or 1),)),),
+    how_many = "" if replicas else ", to as many replicas as it had"
+    advice = _scale_up(
+        case, f"Scale it up again{how_many}; if it was stopped on purpose, its callers must do without it"
     )
     objects = [case.label, f"Service/{service}"]
     if (successor := _successor(case, services[0])) is not None:
@@ -765,13 +752,8 @@ def _on_no_node(case: Case) -> Hypothesis | None:
 
 def _routes_to(case: Case, services: list[Obj]) -> list[str]:
     """Return the Ingresses that send requests to one of these Services."""
-    names, found = {name_of(s) for s in services}, []
-    for ingress in case.listed("ingresses.networking.k8s.io"):
-        paths = [p for rule in ingress["spec"].get("rules") or () for p in (rule.get("http") or {}).get("paths") or ()]
-        backends = [ingress["spec"].get("defaultBackend") or {}, *(p.get("backend") or {} for p in paths)]
-        if any((b.get("service") or {}).get("name") in names for b in backends):
-            found.append(f"Ingress/{name_of(ingress)}")
-    return found
+    names, ingresses = {name_of(s) for s in services}, case.listed("ingresses.networking.k8s.io")
+    return [f"Ingress/{name_of(i)}" for i in ingresses if names.intersection(backend_names(i["spec"]))]
 
 
 def _successor(case: Case, service: Obj) -> tuple[str, str, str] | None:
@@ -793,13 +775,11 @@ def _missed(case: Case, broker: Case) -> Hypothesis | None:
     if problem is not None:
         text = f"{broker.label} is full: {problem.text[:200]}"
         assessment.supports(0.6, text, problem.where, problem.message.since)
-    replicas = _earlier_replicas(case) or 1
+
     return assessment.finding(
         f"{case.label}, which takes messages out of {broker.label}, as its name says, is scaled to 0, and {broker.label} is full",
-        Fix(
-            "Scale it up again: it then works off what has piled up. Delete no queue, its messages would be lost",
-            (scale(case.ref, replicas),),
-            remedies=(Remedy("scale", case.label, (("to", replicas),)),),
+        _scale_up(
+            case, "Scale it up again: it then works off what has piled up. Delete no queue, its messages would be lost"
         ),
         [case, broker],
         title="The consumer of a full queue is scaled to 0",
@@ -812,14 +792,15 @@ def _stopped(case: Case) -> Hypothesis | None:
     if not stopped or _scaler(case):
         return None
     assessment = Assessment().supports(0.55, stopped[-1].message, case.label, stopped[-1].last)
-    replicas = _earlier_replicas(case) or 1
-    advice = Fix(
-        "If it was not stopped on purpose, scale it up again",
-        (scale(case.ref, replicas),),
-        remedies=(Remedy("scale", case.label, (("to", replicas),)),),
-    )
+
+    advice = _scale_up(case, "If it was not stopped on purpose, scale it up again")
     sentence = f"{case.label} was scaled to 0, so nobody does its work"
     return assessment.finding(sentence, advice)
+
+
+def _scale_up(case: Case, summary: str) -> Fix:
+    replicas = _earlier_replicas(case) or 1
+    return Fix(summary, (scale(case.ref, replicas),), remedies=(Remedy("scale", case.label, (("to", replicas),)),))
 
 
 def _earlier_replicas(case: Case) -> int:

@@ -8,7 +8,7 @@ from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NO_ROOM, ROLLOUT_STALLS, SCHEDULING, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.kind_names import kinds_of_custom_resources
+from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import (
     find_unschedulable,
     node_names,
@@ -19,7 +19,7 @@ from quorate.diagnose.nodes.scheduling import (
 from quorate.diagnose.nodes.shortage import end_old_pod_first, kept_old_pods, shortage
 from quorate.diagnose.nodes.states import awaited_devices, format_quantity, is_plugin_of, nodes_without, requested
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.workload import workload_of
+from quorate.diagnose.workload import pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.objects import containers_in, label_of, name_of, namespace_of, status_of
@@ -87,7 +87,7 @@ def host_port_taken(case: Case) -> Hypothesis | None:
         f"host port {', '.join(ports) or 'it needs'} is taken on every node that could run it"
     )
     summary = "Use a Service instead of a host port: a host port allows only one such pod on a node, and no surge"
-    there = [p for n in blocked_pods.nodes for p in case.evidence.objects.indexed("pods", "node", name_of(n))]
+    there = [p for n in blocked_pods.nodes for p in pods_on(case.evidence, name_of(n))]
     holders = [name_of(p) for p in there if not is_finished(p) and _host_ports(p) & {*ports}]
     sentence += f", by {', '.join(holders[:3])}" if holders else ""
     pinned = next((v for v in volumes_of(case, pod.pod) if volume_affinity_text(v)), None)
@@ -270,7 +270,7 @@ def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal
     match = refusal.pattern.search(event.message)
     name = (match.groupdict().get("pool") if match is not None else "") or ""
     group = _GROUP.search(event.message)
-    pool = _pool(case, name)
+    pool = next((o for o in custom_objects(case.evidence, "nodepool", "provisioner") if name_of(o) == name), None)
     who = (
         f"{pool['kind']}/{name}"
         if pool is not None
@@ -290,8 +290,7 @@ def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal
 
 def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
     """Find a pool whose limits leave no room, or machines that cannot be created, where no event is left."""
-    kinds = kinds_of_custom_resources(case.evidence)
-    for pool in (o for r in kinds.get("nodepool", ()) for o in case.evidence.list(r)):
+    for pool in custom_objects(case.evidence, "nodepool"):
         limits, used = pool["spec"].get("limits") or {}, status_of(pool).get("resources") or {}
         for resource, limit in limits.items():
             need = requested(waiting[0].pod, resource) if resource in ("cpu", "memory") else 0
@@ -305,7 +304,7 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
                 where = f"NodePool/{name_of(pool)} spec.limits"
                 assessment = Assessment().supports(0.93, f"{used[resource]} of {limit} {resource} are in use", where)
                 return _finding(case, assessment, waiting, f"NodePool/{name_of(pool)}", text, _LIMIT, pool)
-    for machine in (o for k in _MACHINES for r in kinds.get(k, ()) for o in case.evidence.list(r)):
+    for machine in custom_objects(case.evidence, *_MACHINES):
         failed = [c for c in complaints(machine) if c.kind == "failed" and c.message]
         if failed:
             label = label_of(machine)
@@ -337,16 +336,6 @@ def _finding(
     advice = Fix(summary, tuple(commands), "" if summary is not _LIMIT else "further nodes cost money")
     down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
     return assessment.finding(sentence, advice, [*([who] if "/" in who else []), *waiting], suspect=down)
-
-
-def _pool(case: Case, name: str) -> Obj | None:
-    found = [
-        o
-        for k in ("nodepool", "provisioner")
-        for r in kinds_of_custom_resources(case.evidence).get(k, ())
-        for o in case.evidence.list(r)
-    ]
-    return next((o for o in found if name_of(o) == name), None)
 
 
 _BY = lazy_regex(r"Preempted by (?:a )?pod (\S+)|Preempted by (\S+/\S+)")

@@ -147,7 +147,7 @@ def claim_missing(case: Case) -> Hypothesis | None:
         owner = owner_of_object(case.obj, case.evidence)
         # A claim that another pod uses, or that belongs to another member, is never a substitute.
         claims = [name_of(c) for c in case.listed("persistentvolumeclaims")]
-        free = [c for c in claims if not case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{c}")]
+        free = [c for c in claims if not case.pods_with_claim(c)]
         suggestions = [c for c in nearest(name, free, 1) if not _ORDINAL.search(c)] if owner is None else []
         templated = any(name == f"{name_of(t)}-{pod.name}" for t in case.spec.get("volumeClaimTemplates") or ())
         deletion = []
@@ -289,7 +289,7 @@ def claim_pending(case: Case) -> Hypothesis | None:
     waiting = [
         p
         for p in pending_claims(case)
-        if not waits_for_node(case, p) and (p.since is None or case.now - p.since > 30 * SECOND)
+        if not waits_for_node(p) and (p.since is None or case.now - p.since > 30 * SECOND)
     ]
     pods = [
         p
@@ -505,7 +505,7 @@ def _free(case: Case) -> Hypothesis | None:
     claims = [
         p
         for p in pending_claims(case)
-        if not p.volume_name and _static(case, p) and not (waits_for_node(case, p) and not _told(case, p))
+        if not p.volume_name and _static(case, p) and not (waits_for_node(p) and not _told(case, p))
     ]
     if not claims:
         return None

@@ -9,7 +9,6 @@ from quorate.diagnose.advice.settings import correct_setting, patch_config_map
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, CONFIGURATION_LACKS, NEVER_READY, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import ADVICE
 from quorate.diagnose.logs.problems import TOKEN, LoggedProblem, logged, read_without_value, without_token
 from quorate.diagnose.logs.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, pod_spec, setting_in, settings_of
@@ -20,7 +19,7 @@ from quorate.diagnose.rollouts import (
     MAX_CHANGES,
     TemplateChange,
     advice_with_rollback,
-    caused_by_update,
+    cite_update,
     configured_at,
     latest_changes,
     newest,
@@ -41,7 +40,7 @@ from quorate.model.logs.messages import PEER_KINDS
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import may_be_secret
 from quorate.model.wording import verb
-from quorate.software.log_phrases import GENERAL
+from quorate.software.log_phrases import ADVICE, GENERAL
 from quorate.software.servers import usual_ports
 
 _SUMMARIES = (
@@ -279,8 +278,7 @@ def setting_wrong(case: Case) -> Hypothesis | None:
 def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Hypothesis | None:
     """Say which setting is meant. `in_message`: the log says that it is missing or wrong; else the program only read it before it ended."""
     assessment, variable = problem.assess(), problem.named("variable")
-    if caused_by_update(case, [p.name for p in problem.pods]):
-        assessment.supports(0.3, "only pods of the newest revision say so", f"{case.label} status.updateRevision")
+    cite_update(assessment, case, problem.pods, 0.3, "say so")
     objects = [*problem.labels, case.label]
     if problem.kind == "invalid-setting" or not variable:
         settings = case.settings
@@ -476,9 +474,7 @@ def connection_settings_differ(case: Case) -> Hypothesis | None:
     obj = server_of(case, problem.message)
     server = case.other(obj) if obj is not None else None
     blamed = server if server is not None and _server_changed_last(case, server) else None
-    return _assess(
-        case, problem, server, None if blamed is None else ObjectRef(blamed.kind, blamed.namespace, blamed.name)
-    )
+    return _assess(case, problem, server, None if blamed is None else blamed.ref)
 
 
 def _is_of_its_probe(case: Case, problem: LoggedProblem) -> bool:
@@ -605,8 +601,7 @@ def file_missing(case: Case) -> Hypothesis | None:
     if not file and (given := given_file(problem.first.spec, problem.spec, problem.text)) is not None:
         file = given[0]
     assessment = problem.assess()
-    if caused_by_update(case, [p.name for p in problem.pods]):
-        assessment.supports(0.3, "only pods of the newest revision lack it", f"{case.label} status.updateRevision")
+    cite_update(assessment, case, problem.pods, 0.3, "lack it")
     mount = problem.volume_at(file)
     objects = [*problem.labels, case.label]
     misplaced = misplaced_file(case, problem.first.spec, problem.spec, file) if file else None

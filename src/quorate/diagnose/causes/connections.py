@@ -31,7 +31,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import placeholder
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale, set_annotations, set_env
+from quorate.model.fix import Fix, Patch, Step, patch_pod_spec, restart, scale, set_annotations, set_env
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import LogMessage, has_ended, log_of, may_say, messages_of
 from quorate.model.wording import plural
@@ -313,11 +313,7 @@ def client_floods(case: Case) -> Hypothesis | None:
 
 def _servers(client: Case) -> Iterator[Case]:
     """Yield the servers of a client, and then those behind them: the one that does not keep up may be further back."""
-    return _along(client, lambda c: [w for s in _called(c) for w in c.servers_of(s)])
-
-
-def _called(client: Case) -> list[Obj]:
-    return [c.service for c in client.calls if c.service is not None]
+    return _along(client, Case.called_servers)
 
 
 def _clients(server: Case) -> Iterator[Case]:
@@ -385,7 +381,7 @@ def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: 
         advice,
         [client, server, *server.pods],
         since=rise.since,
-        caused_by=None if is_client else ObjectRef.of(client.obj),
+        caused_by=None if is_client else client.ref,
     )
 
 
@@ -442,20 +438,13 @@ def rate_limited(case: Case) -> Hypothesis | None:
     """A server of the cluster refuses requests, because its own settings allow only so many."""
     # Find it at the server, and at the clients that are refused.
     if (problem := logged(case, KIND)) is not None:
-        for server in _called_servers(case):
-            if (limit := _limit(case, server, problem.message)) is not None:
+        for server in case.called_servers():
+            if server is not case.obj and (limit := _limit(case, server, problem.message)) is not None:
                 return _throttled(case, case.other(server), problem, limit, at_client=True)
     for client, complaint in troubled_callers(case, KIND):
         if (limit := _limit(case, case.obj, complaint.message)) is not None:
             return _throttled(client, case, complaint, limit, at_client=False)
     return None
-
-
-def _called_servers(client: Case) -> Iterator[Obj]:
-    for call in client.calls:
-        for server in client.servers_of(call.service) if call.service is not None else ():
-            if server is not client.obj:
-                yield server
 
 
 def _limit(case: Case, server: Obj, message: LogMessage) -> Setting | None:
@@ -491,10 +480,7 @@ def _throttled(
         "a server that does not read its files again by itself has to be restarted then",
     )
     return assessment.finding(
-        sentence,
-        advice,
-        [limit.holder, server, client, *problem.pods],
-        caused_by=ObjectRef.of(server.obj) if at_client else None,
+        sentence, advice, [limit.holder, server, client, *problem.pods], caused_by=server.ref if at_client else None
     )
 
 

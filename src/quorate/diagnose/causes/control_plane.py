@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from quorate.diagnose.case import Case, clause
+from quorate.diagnose.case import Case, clause, first_of
 from quorate.diagnose.causes import APPLICATION_FAILS, CLAIM_WAITS, PROBES_FAIL, START_STALLS, cause
 from quorate.diagnose.cluster.api_servers import api_service, control_plane_pods
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
@@ -19,14 +19,14 @@ from quorate.diagnose.cluster.controllers import (
     unobserved_for,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.nodes.scheduling import scheduling_failure
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import annotations_of, labels_of, name_of, status_of
+from quorate.kube.objects import annotations_of, name_of, status_of
 from quorate.kube.pod import condition, is_terminating
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import of_labels
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, grep, kubectl, logs
 from quorate.model.components import component_down, matches
@@ -57,8 +57,7 @@ def api_service_down(case: Case) -> Hypothesis | None:
         problem = f"its Service {space}/{name} does not exist"
         assessment.supports(0.5, f"there is no Service {name} in {space}", f"{case.label} spec.service")
     elif backend is not None:
-        picks = of_labels(backend["spec"].get("selector"))
-        pods = [p for p in case.evidence.list("pods", space) if picks.matches(labels_of(p))]
+        pods = pods_behind(case.evidence, backend)
         if pods:
             workload = workload_of(case.evidence, pods[0])
             by = ObjectRef(workload["kind"], space, name_of(workload))
@@ -440,7 +439,7 @@ def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     if case.kind != "CertificateSigningRequest" or case.obj not in (pending := _pending(case.evidence, signer)):
         return None
     names = sorted({str(r["spec"].get("username") or "").removeprefix(NODE) for r in pending})
-    whose = f"{', '.join(names[:3])}{f' and {len(names) - 3} more' if len(names) > 3 else ''}"
+    whose = first_of(names, 3)
     since = min(filter(None, (created_at(r) for r in pending)), default=None)
     text = f"no controller has approved or denied {case.name}"
     assessment = Assessment().supports(0.9, text, f"{case.label} status.conditions", since)

@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NEVER_READY, PROBES_FAIL, ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import ADVICE, CONTRAST
+from quorate.diagnose.logs.messages import CONTRAST
 from quorate.diagnose.logs.problems import LAST_WORDS, OF_CLIENTS, STILL, LoggedProblem, logged, logged_problems
 from quorate.diagnose.logs.servers import called_server, passes_on, possible_servers, runs, server_of
 from quorate.diagnose.network.calls import service_named
@@ -24,10 +24,11 @@ from quorate.diagnose.pods.crashes import (
     log_command,
 )
 from quorate.diagnose.pods.files import given_file, is_hidden, mount_at, source_of
+from quorate.diagnose.pods.images import NAMED_IMAGE
 from quorate.diagnose.pods.probes import concerns
 from quorate.diagnose.rollouts import (
     advice_with_rollback,
-    caused_by_update,
+    cite_update,
     latest_changes,
     undo_patch,
     update_that_began_it,
@@ -45,6 +46,7 @@ from quorate.model.logs.messages import PEER_KINDS, LogMessage
 from quorate.model.logs.quoted_errors import deciding_error
 from quorate.model.redaction import redact
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.software.log_phrases import ADVICE
 
 ELSEWHERE = (126, 127, 137)
 """Exit codes that other causes explain."""
@@ -52,7 +54,6 @@ _SHELL = lazy_regex(
     r"(?:^|/)(?:busybox|alpine|ubuntu|debian|centos|fedora|bash|amazonlinux|rockylinux|almalinux)(?:[:@]\S*)?$"
 )
 """Images that run nothing but a shell."""
-_IMAGE = lazy_regex(r"image \"([^\"]+)\"")
 
 
 def _own(crash: Crash) -> bool:
@@ -86,10 +87,7 @@ def crash_application(case: Case) -> Hypothesis | None:
         assessment.missing("no termination is recorded, so the exit code is not known")
     if not crash.log_lines:
         assessment.missing("its log was not read")
-    if caused_by_update(case, [p.name for p in crash.pods]):
-        assessment.supports(
-            0.3, "only pods of the newest revision crash; older pods are ready", f"{case.label} status.updateRevision"
-        )
+    cite_update(assessment, case, crash.pods, 0.3, "crash; older pods are ready")
     last = f": {crash.log_lines[-1]}" if crash.log_lines else ""
     if crash.exit is not None and crash.exit.code == 0 and (command := words(pod.container_spec())):
         last = f": its command `{redact(command)[:120]}` comes to an end"
@@ -135,7 +133,9 @@ def _only_shell(case: Case, crash: Crash) -> str:
     if spec.get("command") or spec.get("args") or crash.log_lines or (crash.exit is not None and crash.exit.code > 0):
         return ""
     pulled = (
-        found[1] for e in case.events_of(crash.first.pod, "Pulling", "Pulled") if (found := _IMAGE.search(e.message))
+        found[1]
+        for e in case.events_of(crash.first.pod, "Pulling", "Pulled")
+        if (found := NAMED_IMAGE.search(e.message))
     )
     image = str(spec.get("image") or next(pulled, ""))
     return image if _SHELL.search(image) else ""
@@ -161,7 +161,7 @@ def _ends_at_once(case: Case) -> Hypothesis | None:
 
 def _is_known(case: Case, crash: Crash) -> bool:
     """Whether the last line of the log is a known complaint: many of those have no word such as "error"."""
-    return any(p.message.text in crash.log_lines[-1] for p in logged_problems(case))
+    return any(p.text in crash.log_lines[-1] for p in logged_problems(case))
 
 
 _PROGRAM = lazy_regex(r'exec: "([^"]+)"|exec (/\S+?):')
@@ -327,10 +327,18 @@ def wrong_architecture(case: Case) -> Hypothesis | None:
 
 
 def _keep_on(case: Case, right: str, wrong: str) -> Fix:
-    change = {"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/arch": right}}}}}
-    patch = Patch(case.ref, change, "strategic")
     summary = f"Build the image for {wrong} too, or keep the pods on nodes with {right}"
-    return Fix(summary, (patch,) if case.kind in WORKLOADS else (), "its pods are replaced")
+    return Fix(
+        summary,
+        (
+            Patch(
+                case.ref, {"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/arch": right}}}}}, "strategic"
+            ),
+        )
+        if case.kind in WORKLOADS
+        else (),
+        "its pods are replaced",
+    )
 
 
 def _by_nodes(case: Case) -> Hypothesis | None:

@@ -53,7 +53,7 @@ def archiving_fails(case: Case) -> Hypothesis | None:
     assessment, full = problem.assess(), logged(case, "disk-full")
     fills = ""
     if full is not None:
-        assessment.supports(0.6, f"its volume is full, too: {full.message.text[:200]}", full.where, full.message.since)
+        assessment.supports(0.6, f"its volume is full, too: {full.text[:200]}", full.where, full.message.since)
         fills = ", which has filled its volume"
     sentence = f"{clause(problem.pods, 'cannot')} archive the write-ahead log{fills}: {problem.text}"
     advice = problem.advice(
@@ -294,9 +294,8 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
 
 def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
     """Return the server that keeps its cluster's id, such as ZooKeeper, if no volume keeps that one's data, and where that is."""
-    services = [c.service for c in case.calls if c.service is not None]
     keepers = images_where(lambda entry: "cluster ids" in entry.server.keeps)
-    for server in (s for service in services for s in case.servers_of(service) if runs(s, keepers)):
+    for server in (s for s in case.called_servers() if runs(s, keepers)):
         keeper = case.other(server)
         if keeper.pods and not is_from_text(keeper.pods[0].pod) and (where := volatile_place(keeper.pods[0])):
             return keeper.label, where
@@ -436,7 +435,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
     objects = [*problem.labels, case.label]
     suspect = None
     if job is not None:
-        suspect = ObjectRef("Job", case.namespace, name_of(job))  # It may be suspended, or crash.
+        suspect = case.ref_to("Job", name_of(job))  # It may be suspended, or crash.
         name = name_of(job)
         assessment.supports(0.5, f"Job/{name} has not completed", f"Job/{name} status")
         sentence, objects = f"{sentence}; Job/{name} has not completed", [*objects, f"Job/{name}"]
@@ -479,9 +478,7 @@ def volume_full(case: Case) -> Hypothesis | None:
         return _disk_full(case, problem, mount[0] if mount is not None else "")
     claim = case.claim_named(claims[0])
     size = f" ({claims[0]}, {requested_storage(claim)})" if claim is not None else ""
-    storage_class = (
-        case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(claim)) if claim is not None else None
-    )
+    storage_class = case.class_named(storage_class_name(claim)) if claim is not None else None
     sentence = f"{problem.state}: its volume{size} is full: {problem.text}"
     # Of a live cluster the class is only read with --fix.
     may_grow = storage_class is None or storage_class.get("allowVolumeExpansion")

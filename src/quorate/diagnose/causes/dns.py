@@ -10,7 +10,7 @@ from quorate.diagnose.advice.steps import as_advice, expose
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, START_FAILS, cause
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity, most_certain
 from quorate.diagnose.logs.problems import OBSERVERS, LoggedProblem, logged, logged_problems, misses_no_name
 from quorate.diagnose.network.calls import (
     Call,
@@ -138,7 +138,7 @@ def dns_not_ready(case: Case) -> Hypothesis | None:
         sentence,
         advice,
         [p.label for p in affected] or [case.label],
-        suspect=ObjectRef(server["kind"], "kube-system", name_of(server)) if server is not None else None,
+        suspect=ObjectRef.of(server) if server is not None else None,
     )
 
 
@@ -153,7 +153,7 @@ def _without_pods(case: Case) -> Hypothesis | None:
     if any(d["spec"].get("replicas", 1) for d in servers):
         advice = Fix("See why it has no pods", (describe(f"deployment/{name}", n="kube-system"),))
         return _of_log(case, subject, "has no ready pod", advice)
-    advice = Fix("Scale it up again", (scale(ObjectRef("Deployment", "kube-system", name), 2),))
+    advice = Fix("Scale it up again", (scale(subject, 2),))
     return _of_log(case, subject, "is scaled to 0", advice)
 
 
@@ -209,7 +209,7 @@ def name_unresolved(case: Case) -> Hypothesis | None:
         return dead_address(case) or one_node_only(case) or _of_callers(case)
     if not problem.named("host"):
         # A later line may only say what followed from it.
-        named = (p for p in logged_problems(case) if p.message.kind == "unresolved" and p.named("host"))
+        named = (p for p in logged_problems(case) if p.kind == "unresolved" and p.named("host"))
         problem = next(named, problem)
     host, pod = problem.named("host") or only_wrong_name(case), problem.first
     neighbour = None if host else _neighbour(case)
@@ -247,13 +247,11 @@ def name_unresolved(case: Case) -> Hypothesis | None:
 def _of_callers(case: Case) -> Hypothesis | None:
     """Find DNS settings that are wrong where the log does not say so: callers get its errors, or it only names whom it does not reach."""
     fault = fault_of_settings(case.evidence, pod_spec(case.obj), case.label) if case.kind in WORKLOADS else None
-    problem, host = (
-        next(chain(passed_on_by_callers(case), names_not_reached(case)), (None, ""))
-        if fault is not None
-        else (None, "")
-    )
-    host = host or (next(iter(names_needed(case)), "") if fault is not None else "")
-    if fault is None or not host:
+    if fault is None:
+        return None
+    problem, host = next(chain(passed_on_by_callers(case), names_not_reached(case)), (None, ""))
+    host = host or next(iter(names_needed(case)), "")
+    if not host:
         return None
     assessment = (
         problem.assess_complaint()
@@ -281,7 +279,7 @@ def _caller(case: Case, host: str) -> ObjectRef | None:
     """Return the workload that passes the error on: the name is in its configuration, and not in that of this one."""
     place = service_named(case.evidence, host, case.namespace) if host else None
     callers = workloads_that_call(case.evidence, *place) if place is not None else []
-    called = [s for c in case.calls if c.service for s in case.servers_of(c.service)]
+    called = case.called_servers()
     # Its own DNS settings are right, those of a workload that it calls are not.
     if not has_fault(case.evidence, case.obj):
         misled = next((c for c in callers if c in called and has_fault(case.evidence, c)), None)
@@ -310,7 +308,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:  # noqa: C
     if mounted is not None and not (mounted[1] and mounted[1] in problem.text):
         text = f"volume {mounted[0]} is mounted over /etc/resolv.conf, in which the kubelet names the cluster's DNS"
         summary = "Take this mount out, and put what it is to add into dnsConfig"
-        return Reason(text, 0.7, "spec.containers", summary, blamed=ObjectRef.of(case.obj))
+        return Reason(text, 0.7, "spec.containers", summary, blamed=case.ref)
     if (slip := wrong_name(case, host)) is not None and (written := _written(case, host, slip)) is not None:
         return written
     if (complete := full_name_known(evidence, host)) is not None:
@@ -417,11 +415,11 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:  # noqa: C
 
 def _written(case: Case, host: str, slip: WrongName) -> Reason | None:
     """Return the reason with the correction of the setting that has the name; None if none has it."""
-    setting = next((s for s in case.settings if host in s.value), None)
+    setting = case.setting_with(host)
     if setting is None:
         return None
     advice, (kind, _, name) = correct_setting(case, setting, host, slip.right), setting.holder.partition("/")
-    blamed = ObjectRef(kind, case.namespace, name)
+    blamed = case.ref_to(kind, name)
     return Reason(slip.text, 0.7, setting.place, advice.title, blamed=blamed, commands=advice.steps)
 
 
@@ -431,7 +429,7 @@ def _as_reason(clue: Clue) -> Reason:
 
 def _correct(case: Case, host: str, place: tuple[str, str], fitting: Obj | None, right: str, reason: Reason) -> Reason:
     """Add how the name is corrected where it is written; if that is in the image, how the Service gets its name back."""
-    setting = next((s for s in case.settings if host in s.value), None)
+    setting = case.setting_with(host)
     if setting is not None and (right or case.evidence.was_read("services", place[0])):
         advice = correct_setting(case, setting, host, right)
         return replace(reason, summary=advice.title, commands=advice.steps)
@@ -462,7 +460,7 @@ def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
     text = f"{subject.label} has serviceName {governing}, so its pods have no names under {name}"
     if case.evidence.get("services", namespace, governing) is not None:
         right = ".".join([host.split(".")[0], governing, *host.split(".")[2:]])
-        setting = next((s for s in case.settings if host in s.value), None)
+        setting = case.setting_with(host)
         advice = correct_setting(case, setting, host, right) if setting is not None else None
         summary = advice.title if advice is not None else f"Correct {host} where it is configured: {right} is right"
         return Reason(text, 0.8, "spec.serviceName", summary, commands=advice.steps if advice is not None else ())
@@ -629,8 +627,7 @@ def service_not_headless(case: Case) -> Hypothesis | None:
 def called_service_missing(case: Case) -> Hypothesis | None:
     """A workload is configured to call a Service that does not exist: it was never created, or has another name or namespace."""
     missing = [c for c in case.calls if c.name and c.service is None]
-    found = (_assess(case, c) for c in missing if case.evidence.was_read("services", c.namespace))
-    return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
+    return most_certain(*(_assess(case, c) for c in missing if case.evidence.was_read("services", c.namespace)))
 
 
 def _assess(case: Case, call: Call) -> Hypothesis | None:
@@ -734,6 +731,6 @@ def _content_without(case: Case, call: Call) -> int:
     return sum(bool(o.pods) and not o.unhealthy_pods for o in others)
 
 
-def _only_port(workload: dict[str, object]) -> int | None:
+def _only_port(workload: Obj) -> int | None:
     numbers = {p.number for p in declared_ports(pod_spec(workload))}
     return numbers.pop() if len(numbers) == 1 else None

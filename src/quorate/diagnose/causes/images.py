@@ -1,14 +1,16 @@
 """Causes for which an image cannot be pulled."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import NEVER_READY, cause
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.kind_names import kinds_of_custom_resources
+from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import allowed_nodes
 from quorate.diagnose.pods.images import (
     NEVER_PUSHED,
+    FailingPull,
+    PullError,
     cloud_login,
     failing_pulls,
     is_unknown_repository,
@@ -21,8 +23,9 @@ from quorate.diagnose.pods.images import (
 )
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.names import registry, registry_host
-from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of
+from quorate.kube.objects import WORKLOADS, field_at, labels_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.evidence import Evidence
@@ -33,9 +36,7 @@ from quorate.model.unseen import UNNAMED_CONTAINER
 @cause("The image's name is not valid", explains=NEVER_READY)
 def image_name_invalid(case: Case) -> Hypothesis | None:
     """The image's name is not a valid reference."""
-    for pull in failing_pulls(case):
-        if pull_error(case, pull) != "name":
-            continue
+    for pull, _ in _pulls(case, "name"):
         sentence = f"{names(pull.pods)} cannot start: {pull.image!r} is not a valid image name"
         command = patch_container(case.obj, pull.first.container, image=placeholder("image:tag"))
         advice = advice_with_rollback(case, "Write the image as registry/repository:tag, in lower case", command)
@@ -46,9 +47,7 @@ def image_name_invalid(case: Case) -> Hypothesis | None:
 @cause("The image is not on the node, and must not be pulled", explains=NEVER_READY)
 def image_never_pulled(case: Case) -> Hypothesis | None:
     """The pull policy is Never, and the node does not have the image."""
-    for pull in failing_pulls(case):
-        if pull_error(case, pull) != "never":
-            continue
+    for pull, _ in _pulls(case, "never"):
         node = pull.first.node or "the node"
         sentence = f"{names(pull.pods)} cannot start: {pull.image} is not on {node}, and imagePullPolicy is Never"
         advice = Fix(
@@ -65,10 +64,7 @@ def image_never_pulled(case: Case) -> Hypothesis | None:
 @cause("The image cannot be found", needs=("pods", "events"), explains=NEVER_READY)
 def image_not_found(case: Case) -> Hypothesis | None:
     """The image, or its tag, is not in its registry."""
-    for pull in failing_pulls(case):
-        kind = pull_error(case, pull)
-        if kind not in ("not-found", "damaged", ""):
-            continue
+    for pull, kind in _pulls(case, "not-found", "damaged", ""):
         assessment = pull.assess(0.93 if kind else 0.7)
         if not kind:
             assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
@@ -101,9 +97,7 @@ def image_not_found(case: Case) -> Hypothesis | None:
             meaning.advice
             if meaning is not None and meaning.advice
             else f"Set an image that exists instead of {pull.image}{hint}",
-            patch_container(case.obj, pull.first.container, image=similar)
-            if similar
-            else patch_container(case.obj, pull.first.container, image=placeholder("image:tag")),
+            patch_container(case.obj, pull.first.container, image=similar or placeholder("image:tag")),
         )
         image = pull.image if pull.image.startswith("its ") else f"image {pull.image}"
         problem = {"not-found": "does not exist in its registry", "damaged": "is damaged or of an unknown format"}
@@ -126,9 +120,7 @@ ARCHITECTURE = "kubernetes.io/arch"
 )
 def image_platform(case: Case) -> Hypothesis | None:
     """The image exists, but not for the architecture or the operating system of the node."""
-    for pull in failing_pulls(case):
-        if pull_error(case, pull) != "platform":
-            continue
+    for pull, _ in _pulls(case, "platform"):
         assessment = pull.assess(0.95)
         node = case.node_named(pull.first.node)
         architecture = _architecture(node) if node is not None else ""
@@ -153,11 +145,8 @@ def image_platform(case: Case) -> Hypothesis | None:
     return None
 
 
-def _architecture(node: dict[str, object]) -> str:
-    meta, status = node["metadata"], status_of(node)
-    assert isinstance(meta, dict) and isinstance(status, dict)
-    info = status.get("nodeInfo") or {}
-    return str((meta.get("labels") or {}).get(ARCHITECTURE) or info.get("architecture") or "")
+def _architecture(node: Obj) -> str:
+    return str(labels_of(node).get(ARCHITECTURE) or field_at(node, "status", "nodeInfo").get("architecture") or "")
 
 
 @cause(
@@ -204,10 +193,7 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
 )
 def registry_refused(case: Case) -> Hypothesis | None:
     """The registry refuses the pull: wrong or missing credentials, or no access to the repository."""
-    for pull in failing_pulls(case):
-        kind = pull_error(case, pull)
-        if kind not in ("unauthorized", "ambiguous"):
-            continue
+    for pull, kind in _pulls(case, "unauthorized", "ambiguous"):
         assessment = pull.assess(0.9)
         if kind == "ambiguous":
             assessment.missing("a repository that does not exist gets the same answer: check its name")
@@ -286,10 +272,7 @@ TITLES: Mapping[str, str] = {
 @cause("The registry cannot be reached", needs=("pods", "events"), explains=(*NEVER_READY, "image-not-found"))
 def registry_unreachable(case: Case) -> Hypothesis | None:
     """The registry does not answer: name resolution, network, certificate, or a rate limit."""
-    for pull in failing_pulls(case):
-        kind = pull_error(case, pull)
-        if kind not in PROBLEMS:
-            continue
+    for pull, kind in _pulls(case, *PROBLEMS):
         problem, summary = PROBLEMS[kind]
         assessment = pull.assess(0.9)
         if pods_running_image(case, pull):
@@ -322,8 +305,10 @@ def registry_unreachable(case: Case) -> Hypothesis | None:
 
 def _certificate_for(evidence: Evidence, host: str) -> ObjectRef | None:
     """Return the Certificate of cert-manager for a host, if the registry runs in this cluster."""
-    for resource in kinds_of_custom_resources(evidence).get("certificate", ()):
-        for found in evidence.list(resource):
-            if host in (found["spec"].get("dnsNames") or ()):
-                return ObjectRef("Certificate", namespace_of(found), name_of(found))
-    return None
+    found = (c for c in custom_objects(evidence, "certificate") if host in (c["spec"].get("dnsNames") or ()))
+    return next(map(ObjectRef.of, found), None)
+
+
+def _pulls(case: Case, *kinds: str) -> Iterator[tuple[FailingPull, PullError]]:
+    """Yield the pulls that fail with one of these errors."""
+    return ((pull, kind) for pull in failing_pulls(case) if (kind := pull_error(case, pull)) in kinds)

@@ -7,19 +7,17 @@ from collections.abc import Iterator
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.network.calls import is_headless
+from quorate.diagnose.kind_names import custom_objects
+from quorate.diagnose.network.calls import is_headless, pods_behind
 from quorate.diagnose.network.complaints import complaining_callers
 from quorate.diagnose.network.names import fitting_service
 from quorate.diagnose.network.ports import ANNOTATIONS as NGINX
 from quorate.diagnose.network.ports import is_served_by_nginx
 from quorate.diagnose.pods.configuration import maker_of, maker_of_another
-from quorate.diagnose.related import with_labels
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import annotations_of, containers_in, field_at, label_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
@@ -424,7 +422,7 @@ def _not_found_at_root(case: Case, path: Obj) -> int:
     service = case.service_named(name)
     if service is None or not service["spec"].get("selector"):
         return 0
-    pods = with_labels(case.evidence, "pods", case.namespace, of_labels(service["spec"]["selector"]))[:MAX_PODS]
+    pods = pods_behind(case.evidence, service)[:MAX_PODS]
     logs = (log_of(case.evidence, p, c["name"]) for p in pods for c in containers_in(p["spec"]))
     count = sum(UNKNOWN_PATH.search(line.text) is not None for log in logs for line in log)
     return count if count >= TIMES else 0
@@ -453,8 +451,8 @@ def _rewrite_advice(case: Case, at: str, path: str, target: str) -> Fix:
 PATIENCE = 5 * MINUTE
 """Clouds take some minutes for a load balancer."""
 _CONTROLLERS = ("metallb", "kube-vip", "cloud-controller-manager", "aws-load-balancer-controller", "cilium-operator")
-_CLASS = "kubernetes.io/ingress.class"
 _POOLS = ("ipaddresspool", "ciliumloadbalancerippool")
+"""The pools of addresses from which MetalLB or Cilium serve Services."""
 
 
 @cause("No load balancer can be set up", needs=("services", "events"))
@@ -481,7 +479,11 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
         assessment.supports(0.2, f"reported {plural(last.count, 'time')}", f"event on {case.label}", last.last)
     age = case.lasting(created)
     assessment.supports(0.3, f"it has had no address{age}", f"{case.label} status.loadBalancer")
-    pools = _pools(case) if "available IP" in last.message or "no ip" in last.message.lower() else []
+    pools = (
+        custom_objects(case.evidence, *_POOLS)
+        if "available IP" in last.message or "no ip" in last.message.lower()
+        else []
+    )
     sentence = f"{case.label} has no address from outside: {last.message}"
     commands = [case.describe(case.resource)]
     summary = f"Correct what {last.source or 'its controller'} reports: it tries again by itself"
@@ -534,7 +536,7 @@ def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
     # A manifest has no status, and what a controller speaks of it serves.
     if (created is None and "loadBalancer" not in case.status) or any(e.source != "kubectl" for e in case.events):
         return None
-    name = case.spec.get("ingressClassName") or annotations_of(case.obj).get(_CLASS)
+    name = case.spec.get("ingressClassName") or annotations_of(case.obj).get(LEGACY)
     has = f"has had no address for {case.age(created)}" if created is not None else "has no address"
     assessment = Assessment().supports(0.6, f"it {has}", f"{case.label} status.loadBalancer")
     by = f"the controller of its class {name}" if name else "an ingress controller"
@@ -549,12 +551,6 @@ def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
         (get("ingressclasses"), get("pods,services", A=True) | grep("ingress", "traefik", i=True)),
     )
     return assessment.finding(sentence, advice, title="An Ingress gets no address")
-
-
-def _pools(case: Case) -> list[Obj]:
-    """Return the pools of addresses from which MetalLB or Cilium serve Services."""
-    kinds = kinds_of_custom_resources(case.evidence)
-    return [o for k in _POOLS for r in kinds.get(k, ()) for o in case.evidence.list(r)]
 
 
 def _describe(pool: Obj) -> Command:

@@ -7,10 +7,11 @@ from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.controllers import MANAGER, leader_of
-from quorate.diagnose.cluster.cron_runs import MAX_MISSED, CronRuns, outcome
+from quorate.diagnose.cluster.cron_runs import MAX_MISSED, CronRuns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import crashes
+from quorate.diagnose.workload import outcome
 from quorate.kube import Obj, cron
 from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND, Duration
 from quorate.kube.objects import annotations_of, labels_of, name_of, status_of
@@ -20,7 +21,7 @@ from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import created_at, instant, transition_at
-from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch
+from quorate.model.fix import Delete, Fix, Manual, Patch
 from quorate.model.logs.recovery_messages import SERVING
 from quorate.model.pod_state import PodState, containers_done
 from quorate.model.unseen import is_from_text
@@ -150,7 +151,7 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
         [case, *(f"Job/{n}" for n in names)],
         severity=slow,
         since=started,
-        suspect=ObjectRef("Job", case.namespace, names[0]),
+        suspect=case.ref_to("Job", names[0]),
     )
 
 
@@ -218,9 +219,7 @@ def _failed(case: Case, names: list[str]) -> Hypothesis | None:
         "start one by hand only if a run outside of the schedule does no harm",
     )
     sentence = f"{plural(len(names), 'run')} of {case.label} {verb(names, 'has')} failed, the last one as {names[0]}"
-    return assessment.finding(
-        sentence, advice, [case, f"Job/{names[0]}"], suspect=ObjectRef("Job", case.namespace, names[0])
-    )
+    return assessment.finding(sentence, advice, [case, f"Job/{names[0]}"], suspect=case.ref_to("Job", names[0]))
 
 
 def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
@@ -382,7 +381,7 @@ def _reported(case: Case) -> Obj | None:
     """Return the condition that follows from the last event of a Job: a description does not show conditions."""
     if case.kind != "Job" or case.status.get("succeeded") or not is_from_text(case.obj):
         return None
-    event = next(reversed(case.events_of(case.obj, *ADVICE)), None)
+    event = case.last_event(*ADVICE)
     return {"reason": event.reason, "message": event.message} if event is not None else None
 
 

@@ -20,7 +20,7 @@ from quorate.diagnose.network.calls import is_headless
 from quorate.diagnose.network.policies import Blocked, blocked_connections, peer_of, slip_of
 from quorate.diagnose.nodes.daemons import missing_plugin
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import ROLLED_OUT, pods_on
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.objects import containers_in, field_at, name_of, namespace_of, spec_of, status_of
@@ -401,7 +401,7 @@ def _unused_range(case: Case, node: str, message: str) -> str:
     if match is None or not case.evidence.was_read("pods"):
         return ""
     size = int(match[2]) - int(match[1]) + 1
-    found = case.evidence.objects.indexed("pods", "node", node)
+    found = pods_on(case.evidence, node)
     used = sum(
         bool(status_of(p).get("podIP")) and not p["spec"].get("hostNetwork") and not is_finished(p) for p in found
     )

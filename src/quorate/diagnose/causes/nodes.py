@@ -253,7 +253,7 @@ def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothe
     sentence = (
         f"the template of {case.label} binds its pods to node {node}, which does not exist, so no kubelet starts them"
     )
-    return assessment.finding(sentence, advice, [case], title="Its pods are bound to a node that does not exist")
+    return assessment.finding(sentence, advice, title="Its pods are bound to a node that does not exist")
 
 
 def _bring_back(case: Case, node: str) -> Fix:

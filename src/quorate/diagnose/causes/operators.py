@@ -5,7 +5,7 @@ from contextlib import suppress
 from typing import Any
 
 from quorate.checks.finalizers import keeper_of
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, first_of
 from quorate.diagnose.causes import CALLS_FAIL, cause
 from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
 from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
@@ -187,7 +187,7 @@ def _troubled(case: Case) -> ObjectRef | None:
     """Return an object that it refers to and that is in trouble itself, workloads first: that is mostly the reason."""
     found = references(case.evidence, case.obj) + concerned_objects(case.evidence, case.obj)
     others = [case.other(obj) for obj in found]
-    workloads = [c for c in others if c.kind in (*WORKLOADS, "Pod")]
+    workloads = [c for c in others if c.has_pods]
     troubled = [c for c in workloads if c.pods_read and (c.unhealthy_pods or c.missing_count)]
     owned = case.evidence.objects.indexed("*", "owners", uid_of(case.obj))
     claims = [case.other(o) for o in owned if o["kind"] == "PersistentVolumeClaim"]
@@ -196,7 +196,7 @@ def _troubled(case: Case) -> ObjectRef | None:
     troubled += [c for c in others if is_custom(c.obj) and any(m.kind == "failed" for m in complaints(c.obj))]
     troubled += [c for c in workloads if c.ready and logged_problems(c)]
     troubled += [c for c in others if is_custom(c.obj) and complaints(c.obj)]
-    return next((ObjectRef(c.kind, c.namespace, c.name) for c in troubled), None)
+    return next((c.ref for c in troubled), None)
 
 
 def _ignored(case: Case, group: str) -> Hypothesis | None:
@@ -244,8 +244,7 @@ def owner_fights(case: Case) -> Hypothesis | None:
     # A manager that loses a field also loses its managedFields entry for it: only the times show the conflict.
     if not 0 <= delay <= SOON or case.generation < 3 or case.now - last.at > SOON:
         return None
-    assessment = Assessment()
-    assessment.supports(
+    assessment = Assessment().supports(
         0.55,
         f"{owner.name} wrote its spec {human_duration(delay)} after {other.manager} did",
         f"{case.label} metadata.managedFields",
@@ -382,9 +381,9 @@ def experiment_running(case: Case) -> Hypothesis | None:
     # Find it at the experiment, and at the workloads that suffer from it: those that it disturbs, and their callers.
     for experiment in experiments_of(case.evidence):
         subject = experiment.subject
-        if (case.kind, case.namespace, case.name) == (subject.kind, subject.namespace, subject.name):
+        if (case.label, case.namespace) == (subject.label, subject.namespace):
             return _finding(case, experiment, 0.85)
-        if case.kind not in WORKLOADS and case.kind != "Pod":
+        if not case.has_pods:
             continue
         troubled = bool(case.unhealthy_pods or logged_problems(case))
         disturbed = [p for p in case.pods if experiment.disturbs(p.pod)]
@@ -410,12 +409,7 @@ def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | 
     owners = sorted({f"{namespace_of(p)}/{name_of(p)}" for p in pods})
     is_flag = subject.kind == "ConfigMap"
     text = f"{subject.label}: {experiment.effect}" if is_flag else f"{subject.label} runs ({experiment.effect})"
-    more = f" and {len(owners) - 2} more" if len(owners) > 2 else ""
-    on = (
-        f"{', about' if subject.kind == 'ConfigMap' else ' on'} {', '.join(o.partition('/')[2] for o in owners[:2])}{more}"
-        if owners
-        else ""
-    )
+    on = f"{', about' if is_flag else ' on'} {first_of([o.partition('/')[2] for o in owners], 2)}" if owners else ""
     assessment = Assessment().supports(
         weight, f"{text}{on}", f"{subject.label} {'data' if is_flag else 'status'}", experiment.since
     )

@@ -27,6 +27,7 @@ from quorate.diagnose.nodes.scheduling import (
     volume_nodes,
     volumes_of,
 )
+from quorate.diagnose.nodes.shortage import NO_SURGE
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
@@ -106,12 +107,10 @@ def anti_affinity(case: Case) -> Hypothesis | None:
         commands.append(scale(case.ref, count))
         remedies = (Remedy("scale", case.label, (("to", count),)),)
     if surges and case.desired == count:
-        patch = {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}
-        advice = Fix(
-            "Let the rollout end an old pod before it creates a new one: set maxSurge to 0 and maxUnavailable to 1",
-            (Patch(case.ref, patch, "strategic"),),
-            "during a rollout one pod fewer serves",
+        summary = (
+            "Let the rollout end an old pod before it creates a new one: set maxSurge to 0 and maxUnavailable to 1"
         )
+        advice = Fix(summary, (Patch(case.ref, NO_SURGE, "strategic"),), "during a rollout one pod fewer serves")
         return assessment.finding(sentence, advice)
     advice = Fix(
         "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",

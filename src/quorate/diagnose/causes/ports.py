@@ -9,7 +9,7 @@ from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import APPLICATION_FAILS, PODS_FAIL, cause
-from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity
+from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity, most_certain
 from quorate.diagnose.logs.servers import troubled_clients
 from quorate.diagnose.network.calls import (
     SIDE_PORTS,
@@ -32,6 +32,7 @@ from quorate.diagnose.network.ports import (
     port_names,
     ports_of,
     set_port,
+    slices_of,
 )
 from quorate.diagnose.network.settings import pod_spec, settings_of
 from quorate.diagnose.pods.containers import (
@@ -87,8 +88,7 @@ def call_port_wrong(case: Case) -> Hypothesis | None:
     """A workload is configured to call a Service on a port that the Service does not have."""
     if case.kind == "Service":
         return _renumbered(case)
-    findings = [_assess(case, c) for c in case.calls if c.service is not None and not _has_port(case, c)]
-    return max((f for f in findings if f is not None), key=lambda f: f.confidence, default=None)
+    return most_certain(*(_assess(case, c) for c in case.service_calls if not _has_port(case, c)))
 
 
 def _renumbered(case: Case) -> Hypothesis | None:
@@ -127,14 +127,17 @@ def _callers(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
     """Return who calls a Service by its configuration or, if nobody does, by its log: the address may be in the image."""
     if configured := callers_of(evidence, service):
         return configured
-    logged: dict[str, list[tuple[Obj, Call]]] | None = evidence.cache.get("logged calls with ports")
-    if logged is None:
-        logged = evidence.cache["logged calls with ports"] = {}
-        for workload in workloads(evidence):
-            for call in calls_of(evidence, workload):
-                if call.service is not None and call.port is not None and call.address.setting.logged:
-                    logged.setdefault(uid_of(call.service), []).append((workload, call))
-    return logged.get(uid_of(service), [])
+    return _logged_calls(evidence).get(uid_of(service), [])
+
+
+@remembered
+def _logged_calls(evidence: Evidence) -> dict[str, list[tuple[Obj, Call]]]:
+    found: dict[str, list[tuple[Obj, Call]]] = {}
+    for workload in workloads(evidence):
+        for call in calls_of(evidence, workload):
+            if call.service is not None and call.port is not None and call.address.setting.logged:
+                found.setdefault(uid_of(call.service), []).append((workload, call))
+    return found
 
 
 def _renumbered_port(evidence: Evidence, service: Obj) -> tuple[ServicePort, int] | None:
@@ -542,7 +545,7 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
         f"no container of its pods has a port named {port.target}: {have}",
         f"{case.label} {port.field}.targetPort",
     )
-    slices = [s for s in case.listed("endpointslices.discovery.k8s.io") if _belongs(s, case.name)]
+    slices = slices_of(case)
     if any(s.get("endpoints") and not s.get("ports") for s in slices):
         assessment.supports(0.6, "its endpoints have addresses, but no port", f"EndpointSlice/{name_of(slices[0])}")
     complains = add_complaints(assessment, case, 0.5, port=port)
@@ -572,11 +575,6 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
     spare = METRICS.search(f"{port.name} {port.target}") and any(p.target in {*names, *numbers} for p in ports)
     severity: Severity = "notice" if spare and not complains and not same_number else "problem"
     return assessment.finding(sentence, advice, severity=severity)
-
-
-def _belongs(endpoint_slice: dict[str, object], service: str) -> bool:
-    meta = endpoint_slice["metadata"]
-    return isinstance(meta, dict) and (meta.get("labels") or {}).get("kubernetes.io/service-name") == service
 
 
 METRICS_PORT = lazy_regex(r"metric|prom|exporter|monitor|telemetry")

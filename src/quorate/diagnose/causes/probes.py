@@ -21,10 +21,10 @@ from quorate.diagnose.pods.probes import (
     repair_command,
     repair_summary,
 )
-from quorate.diagnose.rollouts import advice_with_rollback, caused_by_update
+from quorate.diagnose.rollouts import advice_with_rollback, cite_update
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.kube.objects import has_condition, status_of
-from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import kubectl
@@ -147,10 +147,7 @@ def readiness_probe_wrong(case: Case) -> Hypothesis | None:
             assessment.missing("no event shows the result of the probe")
         where = f"{pod.label} spec.containers[{pod.container}].readinessProbe"
         assessment.supports(0.75 if flaw.part == "port" else 0.5, f"the probe {flaw.text}", where, pod.since)
-        if caused_by_update(case, [p.name for p in pods]):
-            assessment.supports(
-                0.2, "only pods of the newest revision are affected", f"{case.label} status.updateRevision"
-            )
+        cite_update(assessment, case, pods, 0.2, "are affected")
         sentence = f"{clause(pods, 'runs')}, but the readiness probe ({probe.target}) {flaw.text}"
         commands = repair_command(case, pod, "readiness", flaw)
         advice = advice_with_rollback(
@@ -221,13 +218,10 @@ def readiness_gate(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, pods)
 
 
-def _open(pod: dict[str, object]) -> list[str]:
+def _open(pod: Obj) -> list[str]:
     """Return the readiness gates that are not True although the containers are ready."""
-    if (condition(pod, "ContainersReady") or {}).get("status") != "True":
-        return []
-    spec = pod["spec"]
-    gates = [g["conditionType"] for g in spec.get("readinessGates") or ()] if isinstance(spec, dict) else []
-    return [g for g in gates if (condition(pod, g) or {}).get("status") != "True"]
+    gates = pod["spec"].get("readinessGates") or () if has_condition(pod, "ContainersReady") else ()
+    return [g["conditionType"] for g in gates if not has_condition(pod, g["conditionType"])]
 
 
 _READINESS = lazy_regex(r"(?:\(combined from similar events\): )?Readiness probe (?:failed|errored): ?")
@@ -322,8 +316,7 @@ def not_ready(case: Case) -> Hypothesis | None:
         assessment.missing("no event shows the result of the readiness probe")
     if case.usual_start is not None:
         assessment.supports(0.2, f"its other pods took {human_duration(case.usual_start)} to become ready")
-    if caused_by_update(case, [p.name for p in pods]):
-        assessment.supports(0.3, "only pods of the newest revision are affected", f"{case.label} status.updateRevision")
+    cite_update(assessment, case, pods, 0.3, "are affected")
     waits = "; the rollout waits for it" if case.outdated or (case.ordered and case.missing) else ""
     # Only the output of a command is a message of the software itself.
     output = "" if not events or _ANSWER.search(events[-1].message) else _READINESS.sub("", events[-1].message)

@@ -120,15 +120,19 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
     )
 
 
-def _provisioner(claim: PendingClaim) -> str:
+def _named_provisioner(claim: PendingClaim) -> str:
     annotation = annotations_of(claim.obj).get("volume.kubernetes.io/storage-provisioner")
+    return str((claim.storage_class or {}).get("provisioner") or annotation or "")
+
+
+def _provisioner(claim: PendingClaim) -> str:
     waiting = claim.newest_event("ExternalProvisioning")
     named = _EXTERNAL.search(waiting.message) if waiting is not None else None
-    return str((claim.storage_class or {}).get("provisioner") or annotation or (named[1] if named is not None else ""))
+    return _named_provisioner(claim) or (named[1] if named is not None else "")
 
 
 def _silent(case: Case, claim: PendingClaim) -> bool:
-    if claim.volume_name or waits_for_node(case, claim) or is_terminating(claim.obj):
+    if claim.volume_name or waits_for_node(claim) or is_terminating(claim.obj):
         return False
     failed = claim.newest_event("ProvisioningFailed")
     if failed is not None or repeated_provisioning(claim) is not None:
@@ -189,11 +193,7 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
         assessment.supports(0.9, event.message, where, event.first)
     if event.count > 1:
         assessment.supports(0.3, f"reported {plural(event.count, 'time')}", f"event on {claim.label}", event.last)
-    provisioner = (
-        (claim.storage_class or {}).get("provisioner")
-        or annotations_of(claim.obj).get("volume.kubernetes.io/storage-provisioner")
-        or "the provisioner"
-    )
+    provisioner = _named_provisioner(claim) or "the provisioner"
     waiting = [f for f, _ in found]
     sentence = f"claim {list_names(waiting)} cannot be bound: {provisioner} fails to create its volume"
     meaning = case.meaning_of(event.message) if event.reason != "Provisioning" else None

@@ -120,7 +120,7 @@ def quota_exceeded(case: Case) -> Hypothesis | None:
 
 def _refused(case: Case) -> Hypothesis | None:
     for failure in case.creation_failures:
-        if failure.what in ("replicaset", "revision"):
+        if failure.what == "replicaset":
             continue
         exceeded, unspecified = _EXCEEDED.search(failure.message), _MUST.search(failure.message)
         if exceeded is None and unspecified is None:
@@ -350,7 +350,7 @@ def _unused_claims(case: Case) -> list[str]:
     out = []
     for claim in case.listed("persistentvolumeclaims"):
         name = name_of(claim)
-        used = case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{name}")
+        used = case.pods_with_claim(name)
         if not used and not any(name.startswith(w) and name.removeprefix(w).isdecimal() for w in wanted):
             size = resources_of(claim["spec"], "requests").get("storage")
             out.append(f"{name} ({size})")

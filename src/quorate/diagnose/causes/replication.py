@@ -73,8 +73,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
     ]
     if not (peers or log_lines) or (fix := mistakes.bootstrap_deadlock(case.scope, case.obj)) is None:
         return None
-    assessment = Assessment()
-    assessment.supports(
+    assessment = Assessment().supports(
         0.5,
         f"{first.name} is not ready, and OrderedReady creates no later pod before it is",
         f"{case.label} spec.podManagementPolicy",
@@ -174,7 +173,7 @@ def _each_waits(case: Case) -> Hypothesis | None:
         return None
     problems = [p for p in logged_problems(case) if p.decides]
     members = {p.name for p in case.pods}
-    waiting = [p for p in problems if p.message.kind == "refused" and p.named("host").partition(".")[0] in members]
+    waiting = [p for p in problems if p.kind == "refused" and p.named("host").partition(".")[0] in members]
     hosts = {p.named("host").partition(".")[0] for p in waiting}
     # If all ask the same one, the trouble is that one's.
     if len(waiting) < len(problems) or len(hosts) < 2 or {q.name for p in waiting for q in p.pods} != members:
@@ -299,7 +298,7 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
             if setting is not None:
                 label = label_of(server)
                 assessment.supports(0.8, f"{setting.where} sets {setting.key} to {setting.value}", setting.holder)
-                place = setting.place if setting.holder == label else f"{setting.where}"
+                place = setting.place if setting.holder == label else setting.where
                 sentence = (
                     f"{case.label} writes to {label}, which {place} sets to read-only ({setting.key}={setting.value})"
                 )
@@ -498,7 +497,7 @@ def writes_rejected(case: Case) -> Hypothesis | None:
     if case.kind not in REVISION_RESOURCES:
         return None
     for failure in case.creation_failures:
-        if failure.what in ("replicaset", "revision"):
+        if failure.what == "replicaset":
             assessment = Assessment().supports(0.95, failure.message.strip(), failure.where, failure.first)
             if case.unobserved:
                 assessment.supports(

@@ -21,7 +21,7 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.network.complaints import complaint_about
 from quorate.diagnose.nodes.states import format_quantity
-from quorate.diagnose.pods.containers import SHARE, leaves_too_little, runtime_limit
+from quorate.diagnose.pods.containers import SHARE, UNITS, leaves_too_little, runtime_limit
 from quorate.diagnose.pods.crashes import largest_crash, log_command
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
@@ -31,6 +31,7 @@ from quorate.kube.objects import (
     WORKLOADS,
     all_containers_in,
     annotations_of,
+    command_words,
     containers_in,
     name_of,
     resources_of,
@@ -65,7 +66,7 @@ UNCONNECTED = lazy_regex(
 )
 def cpu_limit_low(case: Case) -> Hypothesis | None:
     """The cpu limit of a container is so low that it is throttled: probes and callers time out, though nothing else is wrong."""
-    if case.kind not in WORKLOADS and case.kind != "Pod":
+    if not case.has_pods:
         return None
     for pod in [p for p in case.pods if p.stage in ("unready", "crashing", "ready")][:3]:
         for container in pod.containers:
@@ -158,7 +159,7 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     own = runtime_limit(settings, limit) if limit else None
     commands: tuple[Step, ...] = ()
     if limit and own is not None and leaves_too_little(own, limit):
-        size, place = format_quantity("memory", Fraction(own.size)), f"{own.setting.where}"
+        size, place = format_quantity("memory", Fraction(own.size)), own.setting.where
         assessment.supports(0.5, f"{place} lets its {own.what} grow to {size} ({own.text})", own.setting.holder)
         sentence += f", as its {own.what} may grow to {size} ({own.text} in {place})"
         if float(parse(more)) * SHARE < own.size:
@@ -212,7 +213,7 @@ def _bytes(setting: str) -> int:
     if size is None or "ercentage" in setting:
         return 0
     unit = "m" if "space" in setting else size[2].lower()
-    return int(size[1]) * {"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}[unit]
+    return int(size[1]) * UNITS[unit]
 
 
 def _larger(case: Case, container: str, spec: Obj, setting: str) -> Patch | None:
@@ -270,11 +271,7 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
     if (finding := problem.explained() or _beside_the_heap(problem)) is not None:
         return finding
     assessment, spec = problem.assess(), problem.spec
-    words = [
-        *map(str, spec.get("command") or ()),
-        *map(str, spec.get("args") or ()),
-        *(f"{v['name']}={v.get('value')}" for v in spec.get("env") or ()),
-    ]
+    words = [*map(str, command_words(spec)), *(f"{v['name']}={v.get('value')}" for v in spec.get("env") or ())]
     set_to = SETTING.search(" ".join(words))
     limit = resources_of(spec, "limits").get("memory")
     if set_to is not None:

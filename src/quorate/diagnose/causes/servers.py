@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
@@ -10,7 +10,7 @@ from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PROBES_FAIL, REQUESTS_FAIL, cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
 from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
 from quorate.diagnose.logs.servers import possible_servers, runs, server_of, stopped_consumer
 from quorate.diagnose.network.calls import (
@@ -38,7 +38,7 @@ from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, grep, kubectl
 from quorate.model.events import created_at
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, messages_of, phrases_for
@@ -128,7 +128,10 @@ def server_changed(case: Case) -> Hypothesis | None:
         return _finding(server, case, problem, is_server=False)
     if not any(_change(case, kind) for kind in TOUCHES):
         return None
-    complaints = (*_complaints(case), *_refusals(case))
+    complaints = (
+        *_clients_by_server(case.evidence, _changed_server, *TOUCHES).get(uid_of(case.obj), ()),
+        *_refusals(case),
+    )
     return next((f for client, p in complaints if (f := _finding(case, client, p, is_server=True)) is not None), None)
 
 
@@ -143,16 +146,22 @@ def _changed_server(client: Case, problem: LoggedProblem) -> Case | None:
     return found[0] if len(found) == 1 else None
 
 
-def _complaints(server: Case) -> list[tuple[Case, LoggedProblem]]:
-    """Return the clients that complain since this server was changed. Their settings need not name it: an address may be built in."""
-    found: dict[str, list[tuple[Case, LoggedProblem]]] | None = server.evidence.cache.get("clients of changed servers")
-    if found is None:
-        found = server.evidence.cache["clients of changed servers"] = {}
-        for client in (server.other(w) for w in workloads(server.evidence)):
-            problem = logged(client, *TOUCHES)
-            if problem is not None and (changed := _changed_server(client, problem)) is not None:
-                found.setdefault(uid_of(changed.obj), []).append((client, problem))
-    return found.get(uid_of(server.obj), [])
+@remembered
+def _clients_by_server(
+    evidence: Evidence, find: Callable[[Case, LoggedProblem], Case | None], *kinds: str
+) -> dict[str, list[tuple[Case, LoggedProblem]]]:
+    """Return the workloads with such complaints, by the uid of their server. Their settings need not name it: an address may be built in."""
+    found: dict[str, list[tuple[Case, LoggedProblem]]] = {}
+    for client in (Case(evidence, w) for w in workloads(evidence)):
+        problem = logged(client, *kinds)
+        if problem is not None and (server := find(client, problem)) is not None:
+            found.setdefault(uid_of(server.obj), []).append((client, problem))
+    return found
+
+
+def _other_server(client: Case, problem: LoggedProblem) -> Case | None:
+    server = server_of(client, problem.message)
+    return None if server is None or server is client.obj else client.other(server)
 
 
 def _refusals(server: Case) -> Iterator[tuple[None, LoggedProblem]]:
@@ -176,8 +185,8 @@ def _change(server: Case, kind: str) -> Change | None:
         undo = undo_patch(server, server.revisions[-2])
         return Change(since, what, f"revisions of {server.label}", undo, any(c.what.startswith("image") for c in found))
     for pod in server.in_stage("ready") if kind == "other-release" else ():
-        made, image = created_at(pod.pod), pod.spec["containers"][0]["image"]
-        if made is not None and made > since + 10 * MINUTE and FLOATING.search(image):
+        made, image = created_at(pod.pod), pod.spec["containers"][0].get("image")  # a table shows none
+        if image and made is not None and made > since + 10 * MINUTE and FLOATING.search(image):
             what = f"its new pod {pod.name} took what image {image} is now, as the image has no fixed tag"
             return Change(made, what, pod.label, None, True)
     return None
@@ -232,7 +241,7 @@ def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_se
         advice,
         [*labels, *([name] if client is not None else [])],
         since=change.since,
-        caused_by=None if is_server else ObjectRef.of(server.obj),
+        caused_by=None if is_server else server.ref,
     )
 
 
@@ -278,7 +287,7 @@ DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
 @cause("A server is full and takes no further data", needs=CALLERS, explains=CALLS_FAIL)
 def server_full(case: Case) -> Hypothesis | None:
     """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
-    if case.kind not in WORKLOADS and case.kind != "Pod":
+    if not case.has_pods:
         return None
     problem = logged(case, "full")
     is_own = problem is not None and runs(case.obj, problem.phrase.servers)
@@ -289,7 +298,7 @@ def server_full(case: Case) -> Hypothesis | None:
         subject = ObjectRef.of(server)
         sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.text}"
         return problem.assess().finding(sentence, objects=[case.label, subject.label], caused_by=subject)
-    complaints = _refused_clients(case)
+    complaints = _clients_by_server(case.evidence, _other_server, "full").get(uid_of(case.obj), [])
     if problem is None and not complaints:
         return None
     assessment = problem.assess() if problem is not None else Assessment()
@@ -333,7 +342,7 @@ def _enlarge(case: Case, text: str) -> list[Step]:
     if DISK.search(text):
         names = dict.fromkeys(n for p in case.pods for n in claim_names(p.pod))
         claims = [c for n in names if (c := case.claim_named(n)) is not None]
-        classes = [case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(c)) for c in claims]
+        classes = [case.class_named(storage_class_name(c)) for c in claims]
         commands: list[Step] = [c for claim, of in zip(claims, classes, strict=True) for c in expansion(claim, of)]
         return commands or [kubectl("exec", case.resource, n=case.namespace).running("df", "-h")]
     commands, new, size = [], 0, SIZE.fullmatch(limit.value) if limit is not None else None
@@ -354,19 +363,6 @@ def _with_key(setting: Setting) -> Setting:
     return setting if setting.key else replace(setting, key=key, value=value.strip())
 
 
-def _refused_clients(case: Case) -> list[tuple[Case, LoggedProblem]]:
-    """Return the workloads whose logs say that this server is full. Their settings need not name it: an address may be built in."""
-    found: dict[str, list[tuple[Case, LoggedProblem]]] | None = case.evidence.cache.get("complaints about full servers")
-    if found is None:
-        found = case.evidence.cache["complaints about full servers"] = {}
-        for caller in (case.other(w) for w in workloads(case.evidence)):
-            problem = logged(caller, "full")
-            server = server_of(caller, problem.message) if problem is not None else None
-            if problem is not None and server is not None and server is not caller.obj:
-                found.setdefault(uid_of(server), []).append((caller, problem))
-    return found.get(uid_of(case.obj), [])
-
-
 @cause(
     "A server that it calls is not available",
     needs=("services", "pods", "configmaps"),
@@ -383,9 +379,7 @@ def _refused_clients(case: Case) -> list[tuple[Case, LoggedProblem]]:
 def server_unavailable(case: Case) -> Hypothesis | None:
     """A workload does not reach a server that it calls, because that one has a problem itself."""
     # Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it.
-    calls = case.service_calls
-    found = [*(_assess(case, c) for c in calls), _on_node(case)]
-    return max((f for f in found if f is not None), key=lambda f: f.confidence, default=None)
+    return most_certain(*(_assess(case, c) for c in case.service_calls), _on_node(case))
 
 
 def _assess(case: Case, call: Call) -> Hypothesis | None:
@@ -438,7 +432,7 @@ def _on_node(case: Case) -> Hypothesis | None:
     pod = next((p for p in case.in_stage("crashing", "unready", "init") if uses_host_network(p.pod)), None)
     if pod is None:
         return None
-    logged = [p for p in logged_problems(case) if p.message.kind in ("refused", "no-leader") and p.named("port")]
+    logged = [p for p in logged_problems(case) if p.kind in ("refused", "no-leader") and p.named("port")]
     addresses = [(p.named("host"), int(p.named("port")), p) for p in logged]
     for host, port, problem in (*addresses, *((h, n, None) for h, n in servers_called(case.evidence, pod.pod))):
         server = pod_serving(case.evidence, pod.pod, host, port)
@@ -463,14 +457,12 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
     outside = [
         p
         for p in logged_problems(case)
-        if p.message.kind in ("server-error", "refused")
-        and not p.message.phrase.meaning  # it says more exactly what that means
+        if p.kind in ("server-error", "refused")
+        and not p.phrase.meaning  # it says more exactly what that means
         and is_outside(case.evidence, p.named("host"), case.namespace)
     ]
-    problem = min(outside, key=lambda p: (not p.decides, p.message.kind != "server-error"), default=None)
-    if problem is None or any(
-        p.decides for p in logged_problems(case) if p.message.kind not in ("server-error", "refused")
-    ):
+    problem = min(outside, key=lambda p: (not p.decides, p.kind != "server-error"), default=None)
+    if problem is None or any(p.decides for p in logged_problems(case) if p.kind not in ("server-error", "refused")):
         return None
     hosts, status = list(dict.fromkeys(p.named("host") for p in outside)), problem.named("status")
     assessment = problem.assess()
@@ -613,15 +605,11 @@ def _failed_requests(
 
 def _error_answers(case: Case) -> Iterator[tuple[Obj, str]]:
     """Yield the callers that were answered with errors, with the last line that says so."""
-    known: dict[str, str] = case.evidence.cache.setdefault("answered with errors", {})
     callers = {uid_of(w): w for s in case.services for w, _ in all_callers_of(case.evidence, s) if w is not case.obj}
-    for uid, caller in callers.items():
-        if uid not in known:
-            known[uid] = _answered(case.evidence, caller)
-        if known[uid]:
-            yield caller, known[uid]
+    return ((caller, text) for caller in callers.values() if (text := _answered(case.evidence, caller)))
 
 
+@remembered
 def _answered(evidence: Evidence, caller: Obj) -> str:
     """Return the last line of a caller that says that it was answered with an error; "" if there is none."""
     lines = (

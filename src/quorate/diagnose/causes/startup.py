@@ -18,14 +18,14 @@ from quorate.diagnose.pods.probes import Probe, find_flaw, probe_of, refused_log
 from quorate.diagnose.pods.states import awaited_job
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import signs_about
-from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import ROLLED_OUT, pods_on
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import WORKLOADS, name_of, resources_of, status_of
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec
+from quorate.model.fix import Fix, Patch, Step, patch_pod_spec
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
@@ -131,7 +131,7 @@ def init_stuck(case: Case) -> Hypothesis | None:
         else f"Read the log of {pod.container}, and fix the error that it reports",
         case.show_logs(pod.name, pod.container),
     )
-    suspect = ObjectRef("Job", case.namespace, name_of(job)) if job is not None else None
+    suspect = case.ref_to("Job", name_of(job)) if job is not None else None
     return assessment.finding(sentence, advice, pods, suspect=suspect)
 
 
@@ -294,7 +294,7 @@ def start_silent(case: Case) -> Hypothesis | None:
         )
     if not events:
         assessment.missing("no events about it are left: events expire after an hour")
-    other_pods = [p for p in case.evidence.objects.indexed("pods", "node", pod.node) if name_of(p) != pod.name]
+    other_pods = [p for p in pods_on(case.evidence, pod.node) if name_of(p) != pod.name]
     if other_pods and not any(status_of(p).get("containerStatuses") for p in other_pods):
         assessment.supports(0.3, f"no other pod on {pod.node} runs either", f"Node/{pod.node}")
     sentence = f"{clause(pods, 'was')} assigned to {pod.node or 'a node'} but {verb(pods, 'has')} not started{age}; the node reports no reason"

@@ -35,13 +35,9 @@ class StatusError:
     def subject(self) -> str:
         if self.failure.name:
             return f"{self.failure.what} {self.failure.name}"
-        return {
-            "pod": "its pods",
-            "claim": "its claims",
-            "replicaset": "its new ReplicaSet",
-            "revision": "its revision",
-            "job": "its next run",
-        }[self.failure.what]
+        return {"pod": "its pods", "claim": "its claims", "replicaset": "its new ReplicaSet", "job": "its next run"}[
+            self.failure.what
+        ]
 
     def assess(self, case: Case) -> Assessment:
         failure = self.failure
@@ -54,7 +50,7 @@ class StatusError:
 def find_creation_failure(case: Case, pattern: re.Pattern[str], *, pods_only: bool = True) -> StatusError | None:
     """Return the latest creation failure whose message matches."""
     for failure in case.creation_failures:
-        if pods_only and failure.what in ("replicaset", "revision"):
+        if pods_only and failure.what == "replicaset":
             continue
         match = pattern.search(failure.message)
         if match is not None:
@@ -75,7 +71,7 @@ def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) ->
     sentence = f"{case.label} waits for the next try of its controller: {gone}"
     advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
     title = "What refused its pods is fixed"
-    return assessment.finding(sentence, advice, [case], title=title, severity="progress")
+    return assessment.finding(sentence, advice, title=title, severity="progress")
 
 
 # Check pods and claims against a LimitRange, as the API server does.

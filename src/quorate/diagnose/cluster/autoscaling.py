@@ -3,7 +3,7 @@
 import json
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.kind_names import kinds_of_custom_resources
+from quorate.diagnose.kind_names import custom_objects
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import (
@@ -44,7 +44,7 @@ def target_object(case: Case) -> Obj | None:
 
 def target_subject(case: Case) -> ObjectRef:
     kind, name = target_of(case.obj)
-    return ObjectRef(kind, case.namespace, name)
+    return case.ref_to(kind, name)
 
 
 def failing(case: Case, kind: str, *reasons: str) -> tuple[str, str, Instant | None] | None:
@@ -82,12 +82,11 @@ def made_by_keda(autoscaler: Obj) -> bool:
 def vertical_autoscaler(evidence: Evidence, workload: Obj) -> Obj | None:
     """Return the VerticalPodAutoscaler that sets the requests of the workload's pods; None if there is none, or it only recommends."""
     kind, name = workload["kind"], name_of(workload)
-    for resource in kinds_of_custom_resources(evidence).get("verticalpodautoscaler", ()):
-        for autoscaler in evidence.list(resource, namespace_of(workload)):
-            target = autoscaler["spec"].get("targetRef") or {}
-            mode = (autoscaler["spec"].get("updatePolicy") or {}).get("updateMode") or "Auto"
-            if (target.get("kind"), target.get("name")) == (kind, name) and mode != "Off":
-                return autoscaler
+    for autoscaler in custom_objects(evidence, "verticalpodautoscaler", namespace=namespace_of(workload)):
+        target = autoscaler["spec"].get("targetRef") or {}
+        mode = field_at(autoscaler, "spec", "updatePolicy").get("updateMode")
+        if (target.get("kind"), target.get("name")) == (kind, name) and mode != "Off":
+            return autoscaler
     return None
 
 

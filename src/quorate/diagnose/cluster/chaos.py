@@ -130,8 +130,8 @@ def _of_chaos_mesh(evidence: Evidence, obj: Obj, spec: Obj, status: Obj) -> Expe
     experiment, owner = status.get("experiment") or {}, controller_of(obj)
     records = [r for r in experiment.get("containerRecords") or () if r.get("phase") != "Not Injected"]
     is_over = ONCE.search(action) and not owner and (since is None or evidence.now - since > LATELY)
-    injected = _holds(obj, "AllInjected") or (bool(records) and experiment.get("desiredPhase") == "Run")
-    if not injected or _holds(obj, "AllRecovered") or _holds(obj, "Paused") or is_over:
+    injected = has_condition(obj, "AllInjected") or (bool(records) and experiment.get("desiredPhase") == "Run")
+    if not injected or has_condition(obj, "AllRecovered") or has_condition(obj, "Paused") or is_over:
         return None
     values = [str(v) for v in (spec.get(action) or {}).values() if v not in ("0", "0ms", "")] if action else []
     effect = f"{action} {' '.join(values)}".strip() or EFFECTS.get(obj["kind"], "disturbs them")
@@ -263,10 +263,6 @@ def _pairs(value: Any) -> tuple[tuple[str, str], ...]:
         return tuple((str(k), str(v)) for k, v in value.items())
     found = (p.partition("=") for p in str(value or "").split(",") if "=" in p)
     return tuple((k.strip(), v.strip()) for k, _, v in found)
-
-
-def _holds(obj: Obj, name: str) -> bool:
-    return has_condition(obj, name)
 
 
 # Feature flags that make a service fail on purpose, and that somebody has turned on: experiments without a chaos tool.

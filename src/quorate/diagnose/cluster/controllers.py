@@ -2,11 +2,12 @@
 
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, DiagnosedObject
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import name_of, status_of, uid_of
+from quorate.kube.objects import name_of, namespace_of, uid_of
 from quorate.model.events import Event, instant, parse_event
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.managed_fields import managed_fields_of, spec_writes
 
 LEASES = "leases.coordination.k8s.io"
@@ -72,35 +73,20 @@ WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps",
 
 
 def peers(case: Case) -> Peers:
-    unobserved, processed = [], []
-    since, own_uid = case.spec_changed_at or case.now, uid_of(case.obj)
-    for uid, name, observed, at in _observed_specs(case, WATCHED[case.kind]) if case.kind in WATCHED else ():
-        if uid == own_uid:
-            continue
-        if not observed:
-            unobserved.append(name)
-        elif at > since:
-            processed.append(name)
+    unobserved: list[str] = []
+    processed: list[str] = []
+    since = case.spec_changed_at or case.now
+    for obj, at in _observed_specs(case.evidence, WATCHED[case.kind]) if case.kind in WATCHED else ():
+        if uid_of(obj) != uid_of(case.obj) and (at is None or at > since):
+            (unobserved if at is None else processed).append(f"{namespace_of(obj)}/{name_of(obj)}")
     return Peers(unobserved, processed)
 
 
-def _observed_specs(case: Case, resource: str) -> list[tuple[str, str, bool, Instant]]:
-    """Return (uid, name, whether its newest spec was observed, when it was processed) of each object. Cached for all cases."""
-    states: list[tuple[str, str, bool, Instant]] | None = case.evidence.cache.get(resource)
-    if states is None:
-        states = case.evidence.cache[resource] = []
-        for obj in case.evidence.list(resource):
-            meta, status = obj["metadata"], status_of(obj)
-            observed = int(meta.get("generation") or 0) == int(status.get("observedGeneration") or 0)
-            states.append(
-                (
-                    meta["uid"],
-                    f"{meta.get('namespace', '')}/{meta['name']}",
-                    observed,
-                    processed_at(obj) if observed else 0,
-                )
-            )
-    return states
+@remembered
+def _observed_specs(evidence: Evidence, resource: str) -> list[tuple[Obj, Instant | None]]:
+    """Return each object with when it was processed; None if its newest spec was not observed."""
+    objects = (DiagnosedObject(evidence, obj) for obj in evidence.list(resource))
+    return [(o.obj, processed_at(o.obj) if o.generation == o.observed else None) for o in objects]
 
 
 def processed_at(obj: Obj) -> Instant:
@@ -147,25 +133,18 @@ RECENT: Duration = 2 * MINUTE
 
 def last_controller_event(case: Case, own: bool) -> Event | None:
     """Return the last event since the spec was written: by the controller of its kind (`own`), or by any controller."""
-    events = _newest_events(case)
+    events = _newest_events(case.evidence, case.namespace)
     after = case.now - RECENT if case.spec_changed_at is None else case.spec_changed_at + OBSERVE_LIMIT
     own_controller = f"{case.kind.lower()}-controller"
     recent = [t for who, t in events.items() if t.last > after and (who == own_controller or not own)]
     return max(recent, key=lambda t: t.last, default=None)
 
 
-def _newest_events(case: Case) -> dict[str, Event]:
-    """Return the newest event of each controller in the namespace. Cached for all cases there."""
-    key = f"words of controllers/{case.namespace}"
-    events: dict[str, Event] | None = case.evidence.cache.get(key)
-    if events is None:
-        events = case.evidence.cache[key] = {}
-        for event in case.listed("events"):
-            parsed = parse_event(event)
-            if (
-                parsed is not None
-                and parsed.source in MANAGER_CONTROLLERS
-                and (parsed.source not in events or events[parsed.source].last < parsed.last)
-            ):
-                events[parsed.source] = parsed
+@remembered
+def _newest_events(evidence: Evidence, namespace: str) -> dict[str, Event]:
+    """Return the newest event of each controller in the namespace."""
+    events: dict[str, Event] = {}
+    for event in filter(None, map(parse_event, evidence.list("events", namespace))):
+        if event.source in MANAGER_CONTROLLERS and events.setdefault(event.source, event).last < event.last:
+            events[event.source] = event
     return events

@@ -4,10 +4,11 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from quorate.diagnose.case import Case
+from quorate.diagnose.workload import outcome
 from quorate.kube import Obj, cron
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.objects import status_of
-from quorate.kube.pod import condition, is_terminating
+from quorate.kube.pod import is_terminating
 from quorate.model.events import created_at, instant
 
 JOBS = "jobs.batch"
@@ -77,9 +78,3 @@ class CronRuns:
 def jobs_of(case: Case) -> list[Obj]:
     """Return the Jobs of a CronJob, oldest first."""
     return sorted(case.evidence.owned(JOBS, case.obj), key=lambda j: str(j["metadata"].get("creationTimestamp") or ""))
-
-
-def outcome(job: Obj) -> str | None:
-    """Return "Complete" or "Failed"; None while the Job runs."""
-    found = (condition(job, kind) for kind in ("Complete", "Failed"))
-    return next((str(c["type"]) for c in found if c is not None and c.get("status") == "True"), None)

@@ -6,9 +6,8 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.kind_names import built_in_resource, find_custom, kinds_of_custom_resources
-from quorate.diagnose.network.calls import service_named
-from quorate.diagnose.related import with_labels
+from quorate.diagnose.kind_names import built_in_resource, custom_objects, find_custom, kinds_of_custom_resources
+from quorate.diagnose.network.calls import pods_behind, service_named
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
@@ -104,7 +103,7 @@ def _behind(evidence: Evidence, host: str, namespace: str) -> list[Obj]:
     service = evidence.get("services", *place) if place is not None else None
     if service is None or not service["spec"].get("selector"):
         return []
-    pods = with_labels(evidence, "pods", namespace_of(service), of_labels(service["spec"]["selector"]))
+    pods = pods_behind(evidence, service)
     return [w for w in (workload_of(evidence, p) for p in pods) if w["kind"] in (*WORKLOADS, "Pod")]
 
 
@@ -144,8 +143,7 @@ def _other_scope(case: Case) -> Hypothesis | None:
         if kind.startswith("Cluster") or find_custom(case.evidence, kind, case.namespace, name) is not None:
             continue
         # Pasted text does not say that these have no namespace.
-        others = kinds_of_custom_resources(case.evidence).get(f"cluster{kind}".lower(), ())
-        if not any(name_of(o) == name for resource in others for o in case.evidence.list(resource)):
+        if name not in map(name_of, custom_objects(case.evidence, f"cluster{kind}".lower())):
             if (finding := _other_name(case, field, kind, name)) is not None:
                 return finding
             continue
@@ -170,7 +168,7 @@ def _other_name(case: Case, field: str, kind: str, name: str) -> Hypothesis | No
     assessment = Assessment().supports(0.85, f"{field} means {kind} {name}", f"{case.label} {field}")
     sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
     advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (case.show(resources[0]),))
-    return assessment.finding(sentence, advice, [case], title="A custom resource refers to one that does not exist")
+    return assessment.finding(sentence, advice, title="A custom resource refers to one that does not exist")
 
 
 def _own_pod(case: Case) -> Hypothesis | None:
@@ -187,7 +185,7 @@ def _own_pod(case: Case) -> Hypothesis | None:
                 assessment = Assessment().supports(0.88, f"{place} is {value}", f"{case.label} spec.triggers")
                 sentence = f"{case.label} cannot measure the load: {place} is {value}, which is the pod of KEDA itself"
                 advice = Fix(f"Give it the address of the server in the cluster: {right}", (get("svc", A=True),))
-                return assessment.finding(sentence, advice, [case], title=TITLE)
+                return assessment.finding(sentence, advice, title=TITLE)
     return None
 
 
@@ -210,9 +208,8 @@ def without_targets(case: Case) -> Hypothesis | None:
 
 def _not_taken(case: Case) -> Hypothesis | None:
     """Find a monitor without the labels that every Prometheus asks for."""
-    field, labels = FIELDS[case.kind], _labels(case.obj)
-    resources = kinds_of_custom_resources(case.evidence).get("prometheus", ())
-    servers = [o for r in resources for o in case.evidence.list(r) if str(o["apiVersion"]).startswith(GROUP)]
+    field, labels = FIELDS[case.kind], labels_of(case.obj)
+    servers = [o for o in custom_objects(case.evidence, "prometheus") if str(o["apiVersion"]).startswith(GROUP)]
     selectors = [s for o in servers if isinstance(s := spec_of(o).get(field), dict)]
     # A part of a Prometheus may have been pasted without the field.
     if not servers or len(selectors) < len(servers) or any(matches(s, labels) for s in selectors):
@@ -233,10 +230,10 @@ def _no_service(case: Case) -> Hypothesis | None:
     """Find a monitor that selects a Service by labels which only its pods have, or names a port that the Service does not have."""
     wanted = case.spec.get("selector")
     # Tables tell no names of ports, and most of them no labels.
-    services = [s for s in _services(case) if _labels(s) or _ports(s) or not is_from_text(s)]
+    services = [s for s in _services(case) if labels_of(s) or _ports(s) or not is_from_text(s)]
     if not isinstance(wanted, dict) or not services:
         return None
-    selected = [s for s in services if matches(wanted, _labels(s))]
+    selected = [s for s in services if matches(wanted, labels_of(s))]
     if not selected:
         meant = next((s for s in services if _is_meant(s, case, wanted)), None)
         return None if meant is None else _other_labels(case, meant, text(wanted))
@@ -271,7 +268,7 @@ def _is_meant(service: Obj, case: Case, wanted: dict[str, Any]) -> bool:
 
 
 def _other_labels(case: Case, service: Obj, wanted: str) -> Hypothesis | None:
-    label, has = f"Service/{name_of(service)}", _shown(_labels(service))
+    label, has = f"Service/{name_of(service)}", _shown(labels_of(service))
     assessment = Assessment().supports(0.88, f"it selects Services with {wanted}", f"{case.label} spec.selector")
     assessment.supports(0.4, f"its labels: {has}", f"{label} metadata.labels")
     sentence = f"{case.label} finds no Service: it selects those with {wanted}, and {label} has {has}"
@@ -299,10 +296,6 @@ def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
 
 def _ports(service: Obj) -> list[str]:
     return [str(p["name"]) for p in service["spec"].get("ports") or () if p.get("name")]
-
-
-def _labels(obj: Obj) -> dict[str, str]:
-    return labels_of(obj)
 
 
 def _shown(labels: dict[str, str]) -> str:

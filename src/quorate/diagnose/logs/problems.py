@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import takewhile
 
-from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.case import Case, clause, names, per_case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.network.calls import configured_calls, is_outside
@@ -14,9 +14,10 @@ from quorate.diagnose.pods.crashes import describe_exit, restarted_by_probe
 from quorate.diagnose.pods.files import mount_at
 from quorate.diagnose.pods.probes import fails_by_itself
 from quorate.diagnose.pods.states import server_came_back
+from quorate.diagnose.workload import container_named
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import containers_in, uid_of
+from quorate.kube.objects import containers_in
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, logs
 from quorate.model.components import network_down_on
@@ -192,7 +193,7 @@ class LoggedProblem:
         """The spec of the container that says it."""
         spec = self.first.spec
         containers = (*containers_in(spec), *(spec.get("initContainers") or ()))
-        return next((c for c in containers if c.get("name") == self.container), {})
+        return container_named(containers, self.container)
 
     @property
     def log(self) -> Sequence[LogLine]:
@@ -303,18 +304,9 @@ class LoggedProblem:
         )
 
 
-def logged_problems(case: Case) -> list[LoggedProblem]:
-    """Return what the logs say, the most pods first. Of one pod the message that decides comes first."""
-    key = f"logged problems of {uid_of(case.obj)}"
-    if key not in case.evidence.cache:
-        case.evidence.cache[key] = _problems(case)
-    found: list[LoggedProblem] = case.evidence.cache[key]
-    return found
-
-
 def logged(case: Case, *kinds: str) -> LoggedProblem | None:
     """Return the first problem of these kinds."""
-    return next((p for p in logged_problems(case) if p.message.kind in kinds), None)
+    return next((p for p in logged_problems(case) if p.kind in kinds), None)
 
 
 def failing_without_reason(case: Case) -> list[PodState]:
@@ -330,7 +322,9 @@ def misses_no_name(case: Case) -> bool:
     return serves and logs_were_read(case.evidence, case.obj) and logged(case, "unresolved") is None
 
 
-def _problems(case: Case) -> list[LoggedProblem]:
+@per_case
+def logged_problems(case: Case) -> list[LoggedProblem]:
+    """Return what the logs say, the most pods first. Of one pod the message that decides comes first."""
     if case.server_fixed:
         return []
     troubled = [
@@ -389,7 +383,7 @@ def _as_meant(case: Case, message: LogMessage) -> LogMessage:
 
 def _counts(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
     """Whether a message says why this pod is not ready or, if it is, what it cannot do."""
-    spec: Obj = next((c for c in pod.containers if c["name"] == container), {})
+    spec = container_named(pod.containers, container)
     phrase, now = message.phrase, case.now
     if message.kind in OF_CLIENTS and runs_one_of(spec, phrase.servers) and not is_own_trouble(case, pod, message):
         return False
@@ -480,7 +474,7 @@ SOURCE_LINE = Phrase("missing-setting", "", GENERAL)
 def read_without_value(case: Case) -> LoggedProblem | None:
     """Return the last variable that a crashing program read by its stack trace, and that its container is not given."""
     for pod in case.in_stage("crashing"):
-        spec: Obj = next((c for c in pod.containers if c["name"] == pod.container), {})
+        spec = container_named(pod.containers, pod.container)
         for line in reversed(case.log_of(pod)):
             read = READ.search(line.text)
             if read is not None and not _is_given(case.evidence, case.namespace, spec, read["variable"]):

@@ -64,9 +64,7 @@ def server_of(case: Case, message: LogMessage) -> Obj | None:
     host = message.named("host")
     if host and (servers := _software_named(host)) and case.service_of_host(host) is None:
         # "Cannot connect to redis" names the software, where no Service has this name.
-        services = [c.service for c in case.calls if c.service is not None]
-        called = [w for s in services for w in case.servers_of(s)]
-        running = {uid_of(s): s for s in called if s is not case.obj and runs(s, servers)}
+        running = {uid_of(s): s for s in case.called_servers() if s is not case.obj and runs(s, servers)}
         if len(running) == 1:
             return next(iter(running.values()))
     if (pod := pod_at(case.evidence, host)) is not None:
@@ -150,7 +148,7 @@ def troubled_callers(case: Case, kind: str) -> Iterator[tuple[Case, LoggedProble
 def _complaining(evidence: Evidence, namespace: str) -> list[Obj]:
     """Return the workloads of a namespace whose logs say something in the words of a certain server."""
     found = workloads(evidence, namespace)
-    return [w for w in found if any(p.message.phrase.servers for p in logged_problems(Case(evidence, w)))]
+    return [w for w in found if any(p.phrase.servers for p in logged_problems(Case(evidence, w)))]
 
 
 def _is_proxy(workload: Obj) -> bool:
@@ -179,13 +177,10 @@ def possible_servers(case: Case, message: LogMessage) -> list[Obj]:
 
 def passes_on(case: Case, message: LogMessage) -> Obj | None:
     """Return the workload that is called and says the same itself: its errors are passed on."""
-    for call in case.calls:
-        for server in case.servers_of(call.service) if call.service is not None else ():
-            if server is not case.obj and any(
-                p.message.kind == message.kind and p.message.phrase is message.phrase
-                for p in logged_problems(case.other(server))
-            ):
-                return server
+    for server in case.called_servers():
+        problems = logged_problems(case.other(server)) if server is not case.obj else []
+        if any(p.kind == message.kind and p.phrase is message.phrase for p in problems):
+            return server
     return None
 
 

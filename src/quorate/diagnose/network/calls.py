@@ -2,7 +2,7 @@
 
 import ipaddress
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.network.settings import (
@@ -62,7 +62,7 @@ class Call:
     def where(self) -> str:
         """Where it is written: "env CACHE_PORT", "site.conf of ConfigMap/routes"."""
         setting = self.address.port_setting or self.address.setting
-        return f"{setting.where}" if setting.holder.startswith("ConfigMap/") else setting.place
+        return setting.where if setting.holder.startswith("ConfigMap/") else setting.place
 
     @property
     def text(self) -> str:
@@ -138,13 +138,7 @@ def _calls_one_of(evidence: Evidence, workload: Obj, others: list[Obj]) -> bool:
 
 def workloads_that_call(evidence: Evidence, namespace: str, name: str) -> list[Obj]:
     """Return the workloads whose configuration names a Service, whether it exists or not."""
-    found: dict[tuple[str, str], dict[str, Obj]] | None = evidence.cache.get("workloads that call")
-    if found is None:
-        found = evidence.cache["workloads that call"] = {}
-        for workload in _configured_workloads(evidence):
-            for call in configured_calls(evidence, workload):
-                found.setdefault((call.namespace, call.name), {}).setdefault(uid_of(workload), workload)
-    return list(found.get((namespace, name), {}).values())
+    return [workload for workload, _ in _callers(evidence).get((namespace, name), {}).values()]
 
 
 def callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
@@ -157,26 +151,30 @@ def all_callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
 
     Many applications have the names of their servers built in, or take them from a Secret.
     """
-    namespace = namespace_of(service)
-    known: dict[str, dict[str, dict[str, tuple[Obj, Call]]]] = evidence.cache.setdefault("logged callers", {})
-    if namespace not in known:
-        known[namespace] = {}
-        for workload in _configured_workloads(evidence, namespace):
-            for call in calls_of(evidence, workload):
-                if call.service is not None and call.address.setting.logged:
-                    callers = known[namespace].setdefault(uid_of(call.service), {})
-                    callers.setdefault(uid_of(workload), (workload, call))
-    return [*callers_of(evidence, service), *known[namespace].get(uid_of(service), {}).values()]
+    logged = _logged_callers(evidence, namespace_of(service))
+    return [*callers_of(evidence, service), *logged.get(uid_of(service), {}).values()]
+
+
+Callers = dict[object, dict[str, tuple[Obj, Call]]]
+"""Workloads with their first call, by the (namespace, name) that is called, and by the uid of the Service if it exists."""
 
 
 @remembered
-def _callers(evidence: Evidence) -> Mapping[str, dict[str, tuple[Obj, Call]]]:
-    found: dict[str, dict[str, tuple[Obj, Call]]] = {}
-    for workload in _configured_workloads(evidence):
-        for call in configured_calls(evidence, workload):
-            if call.service is not None:
-                callers = found.setdefault(uid_of(call.service), {})
-                callers.setdefault(uid_of(workload), (workload, call))
+def _callers(evidence: Evidence) -> Callers:
+    return _by_service((w, c) for w in _configured_workloads(evidence) for c in configured_calls(evidence, w))
+
+
+@remembered
+def _logged_callers(evidence: Evidence, namespace: str) -> Callers:
+    calls = ((w, c) for w in _configured_workloads(evidence, namespace) for c in calls_of(evidence, w))
+    return _by_service((w, c) for w, c in calls if c.address.setting.logged)
+
+
+def _by_service(calls: Iterable[tuple[Obj, Call]]) -> Callers:
+    found: Callers = {}
+    for workload, call in calls:
+        for key in ((call.namespace, call.name), call.service and uid_of(call.service)):
+            found.setdefault(key, {}).setdefault(uid_of(workload), (workload, call))
     return found
 
 
@@ -275,14 +273,7 @@ def service_of_host(evidence: Evidence, host: str, namespace: str) -> Obj | None
 
 @remembered
 def _by_cluster_ip(evidence: Evidence) -> Mapping[str, Obj]:
-    services = evidence.list("services")
-    found = {
-        ip: s
-        for s in services
-        for ip in s["spec"].get("clusterIPs") or [s["spec"].get("clusterIP")]
-        if ip and ip != "None"
-    }
-    return found
+    return {ip: service for service in evidence.list("services") for ip in cluster_ips(service)}
 
 
 def is_awaited(evidence: Evidence, workload: Obj, call: Call) -> bool:
@@ -308,6 +299,11 @@ class ContainerPort:
     name: str
     protocol: str
     container: str
+
+
+def cluster_ips(service: Obj) -> list[str]:
+    spec = service["spec"]
+    return [ip for ip in spec.get("clusterIPs") or [spec.get("clusterIP")] if ip and ip != "None"]
 
 
 def is_headless(service: Obj) -> bool:
@@ -376,14 +372,13 @@ def uses_host_network(pod: Obj) -> bool:
 
 def pod_at(evidence: Evidence, address: str) -> Obj | None:
     """Return the pod that has this address for itself: pods on the network of a node share its address."""
-    found: dict[str, Obj] | None = evidence.cache.get("pods by address")
-    if found is None:
-        found = evidence.cache["pods by address"] = {}
-        for pod in evidence.list("pods"):
-            ip = status_of(pod).get("podIP")
-            if ip and not uses_host_network(pod):
-                found.setdefault(ip, pod)
-    return found.get(address)
+    return _pods_by_address(evidence).get(address)
+
+
+@remembered
+def _pods_by_address(evidence: Evidence) -> dict[str, Obj]:
+    pods = reversed(evidence.list("pods"))
+    return {ip: p for p in pods if (ip := status_of(p).get("podIP")) and not uses_host_network(p)}
 
 
 def servers_called(evidence: Evidence, pod: Obj) -> Iterator[tuple[str, int]]:

@@ -11,7 +11,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
 from quorate.diagnose.logs.servers import troubled_callers
-from quorate.diagnose.network.calls import service_named, workloads_that_call
+from quorate.diagnose.network.calls import cluster_ips, service_named, workloads_that_call
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
@@ -107,11 +107,7 @@ def silent_upstream(evidence: Evidence) -> DnsFault | None:
         for container in containers_in(pod["spec"]):
             lines = evidence.log(pod, container["name"])[-LAST_LINES:]
             failures.update((m["server"], m["error"]) for line in lines if (m := _NO_ANSWER.search(line)))
-    own = {
-        ip
-        for s in evidence.list("services", "kube-system")
-        for ip in (s["spec"].get("clusterIPs") or [s["spec"].get("clusterIP")])
-    }
+    own = {ip for s in evidence.list("services", "kube-system") for ip in cluster_ips(s)}
     (server, error), count = next((f for f in failures.most_common() if f[0][0] not in own), (("", ""), 0))
     if count < 2:
         return None
@@ -124,7 +120,7 @@ def silent_upstream(evidence: Evidence) -> DnsFault | None:
     return DnsFault(
         f"the cluster's DNS forwards names {f'in {zone}' if zone else 'outside of the cluster'} to {server}, which does not answer ({error})",
         f"Bring the DNS server {server} back, or name several that answer {place}",
-        holder or ObjectRef(workload["kind"], namespace_of(workload), name_of(workload)),
+        holder or ObjectRef.of(workload),
         kubectl(
             "run", "ask-dns", n=namespace_of(workload), rm=True, stdin=True, tty=True, restart="Never", image="busybox"
         ).running("nslookup", zone or "kubernetes.io", server),
@@ -281,11 +277,9 @@ def has_fault(evidence: Evidence, workload: Obj) -> bool:
 
 def _cluster_dns(evidence: Evidence) -> list[str]:
     """Return the addresses of the cluster's DNS: of the Services that have its port in the namespaces of the system."""
-    services = [s for n in ("kube-system", "openshift-dns") for s in evidence.list("services", n)]
+    services = [s for n in NAMESPACES for s in evidence.list("services", n)]
     dns = [s for s in services if any(p.get("port") == DNS_PORT for p in s["spec"].get("ports") or ())]
-    return [
-        ip for s in dns for ip in s["spec"].get("clusterIPs") or [s["spec"].get("clusterIP")] if ip and ip != "None"
-    ]
+    return [ip for s in dns for ip in cluster_ips(s)]
 
 
 # The network between the nodes does not carry the traffic of pods: they reach those on their own node, and no others.
@@ -319,21 +313,21 @@ _SILENT = lazy_regex(r"i/o timeout|timed out|no route to host")
 
 def one_node_only(case: Case) -> Hypothesis | None:
     """Return that the DNS answers some lookups of a text and not others, as a finding of the cause."""
-    event = next(reversed(case.events_of(case.obj, ONE_NODE)), None)
+    event = case.last_event(ONE_NODE)
     if event is None:
         return None
     is_unheard = event.message.startswith(UNHEARD)
     assessment = Assessment().supports(0.6 if is_unheard else 0.8, event.message, "the lookups in the text", event.last)
     if is_unheard:
         sentence = f"{event.message}: what pods send to those on other nodes gets lost, or kube-proxy does not run on the node of the client"
-        return assessment.finding(sentence, ADVICE, [case], title=UNREACHED)
+        return assessment.finding(sentence, ADVICE, title=UNREACHED)
     sentence = f"{event.message}: it works, but the network between the nodes does not carry what pods send to those on other nodes"
-    return assessment.finding(sentence, ADVICE, [case], title=TITLE)
+    return assessment.finding(sentence, ADVICE, title=TITLE)
 
 
 def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     """Return that several addresses within the cluster give no answer, as a finding of the cause: one server alone may be down."""
-    found = [p for p in logged_problems(case) if p.message.kind == "refused" and _SILENT.search(p.message.text)]
+    found = [p for p in logged_problems(case) if p.kind == "refused" and _SILENT.search(p.text)]
     hosts = list(dict.fromkeys(p.named("host") for p in found if _is_private(p.named("host"))))
     others = [h for h in hosts if h != problem.named("host")]
     if problem not in found or len(hosts) < 2 or problem.first.stage != "unseen":
@@ -341,7 +335,7 @@ def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     assessment = problem.assess().supports(
         0.5, f"{', '.join(others)} {verb(others, 'does')} not answer either", problem.where
     )
-    if all(p.named("port") == "53" and p.message.phrase.software == "CoreDNS" for p in found):
+    if all(p.named("port") == "53" and p.phrase.software == "CoreDNS" for p in found):
         sentence = f"neither {' nor '.join(hosts[:3])} answers the DNS of the cluster: pods seem to reach nothing outside of the cluster"
         return assessment.finding(sentence, WAY_OUT, [case], title=CLOSED)
     assessment.missing("on which nodes their pods run")

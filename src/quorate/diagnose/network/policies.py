@@ -18,6 +18,7 @@ from quorate.diagnose.network.calls import (
     pod_at,
     servers_of,
     service_of_host,
+    uses_host_network,
 )
 from quorate.diagnose.network.complaints import (
     UNREACHABLE,
@@ -61,6 +62,10 @@ from quorate.software.servers import entries_of
 # Which NetworkPolicy keeps the pods of one workload from those of another.
 
 
+OUTSIDE: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
+"""Like a node, what is outside can only be meant by its address."""
+
+
 def peer_of(evidence: Evidence, workload: Obj) -> Obj:
     """Return a pod of the workload, or what its template makes."""
     for pod in pods_of(evidence, workload):
@@ -81,19 +86,12 @@ def refusing(evidence: Evidence, source: Obj, target: Obj, port: int | None, pro
 
 def closing(evidence: Evidence, source: Obj, port: int | None) -> Obj | None:
     """Return the policy that lets a pod reach no address outside of the cluster on this port; None if one admits it."""
-    # Like a node, what is outside can only be meant by its address.
-    outside: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
-    return next(iter(_policies(evidence).denying(source, outside, port)), None)
+    return next(iter(_policies(evidence).denying(source, OUTSIDE, port)), None)
 
 
 def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | None:
     """Return the policy that lets no address outside of the pods, such as that of the API server, reach a pod; None if one may."""
-    outside: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
-    return (
-        None
-        if target["spec"].get("hostNetwork")
-        else next(iter(_policies(evidence).denying(outside, target, port)), None)
-    )
+    return None if uses_host_network(target) else next(iter(_policies(evidence).denying(OUTSIDE, target, port)), None)
 
 
 @remembered
@@ -292,6 +290,24 @@ def blocked_connections(evidence: Evidence) -> tuple[Blocked, ...]:
     return tuple(found)
 
 
+def _blocked(
+    evidence: Evidence,
+    workload: Obj,
+    server: Obj,
+    target: Obj,
+    port: int | None,
+    complaint: Complaint | None,
+    protocol: str,
+) -> Blocked | None:
+    """Return the connection from a workload to the pod `target` of a server if a policy keeps it out."""
+    source = peer_of(evidence, workload)
+    policy = refusing(evidence, source, target, port, protocol)
+    if policy is None:
+        return None
+    slip = mislabelled(evidence, source, target, port, protocol)
+    return Blocked(slip.policy if slip else policy, workload, server, port, complaint, slip, protocol=protocol)
+
+
 def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
     """The pods of a workload that need each other: they say so, or are members of a StatefulSet and not ready."""
     if desired_pods(workload) < 2:
@@ -322,10 +338,8 @@ def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
     if all(port is None for port, _ in tried) and is_set and not all(map(is_ready, pods)):
         tried = dict.fromkeys(declared, next(iter(complaints), None))
     for (port, protocol), message in tried.items():
-        policy = refusing(evidence, peer, peer, port, protocol)
-        if policy is not None:
-            slip = mislabelled(evidence, peer, peer, port, protocol)
-            yield Blocked(slip.policy if slip else policy, workload, workload, port, message, slip, protocol=protocol)
+        if blocked := _blocked(evidence, workload, workload, peer, port, message, protocol):
+            yield blocked
             return
 
 
@@ -347,41 +361,27 @@ def _names_of_members(workload: Obj) -> str:
 
 
 def _servers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
-    source = peer_of(evidence, workload)
     for service, wanted, complaint in _connections(evidence, workload):
         for server in servers_of(evidence, service):
             target = peer_of(evidence, server)
             for port in ports_of(service):
                 if server is workload or wanted not in (None, port.number):
                     continue
-                named = [p.number for p in declared_ports(target["spec"]) if p.name == port.target]
-                number = port.target if isinstance(port.target, int) else next(iter(named), None)
-                policy = refusing(evidence, source, target, number, port.protocol)
-                if policy is not None:
-                    slip = mislabelled(evidence, source, target, number, port.protocol)
-                    yield Blocked(
-                        slip.policy if slip else policy,
-                        workload,
-                        server,
-                        number,
-                        complaint,
-                        slip,
-                        protocol=port.protocol,
-                    )
+                number = port.number_at(target)
+                if blocked := _blocked(evidence, workload, server, target, number, complaint, port.protocol):
+                    yield blocked
 
 
 def _addressed_pods(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
     """Pods that the log names by their own addresses, as those of proxies do, which pass the Service by."""
-    source = peer_of(evidence, workload)
     for complaint in complaints_of(evidence, workload):
         target = pod_at(evidence, complaint.message.named("host")) if complaint.message.kind == "refused" else None
         server = workload_of(evidence, target) if target is not None else None
         port = int(complaint.message.named("port") or 0) or None
         if target is None or server is None or server is workload:
             continue
-        if (policy := refusing(evidence, source, target, port)) is not None:
-            slip = mislabelled(evidence, source, target, port, "TCP")
-            yield Blocked(slip.policy if slip else policy, workload, server, port, complaint, slip)
+        if blocked := _blocked(evidence, workload, server, target, port, complaint, "TCP"):
+            yield blocked
             return
 
 
@@ -505,7 +505,7 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
             f"{case.label} {admits} with {text} of its own namespace {case.namespace} only: a podSelector without a namespaceSelector "
             "means no others"
         )
-        value = {"matchLabels": {"kubernetes.io/metadata.name": home or placeholder("namespace")}}
+        value = {"matchLabels": {NAMESPACE_LABEL: home or placeholder("namespace")}}
         advice = Fix(
             "Name the namespace of these pods in the same element, beside podSelector",
             (
@@ -513,7 +513,7 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
                 add_field(case.ref, f"{place}/namespaceSelector", value),
             ),
         )
-        return assessment.finding(sentence, advice, [case])
+        return assessment.finding(sentence, advice)
     return None
 
 
@@ -530,7 +530,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
     rule = {
         "to": [
             {
-                "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "kube-system"}},
+                "namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: "kube-system"}},
                 "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}},
             }
         ],
@@ -539,7 +539,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
     path, value = ("/spec/egress/-", rule) if case.spec.get("egress") else ("/spec/egress", [rule])
     advice = Fix("Admit the questions to the DNS as well", (add_field(case.ref, path, value),))
     sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
-    return assessment.finding(sentence, advice, [case], title="A NetworkPolicy keeps pods from the DNS")
+    return assessment.finding(sentence, advice, title="A NetworkPolicy keeps pods from the DNS")
 
 
 def _without_ingress_controller(case: Case) -> Hypothesis | None:
@@ -556,13 +556,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(0.8, f"it {what}", f"{case.label} spec.ingress")
     assessment.supports(0.4, f"the text tells of visitors ({message[0]})", "the text")
     rule = {
-        "from": [
-            {
-                "namespaceSelector": {
-                    "matchLabels": {"kubernetes.io/metadata.name": placeholder("namespace-of-the-controller")}
-                }
-            }
-        ]
+        "from": [{"namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: placeholder("namespace-of-the-controller")}}}]
     }
     path, value = ("/spec/ingress/-", rule) if rules else ("/spec/ingress", [rule])
     advice = Fix(
@@ -570,7 +564,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
         (get("pods", A=True, o="wide") | grep("ingress", "traefik", i=True), add_field(case.ref, path, value)),
     )
     sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
-    return assessment.finding(sentence, advice, [case], title="A NetworkPolicy keeps out the ingress controller")
+    return assessment.finding(sentence, advice, title="A NetworkPolicy keeps out the ingress controller")
 
 
 def _unlabelled_namespace(case: Case) -> Hypothesis | None:
@@ -599,7 +593,7 @@ def _unlabelled_namespace(case: Case) -> Hypothesis | None:
             (set_labels(ObjectRef("Namespace", "", case.namespace), {key: value}),),
         )
         title = "A NetworkPolicy asks for a label of namespaces that only pods have"
-        return assessment.finding(sentence, advice, [case], title=title)
+        return assessment.finding(sentence, advice, title=title)
     return None
 
 

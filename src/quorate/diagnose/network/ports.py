@@ -8,7 +8,7 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.network.calls import ContainerPort, declared_ports, is_headless, specs_behind
 from quorate.diagnose.network.complaints import complaining_callers
 from quorate.kube import Obj
-from quorate.kube.objects import annotations_of, name_of
+from quorate.kube.objects import annotations_of, labels_of, name_of
 from quorate.model.command import NUMBER, command, get, kubectl
 from quorate.model.events import BYPASSED
 from quorate.model.fix import Fix, Manual, Patch, replace_field
@@ -30,6 +30,11 @@ class ServicePort:
     def field(self) -> str:
         return f"spec.ports[{self.name or self.index}]"
 
+    def number_at(self, pod: Obj) -> int | None:
+        """Return the port of this pod that it leads to; None if the pod has none of that name."""
+        named = (p.number for p in declared_ports(pod["spec"]) if p.name == self.target)
+        return self.target if isinstance(self.target, int) else next(named, None)
+
 
 def ports_of(service: Obj) -> list[ServicePort]:
     return [
@@ -42,6 +47,12 @@ def ports_of(service: Obj) -> list[ServicePort]:
         )
         for i, p in enumerate(service["spec"].get("ports") or ())
     ]
+
+
+def slices_of(case: Case) -> list[Obj]:
+    """Return the EndpointSlices of a Service."""
+    slices = case.listed("endpointslices.discovery.k8s.io")
+    return [s for s in slices if labels_of(s).get("kubernetes.io/service-name") == case.name]
 
 
 def forwarding(case: Case) -> tuple[list[ServicePort], list[ContainerPort]]:
@@ -77,9 +88,10 @@ def add_complaints(
 
 
 def set_port(case: Case, port: ServicePort, field: str, value: int | str, summary: str) -> Fix:
-    patch = [{"op": "replace", "path": f"/spec/ports/{port.index}/{field}", "value": value}]
     return Fix(
-        summary, (Patch(case.ref, patch, "json"),), "its clients are connected again; nothing has to be restarted"
+        summary,
+        (replace_field(case.ref, f"/spec/ports/{port.index}/{field}", value),),
+        "its clients are connected again; nothing has to be restarted",
     )
 
 
@@ -130,7 +142,7 @@ FILTER = Fix(
 
 def dead_address(case: Case) -> Hypothesis | None:
     """Return that only the pods of the DNS answer, and not its Service, as a finding of the cause."""
-    event = next(reversed(case.events_of(case.obj, BYPASSED)), None)
+    event = case.last_event(BYPASSED)
     if event is None:
         return None
     assessment = Assessment().supports(0.85, event.message, "the lookups in the text", event.last)
@@ -139,7 +151,7 @@ def dead_address(case: Case) -> Hypothesis | None:
             f"{event.message}: between pods of one node the answer comes back over the bridge, past the rules that give it the address of the Service, "
             "as br_netfilter is not on"
         )
-        return assessment.finding(sentence, FILTER, [case], title=BRIDGED)
+        return assessment.finding(sentence, FILTER, title=BRIDGED)
     sentence = (
         f"{event.message}: the DNS itself works. The node of the client does not pass on the address of the Service"
     )
@@ -153,4 +165,4 @@ def dead_address(case: Case) -> Hypothesis | None:
         ),
         "a restart of the DNS does not help",
     )
-    return assessment.finding(sentence, advice, [case], title=TITLE)
+    return assessment.finding(sentence, advice, title=TITLE)

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from quorate.diagnose.nodes.scheduling import taint_text
+from quorate.diagnose.workload import pods_on
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, labels_of, name_of, owners_of, uid_of
 from quorate.kube.taints import untolerated
@@ -54,7 +55,7 @@ def missing_plugin(evidence: Evidence, node: str, words: Collection[str]) -> Mis
 
 def _missing(evidence: Evidence, name: str, daemon_sets: list[Obj]) -> MissingDaemon | None:
     node = evidence.get("nodes", "", name)
-    pods = evidence.objects.indexed("pods", "node", name)
+    pods = pods_on(evidence, name)
     owners = {r["uid"] for p in pods for r in owners_of(p)}
     if node is None or not evidence.was_read("pods") or any(uid_of(d) in owners for d in daemon_sets):
         return None
@@ -87,7 +88,7 @@ def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
         elif lacking and keys == {*lacking}:
             # Another value of the label says what else the node is for.
             summary = f"Let {label} run on all nodes, whatever their {', '.join(lacking)}"
-            command = patch_pod_spec(ObjectRef.of(daemon_set), **{"nodeSelector": dict.fromkeys(lacking)})
+            command = patch_pod_spec(ObjectRef.of(daemon_set), nodeSelector=dict.fromkeys(lacking))
         return MissingDaemon(
             label,
             f"runs only on nodes with {wanted or 'other labels'}, and {name} is none",
@@ -109,7 +110,7 @@ def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
         f"{label} spec.template.spec.tolerations",
         Fix(
             f"Let {label} tolerate {names}: it then starts on {name}, and the waiting pods go on by themselves",
-            (patch_pod_spec(ObjectRef.of(daemon_set), **{"tolerations": [*(spec.get("tolerations") or ()), *more]}),),
+            (patch_pod_spec(ObjectRef.of(daemon_set), tolerations=[*(spec.get("tolerations") or ()), *more]),),
             "keep the taint: it reserves the node for the pods that are meant for it",
         ),
     )

@@ -5,10 +5,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from quorate.diagnose.case import Case, names
+from quorate.diagnose.case import Case, first_of, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
-from quorate.kube.objects import field_at, labels_of, name_of, status_of
+from quorate.kube.objects import field_at, labels_of, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names, condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import (
@@ -127,13 +127,8 @@ def term_for_own_pods(case: Case, terms: Iterable[Obj]) -> Obj | None:
 
 def domains(case: Case, key: str, usable: bool = True) -> set[str]:
     """Return the values of a topology label on the nodes; if `usable`, only on nodes that the template's selector and affinity allow."""
-    pod = {"spec": case.pod_spec}
-    out = set()
-    for node in case.all_nodes:
-        value = labels_of(node).get(key)
-        if value is not None and (not usable or (matches_selector(pod, node) and matches_affinity(pod, node))):
-            out.add(value)
-    return out
+    nodes = allowed_nodes(case, {"spec": case.pod_spec}) if usable else case.all_nodes
+    return {value for node in nodes if (value := labels_of(node).get(key)) is not None}
 
 
 def volume_nodes(case: Case, volume: Obj) -> list[Obj]:
@@ -144,13 +139,8 @@ def volume_nodes(case: Case, volume: Obj) -> list[Obj]:
 
 def volumes_of(case: Case, pod: Obj) -> list[Obj]:
     """Return the volumes that the pod's claims are bound to."""
-    out = []
-    for name in claim_names(pod):
-        claim = case.claim_named(name) or {"spec": {}}
-        volume = case.volume_named(claim["spec"].get("volumeName") or "")
-        if volume is not None:
-            out.append(volume)
-    return out
+    claims = (case.claim_named(name) or {} for name in claim_names(pod))
+    return [v for claim in claims if (v := case.volume_named(spec_of(claim).get("volumeName") or "")) is not None]
 
 
 def lost_node(case: Case, volume: Obj) -> str:
@@ -303,6 +293,5 @@ def taint_text(taint: Obj) -> str:
     return f"{taint.get('key')}{value}:{taint.get('effect')}"
 
 
-def node_names(nodes: Iterable[Obj], max_: int = 4) -> str:
-    names_ = [name_of(n) for n in nodes]
-    return ", ".join(names_[:max_]) + (f" and {len(names_) - max_} more" if len(names_) > max_ else "")
+def node_names(nodes: Iterable[Obj]) -> str:
+    return first_of([name_of(n) for n in nodes], 4)

@@ -21,7 +21,7 @@ from quorate.diagnose.nodes.states import (
     plugin_of,
     requested,
 )
-from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
+from quorate.diagnose.workload import REVISION_RESOURCES, pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.objects import annotations_of, controller_of, name_of, resources_of, status_of, uid_of
@@ -30,7 +30,7 @@ from quorate.kube.quantity import parse
 from quorate.model.command import VALUE, describe, get, kubectl, logs
 from quorate.model.components import component_down
 from quorate.model.events import created_at
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural, verb
@@ -66,25 +66,23 @@ class Growth:
 
 def grown_workload(case: Case, resource: str, nodes: Sequence[Obj], request: Fraction) -> Growth | None:
     """Return another workload whose growth takes much of these nodes, and at least `request`; None if there is none."""
-    key = f"growth/{resource}/{','.join(name_of(n) for n in nodes)}"
-    if key not in case.evidence.cache:
-        case.evidence.cache[key] = _largest_growth(case.evidence, case.now, resource, nodes)
-    found: Growth | None = case.evidence.cache[key]
+    found = _largest_growth(case.evidence, resource, *nodes)
     is_other = found is not None and found.subject != _source(case.evidence, case.obj)[0]
     return found if found is not None and is_other and found.amount >= request > 0 else None
 
 
-def _largest_growth(evidence: Evidence, now: Instant, resource: str, nodes: Sequence[Obj]) -> Growth | None:
+@remembered
+def _largest_growth(evidence: Evidence, resource: str, *nodes: Obj) -> Growth | None:
     groups: dict[ObjectRef, dict[str, list[Obj]]] = defaultdict(lambda: defaultdict(list))
     for node in nodes:
-        for pod in evidence.objects.indexed("pods", "node", name_of(node)):
+        for pod in pods_on(evidence, name_of(node)):
             if not is_finished(pod):
                 subject, controller = _source(evidence, pod)
                 groups[subject][controller].append(pod)
     whole = sum((parse(str((status_of(n).get("allocatable") or {}).get(resource) or 0)) for n in nodes), Fraction(0))
     found = []
     for subject, by_controller in groups.items():
-        further, how = _further_pods(subject, [*by_controller.values()], now)
+        further, how = _further_pods(subject, [*by_controller.values()], evidence.now)
         amount = sum((requested(p, resource) for p in further), Fraction(0))
         if further and amount >= SHARE * whole:
             share = f"{format_quantity(resource, amount)} of {format_quantity(resource, whole)} {resource}"
@@ -119,6 +117,9 @@ def _further_pods(subject: ObjectRef, by_controller: list[list[Obj]], now: Insta
 # Rollouts that wait for themselves: the new pod needs what an old one has, and that stays until the new one is ready.
 
 
+NO_SURGE = {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}
+
+
 def kept_old_pods(case: Case, pod: PodState) -> list[PodState]:
     """Return the old pods that a Deployment keeps until this new one is ready; empty if it has ended one for it."""
     if case.kind != "Deployment" or case.strategy != "RollingUpdate" or not case.updated(pod):
@@ -128,10 +129,9 @@ def kept_old_pods(case: Case, pod: PodState) -> list[PodState]:
 
 def end_old_pod_first(case: Case, otherwise: str) -> Fix:
     """Advise to replace pods without a surge, or else to do the other thing."""
-    patch = {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}
     return Fix(
         f"Let the rollout end an old pod before it creates a new one: set maxSurge to 0 and maxUnavailable to 1. Or {otherwise}",
-        (Patch(case.ref, patch, "strategic"),),
+        (Patch(case.ref, NO_SURGE, "strategic"),),
         "during a rollout one pod fewer serves"
         if case.desired > 1
         else f"{case.name} does not serve while its pod is replaced",
@@ -157,7 +157,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     if node is None:
         assessment.missing("the nodes were not read, so the missing amount is not known")
     elif resource == "pods":
-        detail = ""
+        pass
     elif node.free is None:
         assessment.missing("the pods of other namespaces were not read, so the free capacity is not known")
         detail = f", and {node.node}, the largest node, has {format_quantity(resource, node.allocatable)} in all"
@@ -185,7 +185,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     )
     if not nodes_were_read and (cordoned := blocked_pods.failure.count("were unschedulable")):
         problem += f"; {plural(cordoned, 'further node')} {verb(cordoned, 'is')} cordoned"
-    sentence = blocked_pods.because(f"{problem}")
+    sentence = blocked_pods.because(problem)
     objects = [p.label for p in blocked_pods.pods]
     if node is not None and request <= node.allocatable and (other := _largest_other(case, pod, resource, node)):
         sentence += f"; {other}"
@@ -246,7 +246,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
 def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity) -> str:
     """Say which pod of another workload requests most of a node; "" if none takes more than half."""
     own = {uid_of(p.pod) for p in case.pods}
-    for other in case.evidence.objects.indexed("pods", "node", node.node):
+    for other in pods_on(case.evidence, node.node):
         amount = requested(other, resource)
         if uid_of(other) in own or is_finished(other) or amount <= node.allocatable / 2:
             continue

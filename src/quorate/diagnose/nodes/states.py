@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any
 
-from quorate.diagnose.workload import pods_of, workload_of
+from quorate.diagnose.workload import pods_of, pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import (
@@ -153,24 +153,21 @@ class FreeCapacity:
 
 def most_free_node(evidence: Evidence, resource: str, nodes: Sequence[Obj] = ()) -> FreeCapacity | None:
     """Return the node with the most free "cpu", "memory", ..., of these or of all schedulable ones; None if there is none."""
-    if nodes:
-        return max((_free_capacity(evidence, n, resource) for n in nodes), key=_rank)
-    if f"room/{resource}" not in evidence.cache:
-        unreachable = node_states(evidence).unreachable
-        usable = [
-            n for n in evidence.list("nodes") if not n["spec"].get("unschedulable") and name_of(n) not in unreachable
-        ]
-        evidence.cache[f"room/{resource}"] = most_free_node(evidence, resource, usable) if usable else None
-    found: FreeCapacity | None = evidence.cache[f"room/{resource}"]
-    return found
+    if not nodes:
+        return _most_free_schedulable(evidence, resource)
+    return max((_free_capacity(evidence, n, resource) for n in nodes), key=_rank)
+
+
+@remembered
+def _most_free_schedulable(evidence: Evidence, resource: str) -> FreeCapacity | None:
+    states = node_states(evidence)
+    unusable = states.unreachable | states.cordoned
+    usable = [n for n in evidence.list("nodes") if name_of(n) not in unusable]
+    return most_free_node(evidence, resource, usable) if usable else None
 
 
 @remembered
 def _free_capacity(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity:
-    return _room(evidence, node, resource)
-
-
-def _room(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity:
     allocatable = _amount((status_of(node).get("allocatable") or {}).get(resource))
     free: Fraction | None = None
     if evidence.was_read("pods"):
@@ -191,7 +188,7 @@ def _rank(room: FreeCapacity) -> Fraction:
 
 
 def _pods_on(evidence: Evidence, node: Obj) -> list[Obj]:
-    return [p for p in evidence.objects.indexed("pods", "node", name_of(node)) if not is_finished(p)]
+    return [p for p in pods_on(evidence, name_of(node)) if not is_finished(p)]
 
 
 def requested(pod: Obj, resource: str) -> Fraction:
@@ -246,7 +243,7 @@ class Consumer:
 def largest_consumer(evidence: Evidence, node: str) -> Consumer | None:
     """Return the workload that used far more than all others on the node, and more than it requests; None if none stands out."""
     found: dict[str, Consumer] = {}
-    for pod in evidence.objects.indexed("pods", "node", node):
+    for pod in pods_on(evidence, node):
         status = status_of(pod)
         messages = [str(status.get("message") or "")] if status.get("reason") == "Evicted" else []
         for message in (*messages, *(e.message for e in evidence.events_of(pod, "Evicted"))):
@@ -318,9 +315,7 @@ def _differences(evidence: Evidence, node: str) -> Iterator[tuple[Duration, Dura
     ready = {name_of(n): condition(n, "Ready") or {} for n in evidence.list("nodes")}
     beats = {name: instant(c.get("lastHeartbeatTime")) for name, c in ready.items() if c.get("status") == "True"}
     yield from _ahead(beats, node, HEARTBEAT, f"Node/{node} lastHeartbeatTime")
-    pods = sorted(
-        evidence.objects.indexed("pods", "node", node), key=lambda p: str(p["metadata"].get("creationTimestamp"))
-    )
+    pods = sorted(pods_on(evidence, node), key=lambda p: str(p["metadata"].get("creationTimestamp")))
     for pod in pods[-1:]:
         started, bound = instant(status_of(pod).get("startTime")), transition_at(condition(pod, "PodScheduled"))
         # A kubelet that was down sees a pod late, but none sees it before it was bound.

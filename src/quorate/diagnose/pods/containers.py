@@ -15,6 +15,7 @@ from quorate.kube.names import repository
 from quorate.kube.objects import command_words, containers_in, label_of, name_of, spec_of
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
+from quorate.model.evidence import Evidence, remembered
 from quorate.model.logs.lines import KNOWN_LINES, searcher
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact
@@ -90,7 +91,7 @@ def program_mismatches(
         yield ProgramMismatch(text, 0.8, f"log of {case.name}", ("args", "env"))
         return
     name, own = _name(case.name), repository_of(container)
-    for other, containers in _neighbours(case):
+    for other, containers in _neighbours(case.evidence, case.namespace):
         same = [c for image, c in containers if image == own]
         if other is case.obj or not same:
             continue
@@ -103,7 +104,7 @@ def program_mismatches(
             yield ProgramMismatch(f"has the image of {label}, {container['image']}", 0.65, where, ("image",))
     is_shared = any(
         image == own and _serves(c, port)
-        for o, containers in _neighbours(case)
+        for o, containers in _neighbours(case.evidence, case.namespace)
         if o is not case.obj
         for image, c in containers
     )
@@ -155,7 +156,7 @@ def program_of_another(case: Case, container: Obj, *, changed: bool) -> ProgramM
         return None
     alike = [
         (name_of(o), o["kind"], _program(c), changed or _same_settings(c, container))
-        for o, containers in _neighbours(case)
+        for o, containers in _neighbours(case.evidence, case.namespace)
         for image, c in containers
         if o is not case.obj and image == own
     ]
@@ -175,22 +176,21 @@ def _program(container: Obj) -> str:
     return re.sub(r"[-_]", "", (words(container).split() or [""])[0].rpartition("/")[2].lower())
 
 
-def _neighbours(case: Case) -> list[tuple[Obj, list[tuple[str, Obj]]]]:
+@remembered
+def _neighbours(evidence: Evidence, namespace: str) -> list[tuple[Obj, list[tuple[str, Obj]]]]:
     """Return the workloads of the namespace, each with its containers and their images."""
-    known: dict[str, list[tuple[Obj, list[tuple[str, Obj]]]]] = case.evidence.cache.setdefault("images", {})
-    if case.namespace not in known:
-        known[case.namespace] = [
-            (o, [(repository_of(c), c) for c in containers_in(pod_spec(o))])
-            for o in workloads(case.evidence)
-            if o["metadata"].get("namespace") == case.namespace
-        ]
-    return known[case.namespace]
+    found = (o for o in workloads(evidence) if o["metadata"].get("namespace") == namespace)
+    return [(o, [(repository_of(c), c) for c in containers_in(pod_spec(o))]) for o in found]
 
 
 def _is_stranger(case: Case, container: Obj) -> bool:
     """Whether an image is named otherwise than its workload, in a namespace in which all others of the registry are named alike."""
     own = repository_of(container)
-    others = {name_of(o): containers[0][0] for o, containers in _neighbours(case) if containers and o is not case.obj}
+    others = {
+        name_of(o): containers[0][0]
+        for o, containers in _neighbours(case.evidence, case.namespace)
+        if containers and o is not case.obj
+    }
     near = {n: r for n, r in others.items() if r.rpartition("/")[0] == own.rpartition("/")[0]}
     alike = all(_fits(r.rpartition("/")[2], n) for n, r in near.items())
     return len(near) >= MIN_ALIKE and alike and not _fits(own.rpartition("/")[2], case.name)
@@ -201,7 +201,7 @@ def image_by_name(case: Case, container: Obj) -> str:
     registry = repository_of(container).rpartition("/")[0]
     near = [
         (name_of(o), c["image"])
-        for o, containers in _neighbours(case)
+        for o, containers in _neighbours(case.evidence, case.namespace)
         for image, c in containers[:1]
         if o is not case.obj and image.rpartition("/")[0] == registry
     ]

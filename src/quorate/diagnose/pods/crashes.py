@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.case import Case, clause, names, time_to_failure
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.pods.probes import concerns
@@ -140,8 +140,7 @@ def _guess_probe(pod: PodState) -> str:
 
 
 def _failure_time(probe: dict[str, Any]) -> Duration:
-    tries = (int(probe.get("failureThreshold") or 3) - 1) * int(probe.get("periodSeconds") or 10)
-    return (int(probe.get("initialDelaySeconds") or 0) + tries) * SECOND
+    return time_to_failure(probe) - int(probe.get("periodSeconds") or 10) * SECOND
 
 
 def last_log_lines(case: Case, pod: PodState, max_: int = 3) -> tuple[str, ...]:

@@ -139,7 +139,6 @@ _URL = lazy_regex(r"://(?P<user>[^:/@\s]*):(?P<password>[^@\s/]+)@(?P<host>[\w.-
 _WORDS = frozenset({"password", "passwd", "pass", "pwd"})
 _ASIDE = frozenset({"root", "admin", "replication", "exporter", "monitor", "file", "demo", "test", "login"})
 """Words of settings with the password of another user, or with none."""
-_RESTARTED = ROLLED_OUT
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,7 +186,7 @@ def write_password(case: Case, server: Obj, wrong: GivenPassword, right: GivenPa
     clients = [
         ObjectRef.of(w)
         for w in workloads(case.evidence, namespace)
-        if w["kind"] in _RESTARTED and w is not server and setting in settings_of(case.evidence, w)
+        if w["kind"] in ROLLED_OUT and w is not server and setting in settings_of(case.evidence, w)
     ]
     summary = f"Write the password in {right.place} into {wrong.place}, too, then restart what logs in with it"
     own = setting.holder == f"ConfigMap/{(name := setting.holder.partition('/')[2])}" and setting.key == setting.place

@@ -4,13 +4,14 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from difflib import SequenceMatcher
-from typing import Any, Literal
+from typing import Literal
 
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.network.names import is_slip
+from quorate.diagnose.workload import container_named
 from quorate.kube.names import full_name, repository
-from quorate.kube.objects import containers_in, name_of, status_of
+from quorate.kube.objects import containers_in, field_at, name_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, command, kubectl, placeholder
@@ -124,10 +125,10 @@ def failing_pulls(case: Case) -> list[FailingPull]:
 def _named_image(case: Case, pod: PodState) -> str:
     """Return the image that the kubelet says it pulls, if the spec was not read."""
     messages = [pod.message, *(t.message for t in reversed(case.events_of(pod.pod)))]
-    return next((found[1] for m in messages if (found := _IMAGE.search(m))), "its image")
+    return next((found[1] for m in messages if (found := NAMED_IMAGE.search(m))), "its image")
 
 
-_IMAGE = lazy_regex(r"image \"([^\"]+)\"")
+NAMED_IMAGE = lazy_regex(r"image \"([^\"]+)\"")
 
 
 def pull_error(case: Case, pull: FailingPull) -> PullError:
@@ -239,10 +240,8 @@ def pods_running_image(case: Case, pull: FailingPull) -> list[str]:
     out = []
     for pod in case.listed("pods"):
         for status in status_of(pod).get("containerStatuses") or ():
-            spec: dict[str, Any] = next(
-                (c for c in containers_in(pod["spec"]) if c.get("name") == status.get("name")), {}
-            )
-            if spec.get("image") == pull.image and status.get("imageID") and (status.get("state") or {}).get("running"):
+            spec = container_named(containers_in(pod["spec"]), status.get("name"))
+            if spec.get("image") == pull.image and status.get("imageID") and field_at(status, "state", "running"):
                 out.append(name_of(pod))
     return out
 
@@ -258,52 +257,25 @@ def cloud_login(image: str) -> Fix | None:
     """Return how the nodes are allowed to pull an image from a registry of their cloud; None for other registries."""
     name = full_name(image)
     if _ECR.match(name):
-        return Fix(
+        summary = (
             "Let the IAM role of the nodes read from ECR. If the repository is of another account, its policy has to allow that role, too. Outside of AWS a "
-            "Secret with the password of `aws ecr get-login-password` is needed, and a new one every 12 hours",
-            (
-                Manual(
-                    command(
-                        "aws",
-                        "iam",
-                        "attach-role-policy",
-                        role_name=placeholder("role-of-the-nodes"),
-                        policy_arn="arn:aws:iam::aws:policy/AmazonEC2ContainerRegistryReadOnly",
-                    )
-                ),
-            ),
+            "Secret with the password of `aws ecr get-login-password` is needed, and a new one every 12 hours"
         )
-    if (azure := _ACR.match(name)) is not None:
-        return Fix(
+        policy = "arn:aws:iam::aws:policy/AmazonEC2ContainerRegistryReadOnly"
+        allow = command(
+            "aws", "iam", "attach-role-policy", role_name=placeholder("role-of-the-nodes"), policy_arn=policy
+        )
+    elif azure := _ACR.match(name):
+        summary = (
             "Attach the registry to the AKS cluster, so that its nodes have the role AcrPull. Check that the tag exists, too: the answer is the same if not. "
-            "Outside of Azure the pod needs an imagePullSecret",
-            (
-                Manual(
-                    command(
-                        "az",
-                        "aks",
-                        "update",
-                        name=placeholder("cluster"),
-                        resource_group=placeholder("group"),
-                        attach_acr=azure["name"],
-                    )
-                ),
-            ),
+            "Outside of Azure the pod needs an imagePullSecret"
         )
-    if (google := _GOOGLE.match(name)) is not None:
-        return Fix(
-            "Let the service account of the nodes read from the registry. Outside of Google Cloud the pod needs an imagePullSecret",
-            (
-                Manual(
-                    command(
-                        "gcloud",
-                        "projects",
-                        "add-iam-policy-binding",
-                        google["project"],
-                        member=f"serviceAccount:{placeholder('account-of-the-nodes')}",
-                        role="roles/artifactregistry.reader",
-                    )
-                ),
-            ),
-        )
-    return None
+        cluster, group = placeholder("cluster"), placeholder("group")
+        allow = command("az", "aks", "update", name=cluster, resource_group=group, attach_acr=azure["name"])
+    elif google := _GOOGLE.match(name):
+        summary = "Let the service account of the nodes read from the registry. Outside of Google Cloud the pod needs an imagePullSecret"
+        member, role = f"serviceAccount:{placeholder('account-of-the-nodes')}", "roles/artifactregistry.reader"
+        allow = command("gcloud", "projects", "add-iam-policy-binding", google["project"], member=member, role=role)
+    else:
+        return None
+    return Fix(summary, (Manual(allow),))

@@ -251,7 +251,7 @@ OF_HEALTH = lazy_regex(r"\b(?:management|health\w*|admin|actuator|probes?|monito
 def _port_of_health(case: Case, pod: PodState, port: object) -> int | None:
     """Return the port of the listener that answers probes, by the log; None if it is the probed one, or there is none."""
     probed = _number(pod.container_spec(), port)
-    log = [*case.evidence.log(pod.pod, pod.container), *case.evidence.log(pod.pod, pod.container, True)]
+    log = _both_logs(case, pod)
     for line in log:
         # "Listening on: http://0.0.0.0:8080. Management interface listening on http://0.0.0.0:9000."
         after = OF_HEALTH.search(line)
@@ -259,6 +259,10 @@ def _port_of_health(case: Case, pod: PodState, port: object) -> int | None:
         if found is not None and str(probed) != found[1]:
             return int(found[1])
     return None
+
+
+def _both_logs(case: Case, pod: PodState) -> list[str]:
+    return [line for previous in (False, True) for line in case.evidence.log(pod.pod, pod.container, previous)]
 
 
 def _number(container: Obj, port: object) -> object:
@@ -280,7 +284,7 @@ def _wrong_port(case: Case, pod: PodState, probe: Probe, port: object) -> ProbeF
     if port is None:
         return None
     probed = int(str(port))
-    log = [*case.evidence.log(pod.pod, pod.container), *case.evidence.log(pod.pod, pod.container, True)]
+    log = _both_logs(case, pod)
     logged = {int(m[1]) for line in log for m in LISTENS.finditer(line)}
     own = own_ports(log)
     settings = [str(a) for a in command_words(container)]
@@ -321,7 +325,7 @@ def _too_slow(case: Case, pod: PodState, probe: Probe) -> ProbeFlaw | None:
     """Return the flaw if the log shows that the answer takes longer than the probe waits, or if it kills what was ready before."""
     limit = int(probe.spec.get("timeoutSeconds") or 1)
     path = str((probe.spec.get("httpGet") or {}).get("path") or "/")
-    log = [*case.evidence.log(pod.pod, pod.container), *case.evidence.log(pod.pod, pod.container, True)]
+    log = _both_logs(case, pod)
     longest = max((_seconds(line, path) for line in log if path in line), default=0.0)
     if longest > limit:
         text = f"waits {limit} s for an answer, and {path} takes up to {longest:g} s"

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from quorate.diagnose.network.calls import pods_behind, service_of_host
-from quorate.diagnose.workload import pods_of, workload_of
+from quorate.diagnose.workload import container_named, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import (
@@ -329,7 +329,7 @@ def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
     """Whether a pod is not ready by design: another one of its workload leads, and its log, a Lease or a note says that it stands by."""
     workload = workload_of(evidence, pod)
     leaders = [name_of(p) for p in pods_of(evidence, workload) if p is not pod and is_ready(p)]
-    spec: Obj = next((c for c in containers_in(pod["spec"]) if c["name"] == container), {})
+    spec = container_named(containers_in(pod["spec"]), container)
     would_be_ready = is_named_after(image_name(spec), images_where(lambda entry: entry.health.ready_as_replica))
     if not leaders or would_be_ready or messages_of(evidence, pod, container):
         return False

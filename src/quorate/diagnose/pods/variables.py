@@ -90,11 +90,7 @@ def _given(evidence: Evidence, namespace: str, container: Obj) -> set[str] | Non
                 names |= {f"{source.get('prefix') or ''}{k}" for k in config.get("data") or {}}
     if not evidence.was_read("services", namespace):
         return None
-    texts = (
-        *(v.get("value") for v in container.get("env") or ()),
-        *(container.get("command") or ()),
-        *(container.get("args") or ()),
-    )
+    texts = (*(v.get("value") for v in container.get("env") or ()), *command_words(container))
     references = {n for text in texts for n in _REFERENCE.findall(str(text or ""))}
     services = (*evidence.list("services", namespace), {"metadata": {"name": "kubernetes"}})
     prefixes = tuple(f"{name_of(s).upper().replace('-', '_')}_{p}" for s in services for p in ("SERVICE_", "PORT"))
