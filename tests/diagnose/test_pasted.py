@@ -26,6 +26,7 @@ def test_finds_the_cause(path: Path) -> None:
     result = diagnose_dump([path], DiagnosisRequest(((target, None),) if target else (), namespace))
     found = [f for d in result.diagnoses for f in d.findings if f.severity == "problem"]
     assert result.diagnoses
+    assert not [line for d in result.diagnoses for line in d.unexamined]
     if not question[3]:
         assert result.exit_code == 0, [d.headline for d in result.diagnoses]
         return

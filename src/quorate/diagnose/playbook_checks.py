@@ -12,7 +12,6 @@ from quorate.diagnose.pods.images import failing_pulls
 from quorate.diagnose.pods.probes import probe_of
 from quorate.diagnose.storage import pending_claims, pods_waiting_for_volumes, waits_for_node
 from quorate.diagnose.symptoms import STAGE_WORDS, overdue, quorum_lost_at
-from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.objects import field_at, finalizers_of, labels_of, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_ready, is_terminating, phase
@@ -183,7 +182,8 @@ def _control_plane(case: Case) -> Observation:
             age = case.age(leader.renewed) if leader.renewed is not None else "a time that is not known"
             lines.append(f"{component}: {leader.holder or 'no instance'} leads, not renewed for {age}")
             signals += _signal(leader.renewed, f"the last renewal of {component}", case.now)
-    for pod in _managers(case):
+    pods = case.evidence.list("pods", "kube-system")  # Managed clusters hide those of the controller manager.
+    for pod in (p for p in pods if name_of(p).startswith(f"{MANAGER}-")):
         name, ready = name_of(pod), is_ready(pod)
         restarts = [c for c in status_of(pod).get("containerStatuses") or () if c.get("restartCount")]
         restart_text = f", restarted {restarts[0]['restartCount']} times" if restarts else ""
@@ -202,12 +202,6 @@ def _control_plane(case: Case) -> Observation:
             f"either: {', '.join(waiting[:3])}"
         )
     return Observation(read, lines, signals, has_lease, "" if has_lease else "no Leases were read")
-
-
-def _managers(case: Case) -> list[Obj]:
-    """Return the pods of the controller manager. Managed clusters hide them."""
-    pods = case.evidence.list("pods", "kube-system")
-    return [p for p in pods if name_of(p).startswith(f"{MANAGER}-")]
 
 
 @_check
@@ -247,20 +241,23 @@ def _dns(case: Case) -> Observation:
     if not case.was_read("services"):
         return _unread(read, "the Services")
     service = case.service_named(name)
+    # A state whose start is not known is at most as old as its object.
     lines, signals = [], []
     if service is None:
         lines.append(f"there is no Service {name}")
-        signals += _lasting(case, case.obj, lines[-1])
+        signals += _signal(created_at(case.obj), lines[-1], case.now)
     else:
         spec = service["spec"]
         headless = spec.get("clusterIP") == "None"
         lines.append(f"clusterIP {spec.get('clusterIP')}{'' if headless else ' (not headless)'}")
         if case.kind == "StatefulSet" and not headless:
-            signals += _lasting(case, service, f"Service {name} is not headless")
+            signals += _signal(created_at(service), f"Service {name} is not headless", case.now)
         matches = of_labels(spec.get("selector")).matches(case.pod_labels)
         lines.append(f"its selector {'selects' if matches else 'does not select'} the pods of {case.label}")
         if not matches:
-            signals += _lasting(case, service, f"the selector of Service {name} does not select the pods")
+            signals += _signal(
+                created_at(service), f"the selector of Service {name} does not select the pods", case.now
+            )
         if spec.get("publishNotReadyAddresses"):
             lines.append("pods that are not ready are published too")
     servers = [p for p in case.evidence.list("pods", "kube-system") if labels_of(p).get("k8s-app") == "kube-dns"]
@@ -272,11 +269,6 @@ def _dns(case: Case) -> Observation:
             lines.append(f"{name_of(server)} is not ready")
             signals.append(Signal(at, lines[-1], case.now))
     return Observation(read, lines, signals)
-
-
-def _lasting(case: Case, obj: Obj, message: str) -> list[Signal]:
-    """Return a signal for a state whose start is not known: it is at most as old as its object."""
-    return _signal(created_at(obj), message, case.now)
 
 
 @_check

@@ -1,47 +1,31 @@
 """What the revisions of a workload have changed, which one was healthy, and how to go back to it."""
 
+import json
 from collections.abc import Iterator
 from dataclasses import dataclass
-from quorate.diagnose.advice.steps import corrects_template
-from quorate.diagnose.advice.steps import is_complete
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import per_case
-from quorate.diagnose.fixing.executor import PlanStep
-from quorate.diagnose.fixing.executor import RemedyError
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from typing import Any
+
+from quorate.diagnose.advice.steps import corrects_template, is_complete
+from quorate.diagnose.case import Case, per_case
+from quorate.diagnose.fixing.executor import PlanStep, RemedyError
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.pods.states import preparing_job
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import Instant
-from quorate.kube.objects import all_containers_in
-from quorate.kube.objects import containers_in
-from quorate.kube.objects import spec_of
+from quorate.kube.clock import HOUR, Instant
+from quorate.kube.objects import all_containers_in, containers_in, spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.times import human_duration
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
 from quorate.model.events import created_at
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import RESTARTED_AT
-from quorate.model.fix import Remedy
-from quorate.model.fix import Step
-from quorate.model.fix import Wait
-from quorate.model.fix import restart
+from quorate.model.fix import RESTARTED_AT, Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
 from quorate.model.managed_fields import managed_fields_of
-from quorate.model.pod_state import PodState
-from quorate.model.pod_state import SETTLED
+from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs
-from typing import Any
-import json
 
 # Choose a revision that is known to have been healthy, and go back to it.
 

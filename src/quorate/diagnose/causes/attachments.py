@@ -21,11 +21,11 @@ from quorate.diagnose.storage import (
     unregistered_driver,
 )
 from quorate.diagnose.workload import workload_of
-from quorate.kube.objects import label_of, name_of, status_of, uid_of
+from quorate.kube.objects import field_at, label_of, name_of, uid_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.taints import OUT_OF_SERVICE
-from quorate.model.command import get, grep, kubectl, logs, placeholder
+from quorate.model.command import get, grep, kubectl, placeholder
 from quorate.model.components import find_component, pod_down_on, words_of
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.pod_state import PodState, state_of
@@ -53,9 +53,9 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
         if (kept := failed_detachment(case, waiting_pod.pod)) is not None:
             return kept
         event = next((t for t in reversed(waiting_pod.attach) if not MULTI_ATTACH.search(t.message)), None)
-        errors = _errors(case, waiting_pod.pod.node)
         if event is None:
             continue
+        errors = _errors(case, waiting_pod.pod.node)
         assessment = Assessment().cites_event(0.88, event, waiting_pod.pod)
         if errors:
             assessment.supports(0.5, errors[0], "VolumeAttachment status.attachError")
@@ -96,8 +96,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
                 sentence += f". {at.label} in {at.namespace}, which attaches it, says: {error.text}"
                 assessment.supports(0.5, error.text, error.where)
                 objects = [at.label, *objects]
-                command = logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True)
-                advice = Fix(f"{error.remedy}: it then attaches the volume", (command,))
+                advice = error.advice("attaches the volume")
         return assessment.finding(
             sentence, advice, objects, title=meaning.title() if meaning is not None else "", suspect=by
         )
@@ -132,12 +131,8 @@ def _advice(node: str, message: str, driver: str) -> Fix:
 
 
 def _errors(case: Case, node: str) -> list[str]:
-    out = []
-    for attachment in case.evidence.list("volumeattachments.storage.k8s.io"):
-        error = status_of(attachment).get("attachError") or {}
-        if attachment["spec"].get("nodeName") == node and error.get("message"):
-            out.append(str(error["message"]))
-    return out
+    found = (a for a in case.evidence.list(ATTACHMENTS) if a["spec"].get("nodeName") == node)
+    return [str(text) for a in found if (text := field_at(a, "status", "attachError").get("message"))]
 
 
 REASON = "ReadWriteOncePod access mode already in-use by another pod"

@@ -64,7 +64,6 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.command import VALUE, Command, get, grep, kubectl, placeholder
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_annotations
 from quorate.model.operator_status import complaints
@@ -203,9 +202,9 @@ def certificate_refused(case: Case) -> Hypothesis | None:
             | Command(("base64", "-d"))
             | Command(("openssl", "x509", "-noout", "-subject", "-dates"))
         )
-    source = _source(case.evidence, server, secret) if server is not None and secret else None
+    source = maker_of(case.evidence, namespace_of(server), secret) if server is not None and secret else None
     suspect = None
-    if source is not None:
+    if source is not None and source["kind"] == "Certificate":
         label, until = (f"Certificate/{name_of(source)}", instant(status_of(source).get("notAfter")))
         if complaints(source):
             suspect = ObjectRef("Certificate", namespace_of(source), name_of(source))
@@ -218,12 +217,6 @@ def certificate_refused(case: Case) -> Hypothesis | None:
             command = restart(ObjectRef.of(server))
     advice = Fix(summary, (command,), RISK)
     return problem.assess().finding(sentence, advice, objects, suspect=suspect)
-
-
-def _source(evidence: Evidence, server: Obj, secret: str) -> Obj | None:
-    """Return the Certificate of cert-manager from which the Secret is made."""
-    found = maker_of(evidence, namespace_of(server), secret)
-    return found if found is not None and found["kind"] == "Certificate" else None
 
 
 def _certificate(server: Obj) -> str:
@@ -398,7 +391,12 @@ def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hy
         return None
     started = f"{newer.label} has started later{f', {case.age(since)} ago' if since else ''}"
     assessment = problem.assess()
-    assessment.supports(0.75, f"{_names(older)} and {newer.label} take it from {source}; {started}", newer.label, since)
+    assessment.supports(
+        0.75,
+        f"{', '.join(u.label for u in older)} and {newer.label} take it from {source}; {started}",
+        newer.label,
+        since,
+    )
     advice = Fix(
         f"If {source} was changed, restart all that still have what it said before",
         tuple(restart(u.ref) for u in older),
@@ -415,10 +413,6 @@ def _is_database(case: Case) -> bool:
     """Whether it runs a server with data: a new start does not give that another password, and may cost what no volume keeps."""
     containers = containers_in(case.pod_spec)
     return any(has_data(c) for c in containers)
-
-
-def _names(users: Iterable[Case]) -> str:
-    return ", ".join(u.label for u in users)
 
 
 def _neighbours(case: Case) -> list[Case]:

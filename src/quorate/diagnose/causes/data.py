@@ -76,10 +76,8 @@ def backup_old(case: Case) -> Hypothesis | None:
     if sign is None or not case.template:
         return None
     if schedule := sign.labels.get("schedule"):
-        what, command = (
-            f"the schedule {schedule}",
-            describe("backups.velero.io", n=case.namespace, l=f"velero.io/schedule-name={schedule}"),
-        )
+        what = f"the schedule {schedule}"
+        command = describe("backups.velero.io", n=case.namespace, l=f"velero.io/schedule-name={schedule}")
     else:
         what, command = (f"the claim {sign.labels.get('persistentvolumeclaim', '')}", case.describe("volumesnapshots"))
     advice = Fix(
@@ -439,10 +437,8 @@ def migration_pending(case: Case) -> Hypothesis | None:
         name = name_of(job)
         assessment.supports(0.5, f"Job/{name} has not completed", f"Job/{name} status")
         sentence, objects = f"{sentence}; Job/{name} has not completed", [*objects, f"Job/{name}"]
-        summary, command = (
-            f"See why Job/{name} does not complete, and correct that",
-            case.show_logs(f"job/{name}", all_containers=True),
-        )
+        summary = f"See why Job/{name} does not complete, and correct that"
+        command = case.show_logs(f"job/{name}", all_containers=True)
     else:
         summary = "Run the migrations of this version, as its documentation says, before its pods start"
         command = problem.log_command

@@ -9,7 +9,7 @@ from quorate.checks.budgets.selection import one_at_a_time
 from quorate.checks.finalizers import BUILT_IN, RISK, Keeper, keeper_of, remaining_resources
 from quorate.checks.mistakes import ALWAYS_ALLOW
 from quorate.diagnose.advice.steps import as_advice
-from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.case import Case, clause, first_of, names
 from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
@@ -19,8 +19,8 @@ from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.budgets import Budget
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import field_at, finalizers_of, label_of, name_of, status_of
-from quorate.kube.pod import condition, grace_period, is_terminating
+from quorate.kube.objects import field_at, finalizers_of, has_condition, label_of, name_of, status_of
+from quorate.kube.pod import condition, grace_period, is_finished, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, describe, get, grep
@@ -150,7 +150,7 @@ def _of_budget(case: Case) -> Hypothesis | None:
         protected = case.other(obj)
         finding = budget_blocks.function(protected)
         if finding is not None and case.label in finding.objects:
-            by = ObjectRef(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
+            by = protected.ref if protected.unhealthy_pods else None
             return replace(finding, suspect=by)
     return None if case.was_read("pods") else _of_budget_alone(case)
 
@@ -320,14 +320,9 @@ def _summary(keeper: Keeper) -> str:
     return as_advice(keeper.fix, also="" if keeper.controller or keeper.finalizer in BUILT_IN else last_resort).title
 
 
-def _ended(pod: dict[str, object]) -> bool:
-    status = pod.get("status")
-    if not isinstance(status, dict):
-        return False
-    if status.get("phase") in ("Succeeded", "Failed"):
-        return True
-    states = [s.get("state") or {} for s in status.get("containerStatuses") or ()]
-    return bool(states) and all("terminated" in s for s in states)
+def _ended(pod: Obj) -> bool:
+    states = [s.get("state") or {} for s in status_of(pod).get("containerStatuses") or ()]
+    return is_finished(pod) or (bool(states) and all("terminated" in s for s in states))
 
 
 @cause("A pod is shutting down within its grace period")
@@ -477,13 +472,11 @@ def _content(case: Case) -> Hypothesis | None:
     if keeper.down is None and (failed := _failed_clean_up(case, held)) is not None:
         assessment.supports(0.5, failed.message, "event", failed.last)
         state = f"its controller fails to clean up: {failed.message}"
-        summary, commands = (
-            "Remove the reason that its controller names: it then cleans up, and removes the finalizer",
-            (),
-        )
+        summary = "Remove the reason that its controller names: it then cleans up, and removes the finalizer"
+        commands = ()
     else:
         assessment.supports(0.1, keeper.text)
-    what = f"{labels[0]}{f' and {len(labels) - 1} more' if len(labels) > 1 else ''}" if labels else "something in it"
+    what = first_of(labels, 1) or "something in it"
     left = _true(case, "NamespaceContentRemaining")
     show = (
         get(",".join(remaining_resources(case.obj)) or "all", n=case.name)
@@ -534,18 +527,13 @@ def _own(case: Case, since: int) -> Hypothesis | None:
     assessment = Assessment().supports(
         0.9, f"{field} has {', '.join(own)}, {age} after the deletion", f"{case.label} {field}", since
     )
-    if _removed(case):
+    if has_condition(case.obj, "NamespaceContentRemaining", "False"):
         assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
     assessment.supports(0.1, keeper.text)
     advice = Fix(_summary(keeper), (get("namespace", case.name, o="yaml"), *keeper.fix.steps), EMPTYING_RISK)
     sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
     by = keeper.down
     return assessment.finding(sentence, advice, suspect=by)
-
-
-def _removed(case: Case) -> bool:
-    found = condition(case.obj, "NamespaceContentRemaining")
-    return found is not None and found.get("status") == "False"
 
 
 def _objects(case: Case) -> list[Obj]:

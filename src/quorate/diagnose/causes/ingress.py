@@ -22,7 +22,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
 from quorate.model.events import created_at
-from quorate.model.fix import Fix, Manual, ObjectRef, Patch, replace_field, set_annotations
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch, add_field, replace_field, set_annotations
 from quorate.model.logs.messages import log_of
 from quorate.model.operator_status import complaints
 from quorate.model.unseen import is_from_text
@@ -244,8 +244,7 @@ def _certificate_advice(case: Case, entry: int, name: str) -> Fix:
 
 
 def _rename(case: Case, entry: int, name: str) -> Patch:
-    patch = [{"op": "replace", "path": f"/spec/tls/{entry}/secretName", "value": name}]
-    return Patch(case.ref, patch, "json")
+    return replace_field(case.ref, f"/spec/tls/{entry}/secretName", name)
 
 
 WRONG_ONE = lazy_regex(
@@ -279,10 +278,9 @@ def ingress_certificate_unused(case: Case) -> Hypothesis | None:
             f"Ingress {case.name} has a certificate for {unnamed[0]}, and {what}: ingress-nginx shows a certificate only for hosts of rules, "
             "and its own one (Kubernetes Ingress Controller Fake Certificate) for all others"
         )
-        patch = [{"op": "add", "path": f"/spec/rules/{number}/host", "value": unnamed[0]}]
         advice = Fix(
             f"Name {unnamed[0]} in the rule",
-            (Patch(case.ref, patch, "json"),),
+            (add_field(case.ref, f"/spec/rules/{number}/host", unnamed[0]),),
             "requests for other hosts, or for the bare address, no longer find this rule" if "" in ruled else "",
         )
         return assessment.finding(sentence, advice)

@@ -162,7 +162,7 @@ def _operator_command(case: Case, group: str) -> Command:
     if controller is None:
         return get("deployments", A=True)
     at = controller.subject
-    return logs(f"{at.kind.lower()}/{at.name}", at.namespace, tail=100)
+    return logs(at.argument, at.namespace, tail=100)
 
 
 def _is_past_run(case: Case) -> bool:

@@ -269,18 +269,14 @@ def node_selector_unmatched(case: Case) -> Hypothesis | None:
     )
     similar = nearest(value, {n[key] for n in known if key in n}, 1)
     if key in IDENTITIES:
-        summary, command = (
-            f"There is no node with {key}={value}: correct the nodeSelector, or take it out",
-            _select(case, key, None),
-        )
+        summary = f"There is no node with {key}={value}: correct the nodeSelector, or take it out"
+        command = _select(case, key, None)
     elif similar:
         sentence += f"; there are nodes with {key}={similar[0]}"
         summary, command = (f"Correct {key} in the nodeSelector: {similar[0]} exists", _select(case, key, similar[0]))
     else:
-        summary, command = (
-            f"Label a node with {labels}, or correct the nodeSelector",
-            set_labels(ObjectRef("Node", "", placeholder("node")), {key: value}),
-        )
+        summary = f"Label a node with {labels}, or correct the nodeSelector"
+        command = set_labels(ObjectRef("Node", "", placeholder("node")), {key: value})
     advice = advice_with_rollback(case, summary, get("nodes", show_labels=True), command)
     return assessment.finding(sentence, advice)
 

@@ -59,7 +59,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE
 from quorate.model.events import FORWARD_FAILED, Event
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef, Patch, patch_container, patch_template, set_env
+from quorate.model.fix import Fix, ObjectRef, Patch, patch_container, patch_template, replace_field, set_env
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of, may_say
 from quorate.model.pod_state import PodState
@@ -359,10 +359,9 @@ def _unserved_port(case: Case, pod: PodState, service: Obj, port: ServicePort) -
     elif listens and declared is not None and isinstance(port.target, str) and changed is None:
         # The name leads to the number that the container declares.
         at = f"/spec/template/spec/containers/{containers.index(container)}/ports/{[p['containerPort'] for p in container['ports']].index(number)}"
-        patch = [{"op": "replace", "path": f"{at}/containerPort", "value": int(listens[1])}]
         advice = Fix(
             f"Declare {listens[1]} as the port named {port.target}",
-            (Patch(case.ref, patch, "json"),),
+            (replace_field(case.ref, f"{at}/containerPort", int(listens[1])),),
             "its pods are replaced",
         )
     title = ANOTHER if is_stranger else ""

@@ -113,8 +113,7 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
         sentence += f": {at.label} in {at.namespace} says: {error.text}"
         assessment.supports(0.5, error.text, error.where)
         objects = [at.label, *objects]
-        command = logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True)
-        advice = Fix(f"{error.remedy}: it then creates the volume", (command,))
+        advice = error.advice("creates the volume")
     return assessment.finding(
         sentence, advice, objects, suspect=component.subject if component is not None and component.is_down else None
     )
@@ -268,7 +267,7 @@ def storage_capacity(case: Case) -> Hypothesis | None:
         assessment.supports(0.6, f"there is no CSIStorageCapacity for class {claim.class_name}", "CSIStorageCapacities")
     if component is not None:
         at = component.subject
-        commands.append(logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True))
+        commands.append(logs(at.argument, at.namespace, all_containers=True))
         objects = [at.label, *objects]
     if error is not None:
         sentence += f": {error.component.label} in {error.component.namespace}, its driver, says: {error.text}"

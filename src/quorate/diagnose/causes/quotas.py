@@ -22,7 +22,7 @@ from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
-from quorate.kube.objects import WORKLOADS, containers_in, name_of, resources_of, status_of
+from quorate.kube.objects import WORKLOADS, containers_in, field_at, name_of, resources_of, status_of
 from quorate.kube.pod import claim_names, totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
@@ -332,8 +332,7 @@ def _exceeds(used: str, more: str, hard: str) -> bool:
 
 
 def _has_room_now(quota: Obj, requested: str) -> bool:
-    status = status_of(quota)
-    hard, used = status.get("hard") or {}, status.get("used") or {}
+    hard, used = field_at(quota, "status", "hard"), field_at(quota, "status", "used")
     return not any(n in hard and _exceeds(used.get(n, "0"), a, hard[n]) for n, a in _amounts(requested).items())
 
 

@@ -86,8 +86,7 @@ def broken_rollback(case: Case) -> Hypothesis | None:
     if pod is None:
         return None
     revision = case.hash_of(pod)
-    assessment = Assessment()
-    assessment.supports(
+    assessment = Assessment().supports(
         0.85,
         f"{pod.name} is not ready and runs revision {revision}, not the newest, {case.update_hash}",
         f"{pod.label} metadata.labels[controller-revision-hash]",
@@ -302,8 +301,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     if found is None or unfinished_change(case) is not None:
         return None
     held_back = [p for p in case.pods if p.pod in found[0]]
-    assessment = Assessment()
-    assessment.supports(
+    assessment = Assessment().supports(
         0.8,
         f"partition is {case.partition}, and {names(held_back)} below it {verb(held_back, 'is')} not of the "
         "newest revision",
@@ -395,7 +393,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
     """Nothing is wrong: a change is in progress. The finding estimates how long it still takes."""
     if case.server_fixed:
         return _next_start(case)
-    unhealthy = [p for p in case.pods if not p.is_healthy]
+    unhealthy = case.unhealthy_pods
     outdated = [p for p in case.outdated if not case.held_back(p)]
     if case.strategy == "OnDelete" or case.spec.get("paused"):
         outdated = []

@@ -19,20 +19,20 @@ from quorate.diagnose.network.calls import (
 )
 from quorate.diagnose.network.complaints import complaining_callers, complaint_about
 from quorate.diagnose.network.names import is_unserved
-from quorate.diagnose.network.ports import add_complaints, ports_of
+from quorate.diagnose.network.ports import add_complaints, ports_of, slices_of
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.related import backend_names, labels_of_pods, selected_workloads
 from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers, troubled_server
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, labels_of, name_of, spec_of
+from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, add_field, patch_template
 from quorate.model.unseen import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
@@ -57,12 +57,11 @@ def endpoints_unfit(case: Case) -> Hypothesis | None:
         text = f"the port of its endpoints is {has}, and that of the Service {needs}"
         assessment = Assessment().supports(0.93, text, f"Endpoints/{case.name} subsets[{number}].ports")
         sentence = f"Service {case.name} leads nowhere: {text}. They belong together only if they have the same name"
-        patch = [{"op": "add", "path": f"/subsets/{number}/ports/0/name", "value": wanted[0]}]
         advice = Fix(
             f"Give the port of the endpoints the name {wanted[0]}"
             if wanted[0]
             else "Leave out the name of the port in the endpoints",
-            (Patch(case.ref, patch, "json"),),
+            (add_field(case.ref, f"/subsets/{number}/ports/0/name", wanted[0]),),
         )
         return assessment.finding(sentence, advice, [case, f"Endpoints/{case.name}"])
     return None
@@ -153,11 +152,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
 def _without_selector(case: Case) -> Hypothesis | None:
     """Find a Service that has no selector, and for which nobody has written endpoints instead."""
     evidence = case.evidence
-    slices = [
-        s
-        for s in evidence.list("endpointslices.discovery.k8s.io", case.namespace)
-        if labels_of(s).get("kubernetes.io/service-name") == case.name
-    ]
+    slices = slices_of(case)
     written = (evidence.get("endpoints", case.namespace, case.name) or {}).get("subsets") or any(
         s.get("endpoints") for s in slices
     )

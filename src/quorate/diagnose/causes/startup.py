@@ -25,7 +25,7 @@ from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
-from quorate.model.fix import Fix, Patch, Step, patch_pod_spec
+from quorate.model.fix import Fix, Step, add_field, patch_pod_spec
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
@@ -52,10 +52,9 @@ def init_never_ends(case: Case) -> Hypothesis | None:
     index = pod.spec["initContainers"].index(container)
     declared = case.pod_spec.get("initContainers") or ()
     is_own = case.kind in WORKLOADS and [c["name"] for c in declared[index : index + 1]] == [pod.container]
-    patch = [{"op": "add", "path": f"/spec/template/spec/initContainers/{index}/restartPolicy", "value": "Always"}]
     advice = Fix(
         f"Give {pod.container} restartPolicy: Always, which makes it a sidecar (Kubernetes 1.29 and later), or move it to the containers",
-        (Patch(case.ref, patch, "json"),) if is_own else (),
+        (add_field(case.ref, f"/spec/template/spec/initContainers/{index}/restartPolicy", "Always"),) if is_own else (),
     )
     sentence = f"{clause(pods, 'waits')} for the end of init container {pod.container}, which serves and never ends"
     return assessment.finding(sentence, advice, [case, *pods])

@@ -10,7 +10,7 @@ from quorate.kube.objects import containers_in, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, logs
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
 from quorate.software.log_phrases import ADVICE
@@ -197,6 +197,11 @@ class ComponentError:
         if "could not find the requested resource" in self.text or "no matches for kind" in self.text:
             return f"Update {self.component.label} to a release for this version of Kubernetes, which no longer serves an API that it uses"
         return f"Correct what {self.component.label} reports"
+
+    def advice(self, then: str) -> Fix:
+        """Advise to correct it. `then` is what the component goes on to do."""
+        command = logs(self.component.argument, self.component.namespace, all_containers=True)
+        return Fix(f"{self.remedy}: it then {then}", (command,))
 
 
 def last_error(evidence: Evidence, component: ObjectRef, about: Iterable[str] = ()) -> ComponentError | None:

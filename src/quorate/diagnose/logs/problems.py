@@ -27,7 +27,6 @@ from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
-from quorate.model.wording import plural
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import is_named_after, runs_one_of
@@ -239,15 +238,19 @@ class LoggedProblem:
             return describe("pod", self.first.name, n=self.case.namespace)
         return logs(self.first.name, self.case.namespace, self.container, previous=self.first.stage == "crashing")
 
+    @property
+    def _quoted(self) -> str:
+        count = self.message.count
+        return self.text[:300] + (f" ({count} times)" if count > 1 else "")
+
     def assess(self) -> Assessment:
         """Return the evidence that every logged problem has."""
         pod, message = self.first, self.message
-        times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
         weight = READY if pod.stage == "ready" else DECIDES if self.decides else EARLIER
         if weight == EARLIER and _is_overruled(self.case, self):
             weight = OVERRULED
         out = Assessment(*self.pods, self.case).supports(
-            weight, f"its log says: {message.text[:300]}{times}", self.where, message.since
+            weight, f"its log says: {self._quoted}", self.where, message.since
         )
         if pod.stage in ("crashing", "failed", "init"):
             ended = (
@@ -264,10 +267,7 @@ class LoggedProblem:
 
     def assess_complaint(self) -> Assessment:
         """Return the evidence that the log of a client gives about its server."""
-        message = self.message
-        times = f" ({plural(message.count, 'time')})" if message.count > 1 else ""
-        text = f"{self.first.name} says: {message.text[:300]}{times}"
-        return Assessment().supports(READY, text, self.where, message.since)
+        return Assessment().supports(READY, f"{self.first.name} says: {self._quoted}", self.where, self.message.since)
 
     def title(self, title: str = "") -> str:
         """Return the meaning that the phrase has for exactly this message as a title, or else this one."""

@@ -254,14 +254,11 @@ def names_not_reached(case: Case) -> Iterator[tuple[LoggedProblem, str]]:
     problem = logged(case, "refused")
     if problem is None or "refused" in problem.text.lower():
         return  # Who is refused has an address.
-    named = service_named(case.evidence, problem.named("host"), case.namespace) if problem.named("host") else None
-    if named is not None and case.evidence.get("services", *named) is not None:
-        yield problem, problem.named("host")
-    for line in case.evidence.log(problem.first.pod, problem.container):
-        for address in ADDRESS.finditer(line):
-            place = service_named(case.evidence, address["host"], case.namespace)
-            if place is not None and case.evidence.get("services", *place) is not None:
-                yield problem, address["host"]
+    lines = case.evidence.log(problem.first.pod, problem.container)
+    for host in filter(None, (problem.named("host"), *(m["host"] for line in lines for m in ADDRESS.finditer(line)))):
+        place = service_named(case.evidence, host, case.namespace)
+        if place is not None and case.evidence.get("services", *place) is not None:
+            yield problem, host
 
 
 def is_public(address: str) -> bool:

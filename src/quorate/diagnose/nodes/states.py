@@ -47,11 +47,11 @@ class NodeStates:
 @remembered
 def node_states(evidence: Evidence) -> NodeStates:
     nodes = evidence.list("nodes")
-    ready = [(name_of(n), ready_condition) for n in nodes if (ready_condition := condition(n, "Ready")) is not None]
+    ready = [(name_of(n), found) for n in nodes if (found := condition(n, "Ready")) is not None]
     return NodeStates(
-        unreachable=frozenset(name for name, ready_condition in ready if ready_condition.get("status") != "True"),
-        reporting=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "False"),
-        ready=frozenset(name for name, ready_condition in ready if ready_condition.get("status") == "True"),
+        unreachable=frozenset(name for name, found in ready if found.get("status") != "True"),
+        reporting=frozenset(name for name, found in ready if found.get("status") == "False"),
+        ready=frozenset(name for name, found in ready if found.get("status") == "True"),
         cordoned=frozenset(name_of(n) for n in nodes if n["spec"].get("unschedulable")),
     )
 
@@ -171,7 +171,9 @@ def _free_capacity(evidence: Evidence, node: Obj, resource: str) -> FreeCapacity
     allocatable = _amount((status_of(node).get("allocatable") or {}).get(resource))
     free: Fraction | None = None
     if evidence.was_read("pods"):
-        free = allocatable - sum((requested(p, resource) for p in _pods_on(evidence, node)), Fraction(0))
+        free = allocatable - sum(
+            (requested(p, resource) for p in pods_on(evidence, name_of(node)) if not is_finished(p)), Fraction(0)
+        )
     return FreeCapacity(name_of(node), free, allocatable)
 
 
@@ -185,10 +187,6 @@ def could_hold(node: Obj, pod: Obj) -> bool:
 
 def _rank(room: FreeCapacity) -> Fraction:
     return room.free if room.free is not None else room.allocatable
-
-
-def _pods_on(evidence: Evidence, node: Obj) -> list[Obj]:
-    return [p for p in pods_on(evidence, name_of(node)) if not is_finished(p)]
 
 
 def requested(pod: Obj, resource: str) -> Fraction:
@@ -294,7 +292,7 @@ def clock_error(evidence: Evidence, node: str) -> ClockError | None:
     for event in evidence.events_named("Node", "", node):
         if event.warning and _CLOCK.search(f"{event.reason} {event.message}"):
             return ClockError(f"is wrong ({event.message})", f"event on Node/{node}")
-    if (condition(obj, "Ready") or {}).get("status") != "True":
+    if not has_condition(obj, "Ready"):
         return None
     for difference, tolerance, where in _differences(evidence, node):
         if abs(difference) > tolerance:
@@ -370,5 +368,4 @@ def nodes_without(evidence: Evidence, daemon_set: Obj, resource: str) -> list[Ob
 def awaited_devices(evidence: Evidence) -> dict[str, str]:
     """Return the devices for which pods wait that have no node, each with the name of such a pod."""
     waiting = [p for p in evidence.list("pods") if not p["spec"].get("nodeName") and not is_finished(p)]
-    found = {r: name_of(p) for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}
-    return found
+    return {r: name_of(p) for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}

@@ -143,14 +143,14 @@ def _failure_time(probe: dict[str, Any]) -> Duration:
     return time_to_failure(probe) - int(probe.get("periodSeconds") or 10) * SECOND
 
 
-def last_log_lines(case: Case, pod: PodState, max_: int = 3) -> tuple[str, ...]:
+def last_log_lines(case: Case, pod: PodState) -> tuple[str, ...]:
     """Return the last messages of the log, the one that decides at the end; only errors if there are any."""
     log = case.log_of(pod)
     lines = [w for w in log if not w.is_frame]
     errors = [w.text for w in lines[-40:] if w.level in ("fatal", "error") or ERROR_LINE.search(w.text)]
     known = [m.text for m in messages_of(case.evidence, pod.pod, pod.container)[:1]]
     deciding = known or [text for text in (deciding_line(log),) if text]
-    return tuple([*(t for t in errors or [w.text for w in lines] if t not in deciding), *deciding][-max_:])
+    return tuple([*(t for t in errors or [w.text for w in lines] if t not in deciding), *deciding][-3:])
 
 
 def describe_exit(exit: Exit | None) -> str:
@@ -184,7 +184,7 @@ def init_crashes(case: Case) -> list[Crash]:
 def largest_crash(case: Case, matches: Callable[[Crash], bool], *, with_init: bool = False) -> Crash | None:
     """Return the matching crash with the most pods; `with_init`: also of init containers."""
     matching = [c for c in (*crashes(case), *(init_crashes(case) if with_init else ())) if matches(c)]
-    return max(matching, key=lambda c: len(c.pods)) if matching else None
+    return max(matching, key=lambda c: len(c.pods), default=None)
 
 
 # A bus error of a container that may not use the huge pages of its node.

@@ -144,10 +144,14 @@ def estimated_start(pod: PodState) -> Instant | None:
         return None
     present = int(wait[1] or 0) * MINUTE + int(wait[2] or 0) * SECOND
     crashes = next((i for i in range(10) if FIRST_WAIT << i == present), pod.restarts)
-    waits = sum(min(FIRST_WAIT << min(i, 10), LONGEST_WAIT) for i in range(min(crashes, pod.restarts)))
+    waits = _back_off(min(crashes, pod.restarts))
     created = instant(status_of(pod.pod).get("startTime") or pod.pod["metadata"].get("creationTimestamp"))
     start = max(ended - waits - crashes * pod.exit.duration, created or 0)
     return start if pod.since is None else min(start, pod.since)
+
+
+def _back_off(crashes: int) -> Duration:
+    return sum(min(FIRST_WAIT << min(i, 10), LONGEST_WAIT) for i in range(crashes))
 
 
 def _about(event: Event, pod: PodState) -> bool:
@@ -158,7 +162,7 @@ def _about(event: Event, pod: PodState) -> bool:
 
 def _longest(pod: PodState) -> Duration:
     """Return the longest time that the loop can have taken with its restarts. Each run counts 1.5 times the last one."""
-    waits = sum(min(FIRST_WAIT << min(i, 10), LONGEST_WAIT) for i in range(pod.restarts))
+    waits = _back_off(pod.restarts)
     run_time = pod.exit.duration if pod.exit is not None and pod.exit.duration is not None else 0
     return waits + (pod.restarts + 1) * (run_time * 3 // 2 + FIRST_WAIT)
 
