@@ -173,7 +173,7 @@ def create_world(
     `store` may hold objects already. With `bootstrapped`, no bootstrap objects are created.
     """
     world = World(seed, config or WorldConfig(), store)
-    world.server.adopt_events()
+    world.server.event_ttl.adopt()
     if not bootstrapped:
         create_bootstrap_objects(world.client(manager="kube-apiserver"), world.config, world.now)
     world.manager.start()

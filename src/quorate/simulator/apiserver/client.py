@@ -9,10 +9,10 @@ from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.kube.errors import not_found
 from quorate.kube.ports import Subresource
-from quorate.kube.selectors import parse
+from quorate.kube.selectors import parse, parse_fields
 from quorate.simulator.apiserver.access.user import user_named
 from quorate.simulator.apiserver.http import not_served
-from quorate.simulator.apiserver.listing import field_filter, field_terms
+from quorate.simulator.apiserver.listing import field_filter
 from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
@@ -57,7 +57,7 @@ class LocalClient:
             labels = parse(label_selector)
             obj = [o for o in obj if labels.matches(o["metadata"].get("labels"))]
         if field_selector:
-            keep = field_filter(self._kind(resource), field_terms(field_selector))
+            keep = field_filter(self._kind(resource), parse_fields(field_selector).terms)
             obj = [o for o in obj if keep(o)]
         return list(obj)
 

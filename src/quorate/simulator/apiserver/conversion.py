@@ -4,6 +4,7 @@ events.k8s.io/v1 Events are stored as core/v1 Events, autoscaling/v1 HorizontalP
 other built-in kinds are stored as they are served. (Kubernetes: pkg/apis/events/v1, pkg/apis/autoscaling/v1.)
 """
 
+from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
 import orjson
@@ -100,7 +101,7 @@ def _to_hpa_v1(obj: Obj) -> Obj:
     if conditions:
         kept[CONDITIONS] = conditions
     if behavior:
-        kept[BEHAVIOR] = _behavior(behavior, upper=True)
+        kept[BEHAVIOR] = _renamed(behavior, str.upper)
     if kept:
         annotations = dict(meta.get("annotations") or {})
         annotations.update((name, orjson.dumps(value).decode()) for name, value in kept.items())
@@ -138,9 +139,9 @@ def _to_hpa_v2(obj: Obj) -> Obj:
     metrics = [] if cpu is None else [_cpu_metric(cpu)]
     metrics += [_to_metric_v2(metric, "target") for metric in _pop_list(annotations, METRICS)]
     spec["metrics"] = metrics or [_cpu_metric(_DEFAULT_CPU)]
-    behavior = _pop_map(annotations, BEHAVIOR)
-    if behavior:
-        spec["behavior"] = _behavior(behavior, upper=False)
+    behavior = _parse(annotations.pop(BEHAVIOR, ""))
+    if behavior and isinstance(behavior, dict):
+        spec["behavior"] = _renamed(behavior, str.lower)
     utilization = status.pop("currentCPUUtilizationPercentage", None)
     current = [_to_metric_v2(metric, "current") for metric in _pop_list(annotations, CURRENT)]
     if not current and utilization is not None:
@@ -165,11 +166,6 @@ def _pop_list(annotations: dict[str, str], name: str) -> list[Obj]:
     """Remove an annotation and return its list; an empty one if it is missing or invalid."""
     value = _parse(annotations.pop(name, ""))
     return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
-
-
-def _pop_map(annotations: dict[str, str], name: str) -> Obj:
-    value = _parse(annotations.pop(name, ""))
-    return value if isinstance(value, dict) else {}
 
 
 def _parse(text: Any) -> Any:
@@ -203,19 +199,11 @@ def _to_metric_v2(metric: Obj, kind: str) -> Obj:
     return {"type": source, field: {**body, kind: values}}
 
 
-def _behavior(behavior: Obj, *, upper: bool) -> Obj:
+def _renamed(value: Any, initial: Callable[[str], str]) -> Any:
     """Convert field names: the annotation has those of Go's internal type, which begin with capitals."""
-
-    def renamed(value: Any) -> Any:
-        if isinstance(value, dict):
-            letter = str.upper if upper else str.lower
-            return {letter(k[:1]) + k[1:]: renamed(v) for k, v in value.items()}
-        if isinstance(value, list):
-            return [renamed(v) for v in value]
-        return value
-
-    found: Obj = renamed(behavior)
-    return found
+    if isinstance(value, dict):
+        return {initial(name[:1]) + name[1:]: _renamed(item, initial) for name, item in value.items()}
+    return [_renamed(item, initial) for item in value] if isinstance(value, list) else value
 
 
 # Access to the views (incremental summaries) of the store.

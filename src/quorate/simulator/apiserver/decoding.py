@@ -1,4 +1,7 @@
-"""Decodes bodies."""
+"""Decodes parsed bodies to objects of a kind.
+
+(Kubernetes: apiserver/pkg/endpoints/handlers, transformDecodeError and addStrictDecodingWarnings.)
+"""
 
 from typing import Any
 
@@ -75,9 +78,7 @@ def is_registered(mapper: RESTMapper, group: str, api_version: str, kind: str) -
     return (served is not None and served.custom is None) or kind in _NOT_SERVED.get(api_version, "").split()
 
 
-# Decodes parsed bodies to objects of a kind.
-#
-# (Kubernetes: apiserver/pkg/endpoints/handlers, transformDecodeError and addStrictDecodingWarnings.)
+# Decoding.
 
 NO_KIND = APIResource("", "", "", "", "", False, "")
 """Errors of patches name no kind."""

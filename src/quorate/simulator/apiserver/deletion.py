@@ -12,7 +12,8 @@ from quorate.kube.errors import conflict
 from quorate.kube.objects import finalizers_of
 from quorate.kube.times import parse_time, time_text
 from quorate.simulator.apiserver.http import SUCCESS
-from quorate.simulator.apiserver.options import invalid_options, propagation_errors
+from quorate.simulator.apiserver.listing import reject_options
+from quorate.simulator.apiserver.options import propagation_errors
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 
@@ -52,9 +53,7 @@ def check_preconditions(resource: APIResource, obj: Obj, options: Options) -> No
 
 def check_options(options: Options) -> None:
     """Raise StatusError (422) for an unknown propagation policy, or if orphanDependents is set, too."""
-    errors = propagation_errors(options.propagation, options.orphan_dependents)
-    if errors:
-        raise invalid_options("DeleteOptions", errors)
+    reject_options("DeleteOptions", propagation_errors(options.propagation, options.orphan_dependents))
 
 
 def deletion_finalizers(strategy: Strategy, obj: Obj, options: Options) -> list[str]:

@@ -122,7 +122,7 @@ def _roots(mapper: RESTMapper, root: str) -> Obj:
     if root == "api":
         address = {"clientCIDR": "0.0.0.0/0", "serverAddress": "127.0.0.1:443"}
         return {"kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": [address]}
-    groups = [_group(mapper, name) for name in mapper.groups()]
+    groups = [group_entry(name, _versions(mapper, name)) for name in mapper.groups()]
     return {"kind": "APIGroupList", "apiVersion": "v1", "groups": groups}
 
 
@@ -130,11 +130,7 @@ def group(mapper: RESTMapper, name: str) -> Obj | None:
     """/apis/NAME."""
     if name not in mapper.groups():
         return None
-    return {"kind": "APIGroup", "apiVersion": "v1", **_group(mapper, name)}
-
-
-def _group(mapper: RESTMapper, name: str) -> Obj:
-    return group_entry(name, _versions(mapper, name))
+    return {"kind": "APIGroup", "apiVersion": "v1", **group_entry(name, _versions(mapper, name))}
 
 
 def _versions(mapper: RESTMapper, name: str) -> list[str]:

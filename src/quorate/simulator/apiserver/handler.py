@@ -47,7 +47,7 @@ class RequestHandler:
             request = self.server.authorizer.authorize(request)
             route = parse_route(self.server.rest_mapper, request.path)
             if route is None:
-                return non_resource.serve(self.server, request, self.ready)
+                return non_resource.serve_non_resource(self.server, request, self.ready)
             response = self._resource(request, route)
         except StatusError as status:
             response = respond.write_error(status, request.headers, request.query)

@@ -24,7 +24,8 @@ from quorate.kube.patch.json_patch import json_kind
 from quorate.kube.selectors import Selector, parse, parse_fields
 from quorate.simulator.apiserver.negotiate import parse_json
 from quorate.simulator.apiserver.store import Change, Store
-from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, not_supported, status_error
+from quorate.simulator.apiserver.validation.errors import FieldError, status_error
+from quorate.simulator.apiserver.validation.fields import Fields
 from quorate.simulator.loop import SimulationLoop
 
 # Field selectors: the supported fields of each kind, and their paths in stored objects.
@@ -85,11 +86,6 @@ _STORED_PATH = {"status.successful": "status.succeeded"}
 _ZEROS = {"spec.hostNetwork": "false", "spec.unschedulable": "false", "status.succeeded": "0", "status.replicas": "0"}
 
 
-def field_terms(text: str) -> FieldTerms:
-    """Parse a field selector. Raises ValueError with the API's message."""
-    return parse_fields(text).terms
-
-
 def field_filter(resource: APIResource, terms: FieldTerms) -> "FieldFilter":
     """Return a predicate for stored objects. Raises StatusError (400) for an unsupported field."""
     return FieldFilter(
@@ -102,18 +98,16 @@ def _stored_path(resource: APIResource, path: str) -> str:
     if path in renamed:
         return renamed[path]
     if resource.custom is not None:
-        if path in _NAMES or path in resource.custom.selectable:
-            return path
-        raise bad_request(f"field label not supported: {path}")
-    if known is None and resource.group_resource not in _RENAMED:
+        known = (*_NAMES, *resource.custom.selectable)
+    elif known is None and resource.group_resource not in _RENAMED:
         if path in _NAMES:
             return path
         raise bad_request(f'"{path}" is not a known field selector: only "metadata.name", "metadata.namespace"')
-    if known is None or path not in known:
-        if resource.group_resource == "jobs.batch":
-            raise bad_request(f'field label "{path}" not supported for Job')
-        raise bad_request(f"field label not supported: {path}")
-    return path
+    if path in (known or ()):
+        return path
+    if resource.group_resource == "jobs.batch":
+        raise bad_request(f'field label "{path}" not supported for Job')
+    raise bad_request(f"field label not supported: {path}")
 
 
 @dataclass(slots=True)
@@ -142,7 +136,6 @@ def field_value(resource: str, obj: Obj, path: str) -> str:
     return str(at).lower() if isinstance(at, bool) else str(at)
 
 
-LIST_OPTIONS = APIResource("meta.k8s.io", "v1", "ListOptions", "", "", False, "")
 _INVALID = "invalid continue token: continue key is not valid"
 
 
@@ -170,37 +163,37 @@ class ListResult:
     remaining: int | None
 
 
+def reject_options(options_kind: str, errors: list[FieldError]) -> None:
+    """Raise StatusError (422) if there are errors in "ListOptions", "DeleteOptions", ..."""
+    if errors:
+        raise status_error(APIResource("meta.k8s.io", "v1", options_kind, "", "", False, ""), "", errors)
+
+
 def check_list_options(query: ListQuery) -> None:
     """Raise StatusError (422) for combinations of options that Kubernetes does not allow."""
     match, version, send = query.resource_version_match, query.resource_version, query.send_initial_events
     if not match and send is None:
         return
     field = "resourceVersionMatch"
-    errors: list[FieldError] = []
+    options = Fields({field: match})
     if query.watch:
-        if send is not None and match != "NotOlderThan":
-            errors.append(forbidden(field, "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan"))
-        if match and send is None:
-            message = "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided"
-            errors.append(forbidden(field, message))
-        if match and match != "NotOlderThan":
-            errors.append(not_supported(field, match, ["NotOlderThan"]))
-        if match and query.continue_token:
-            errors.append(forbidden(field, "resourceVersionMatch is forbidden when continue is provided"))
-    else:
+        if send is None:
+            options.forbidden(field, f"{field} is forbidden for watch unless sendInitialEvents is provided")
+        elif match != "NotOlderThan":
+            options.forbidden(field, f"sendInitialEvents requires setting {field} to NotOlderThan")
         if match:
-            if not version:
-                errors.append(forbidden(field, "resourceVersionMatch is forbidden unless resourceVersion is provided"))
-            if query.continue_token:
-                errors.append(forbidden(field, "resourceVersionMatch is forbidden when continue is provided"))
-            if match not in ("Exact", "NotOlderThan"):
-                errors.append(not_supported(field, match, ["Exact", "NotOlderThan", ""]))
-            elif match == "Exact" and version == "0":
-                errors.append(forbidden(field, 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"'))
+            options.one_of(field, ["NotOlderThan"])
+    elif match and not version:
+        options.forbidden(field, f"{field} is forbidden unless resourceVersion is provided")
+    if match and query.continue_token:
+        options.forbidden(field, f"{field} is forbidden when continue is provided")
+    if not query.watch:
+        options.one_of(field, ["Exact", "NotOlderThan", ""])
+        if match == "Exact" and version == "0":
+            options.forbidden(field, f'{field} "exact" is forbidden for resourceVersion "0"')
         if send is not None:
-            errors.append(forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list"))
-    if errors:
-        raise status_error(LIST_OPTIONS, "", errors)
+            options.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list")
+    reject_options("ListOptions", options.errors)
 
 
 def parse_version(text: str, *, watch: bool = False) -> int:
@@ -291,7 +284,7 @@ class SelectionPredicate:
             if query.label_selector:
                 self.labels = parse(query.label_selector)
             if query.field_selector:
-                terms = field_terms(query.field_selector)
+                terms = parse_fields(query.field_selector).terms
         except ValueError as error:
             raise bad_request(str(error)) from None
         check_list_options(query)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import lru_cache
+from itertools import accumulate
 from typing import Any
 
 import orjson
@@ -136,6 +137,7 @@ def unsupported_media_type(known: Iterable[str]) -> StatusError:
 
 
 _SPACE = r"[ \t\r\n]*"
+_NOT_BRACKETS = re.compile(rb'(?:"(?:[^"\\]++|\\.)*+"?|[^"{}\[\]]++)++', re.DOTALL)
 MAX_DEPTH = 200
 """Maximum nesting depth of a body. (Go's decoder allows 10,000; no API object comes near either.)"""
 
@@ -160,25 +162,8 @@ def too_deep(raw: bytes) -> bool:
     """Whether a body exceeds MAX_DEPTH. Fast for bodies with few brackets."""
     if raw.count(b"{") + raw.count(b"[") <= MAX_DEPTH:
         return False
-    depth = 0
-    in_string = escaped = False
-    for byte in raw:
-        if in_string:
-            if escaped:
-                escaped = False
-            elif byte == 0x5C:
-                escaped = True
-            elif byte == 0x22:
-                in_string = False
-        elif byte == 0x22:
-            in_string = True
-        elif byte in b"{[":
-            depth += 1
-            if depth > MAX_DEPTH:
-                return True
-        elif byte in b"}]":
-            depth -= 1
-    return False
+    brackets = _NOT_BRACKETS.sub(b"", raw)
+    return any(depth > MAX_DEPTH for depth in accumulate(1 if byte in b"{[" else -1 for byte in brackets))
 
 
 class _Scanner:

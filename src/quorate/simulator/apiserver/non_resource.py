@@ -35,7 +35,7 @@ CHECKS = ("ping", "log", "etcd", "informer-sync")
 ROOT = ("/api", "/apis", *HEALTH, "/openapi/v2", "/openapi/v3", "/version")
 
 
-def serve(server: ApiServer, request: HttpRequest, ready: bool) -> HttpResponse:
+def serve_non_resource(server: ApiServer, request: HttpRequest, ready: bool) -> HttpResponse:
     """Handle a non-resource request. Raises StatusError (404) for an unserved resource."""
     path = request.path.rstrip("/") or "/"
     if path.startswith(HEALTH):

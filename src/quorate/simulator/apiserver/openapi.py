@@ -1,4 +1,8 @@
-"""OpenAPI documents."""
+"""OpenAPI documents: /openapi/v3, with one document per group version, and /openapi/v2, with all in one.
+
+`kubectl apply` (query parameters of PATCH, merge keys of lists), `kubectl explain` and `kubectl diff` read them. They are
+built from `objects.schema` on request; those of built-in kinds are cached.
+"""
 
 from collections.abc import Callable, Iterable
 from functools import lru_cache
@@ -400,10 +404,7 @@ class _Paths:
         return parameter | ({"schema": {"type": type, "uniqueItems": True}} if self.version == 3 else {"type": type})
 
 
-# OpenAPI documents: /openapi/v3, with one document per group version, and /openapi/v2, with all in one.
-#
-# `kubectl apply` (query parameters of PATCH, merge keys of lists), `kubectl explain` and `kubectl diff` read them. They are
-# built from `objects.schema` on request; those of built-in kinds are cached.
+# The documents.
 
 SchemaOf = Callable[[APIResource], Obj | None]
 """The openAPIV3Schema of a custom kind; None when it has none."""

@@ -6,13 +6,12 @@
 from functools import lru_cache
 from typing import Any
 
-from quorate.kube.api_resources import APIResource
-from quorate.kube.errors import StatusError, bad_request
+from quorate.kube.errors import bad_request
 from quorate.kube.patch.json_patch import quoted
 from quorate.simulator.apiserver.access.user import User
 from quorate.simulator.apiserver.decoding import decode_options, no_type_meta
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.apiserver.listing import ListQuery
+from quorate.simulator.apiserver.listing import ListQuery, reject_options
 from quorate.simulator.apiserver.negotiate import (
     JSON,
     PROTOBUF,
@@ -29,7 +28,6 @@ from quorate.simulator.apiserver.validation.errors import (
     invalid,
     not_supported,
     required,
-    status_error,
     too_long,
 )
 
@@ -45,11 +43,8 @@ def write_options(request: HttpRequest, options_kind: str, patch_type: str = "")
     if not query:
         return _plain_options(request.user, request.headers.get("user-agent", ""), patch_type)
     errors: list[FieldError] = []
-    field_manager, dry, validation = (
-        query.get("fieldManager", ""),
-        query.get("dryRun"),
-        query.get("fieldValidation", ""),
-    )
+    field_manager, dry = query.get("fieldManager", ""), query.get("dryRun")
+    validation: Any = query.get("fieldValidation") or "Warn"
     force = flag(query.get("force"))
     if patch_type == "apply":
         if not field_manager:
@@ -60,22 +55,21 @@ def write_options(request: HttpRequest, options_kind: str, patch_type: str = "")
     errors += dry_run_errors(None if dry is None else [dry])
     if validation not in _VALIDATIONS:
         errors.append(not_supported("fieldValidation", validation, _VALIDATIONS))
-    if errors:
-        raise invalid_options(options_kind, errors)
-    checked: Any = validation or "Warn"
+    reject_options(options_kind, errors)
+
     return Options(
         user=request.user,
         dry_run=dry is not None,
         field_manager=field_manager or manager_from_user_agent(request.headers.get("user-agent", "")),
         force=bool(force),
-        field_validation=checked,
+        field_validation=validation,
     )
 
 
 @lru_cache(maxsize=32)
 def _plain_options(user: User, user_agent: str, patch_type: str) -> Options:
     if patch_type == "apply":
-        raise invalid_options("PatchOptions", [required("fieldManager", "is required for apply patch")])
+        reject_options("PatchOptions", [required("fieldManager", "is required for apply patch")])
     return Options(user=user, field_manager=manager_from_user_agent(user_agent))
 
 
@@ -117,10 +111,6 @@ def propagation_errors(propagation: str | None, orphan_dependents: bool | None) 
     return errors
 
 
-def invalid_options(options_kind: str, errors: list[FieldError]) -> StatusError:
-    return status_error(APIResource("meta.k8s.io", "v1", options_kind, "", "", False, ""), "", errors)
-
-
 def delete_options(request: HttpRequest) -> Options:
     """Return the options of a DELETE, from the body if there is one, else from the query.
 
@@ -128,13 +118,10 @@ def delete_options(request: HttpRequest) -> Options:
     """
     query = request.query
     if request.body:
-        values = decode_options(_options_tree(request), _DELETE_OPTIONS)
+        tree = _options_tree(request)
+        values = decode_options({} if tree is None else tree, _DELETE_OPTIONS)
         preconditions = values.get("preconditions") or {}
-        grace, propagation, orphan = (
-            values.get("gracePeriodSeconds"),
-            values.get("propagationPolicy"),
-            values.get("orphanDependents"),
-        )
+        grace, propagation, orphan = map(values.get, ("gracePeriodSeconds", "propagationPolicy", "orphanDependents"))
         dry: list[Any] | None = values.get("dryRun")
     else:
         preconditions = {"uid": query.get("uid") or None, "resourceVersion": query.get("resourceVersion") or None}
@@ -142,8 +129,7 @@ def delete_options(request: HttpRequest) -> Options:
         grace, orphan = number(query.get("gracePeriodSeconds")), flag(query.get("orphanDependents"))
         dry = [query["dryRun"]] if "dryRun" in query else None
     errors = [*propagation_errors(propagation, orphan), *dry_run_errors(dry)]
-    if errors:
-        raise invalid_options("DeleteOptions", errors)
+    reject_options("DeleteOptions", errors)
     return Options(
         user=request.user,
         field_manager=manager_from_user_agent(request.headers.get("user-agent", "")),
@@ -159,7 +145,7 @@ def delete_options(request: HttpRequest) -> Options:
 def _options_tree(request: HttpRequest) -> Any:
     media = media_type(request.headers.get("content-type", ""))
     if media == YAML:
-        return _or_empty(parse_yaml(request.body))
+        return parse_yaml(request.body)
     if media == PROTOBUF:
         return _from_protobuf(request.body)
     if media != JSON:
@@ -170,11 +156,7 @@ def _options_tree(request: HttpRequest) -> Any:
         raise bad_request(f"couldn't get version/kind; json parse error: {error}") from None
     if tree is not None and not isinstance(tree, dict):
         raise bad_request(no_type_meta(tree))
-    return _or_empty(tree)
-
-
-def _or_empty(tree: Any) -> Any:
-    return {} if tree is None else tree
+    return tree
 
 
 def _from_protobuf(raw: bytes) -> Any:

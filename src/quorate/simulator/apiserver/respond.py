@@ -1,4 +1,7 @@
-"""Writes responses."""
+"""Writes responses in the negotiated form: the object, a Table or its metadata, as JSON or YAML.
+
+The store serializes each committed object once. Lists join those bytes.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -109,9 +112,7 @@ def _printers() -> dict[str, Printer]:
     return {resource: printer for module in modules for resource, printer in module.PRINTERS.items()}
 
 
-# Writes responses in the negotiated form: the object, a Table or its metadata, as JSON or YAML.
-#
-# The store serializes each committed object once. Lists join those bytes.
+# Responses.
 
 Headers = tuple[tuple[str, str], ...]
 

@@ -9,11 +9,13 @@ from typing import Any, Literal
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
+from quorate.kube.clock import Instant
 from quorate.kube.decode import DecodeError
 from quorate.kube.errors import StatusError, already_exists, bad_request, conflict, not_found
 from quorate.kube.objects import metadata_of
 from quorate.kube.patch import PatchError, apply_patch
 from quorate.kube.patch.apply import apply
+from quorate.kube.patch.fieldset import EMPTY
 from quorate.kube.patch.managed import same_managers, track
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver import deletion, prepare
@@ -34,16 +36,7 @@ from quorate.simulator.apiserver.decoding import convert_to_stored, decode_body,
 from quorate.simulator.apiserver.event_ttl import EventTTL
 from quorate.simulator.apiserver.listing import Compaction
 from quorate.simulator.apiserver.negotiate import Body
-from quorate.simulator.apiserver.prepare import (
-    MODIFIED,
-    check_name,
-    check_namespace,
-    check_path_segment,
-    dedup_owner_references,
-    missing_resource_version,
-    parse_resource_version,
-    uid_conflict,
-)
+from quorate.simulator.apiserver.prepare import check_name, check_namespace, check_path_segment
 from quorate.simulator.apiserver.request import Options, WriteResult
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.apiserver.strategies.registry import strategy_of
@@ -52,6 +45,20 @@ from quorate.simulator.apiserver.validation.errors import status_error
 from quorate.simulator.loop import RandomStreams, SimulationLoop
 
 # Applies patches and server-side apply. (Kubernetes: endpoints/handlers/patch.go.)
+
+
+def merge_configuration(
+    kind: APIResource, current: Obj | None, config: Any, options: Options, now: Instant, subresource: str
+) -> Obj:
+    """Return what a server-side apply makes of an object of the served kind, or of a Scale. Raises StatusError, ValueError."""
+    try:
+        type, reset = (kind.type, EMPTY) if subresource == "scale" else strategy_of(kind).field_ownership(kind)
+        manager, force, time = options.field_manager, options.force, time_text(now)
+        return apply(
+            type, current, config, manager, force, time, kind.api_version, subresource, kind=kind.kind, reset=reset
+        )
+    except PatchError as error:
+        raise patch_status_error(error) from None
 
 
 def server_side_apply(
@@ -71,23 +78,8 @@ def server_side_apply(
     if old is None and subresource:
         raise not_found(resource.plural, resource.group, name)
     current = to_served(resource, old) if old is not None and is_converted(resource) else old
-    now, strategy = time_text(server.loop.now()), strategy_of(resource)
     try:
-        type, reset = strategy.field_ownership(resource)
-        merged = apply(
-            type,
-            current,
-            config,
-            options.field_manager,
-            options.force,
-            now,
-            resource.api_version,
-            subresource,
-            kind=resource.kind,
-            reset=reset,
-        )
-    except PatchError as error:
-        raise patch_status_error(error) from None
+        merged = merge_configuration(resource, current, config, options, server.loop.now(), subresource)
     except ValueError as error:
         # The stored object does not match the current schema of its CRD.
         object_text = f"{namespace}/{name}; {resource.api_version}, Kind={resource.kind}"
@@ -103,7 +95,7 @@ def server_side_apply(
     if old is not None and merged is current:
         return WriteResult(200, old, warnings)
     try:
-        obj = strategy.decode(resource, merged).obj
+        obj = strategy_of(resource).decode(resource, merged).obj
     except DecodeError as error:
         raise StatusError("", str(error), code=500) from None
     return server.write(resource, namespace, subresource, obj, old, options, warnings, applied=True)
@@ -132,7 +124,7 @@ class WriteRequest(AdmissionAttributes):
     warnings       API warnings of the steps so far
     """
 
-    __slots__ = ("applied", "server")
+    __slots__ = ("applied", "server", "strategy")
 
     request_kind: APIResource
     options: Options
@@ -165,7 +157,7 @@ class WriteRequest(AdmissionAttributes):
             warnings,
             authorizer=server.authorizer,
         )
-        self.server, self.applied = server, applied
+        self.server, self.applied, self.strategy = server, applied, strategy_of(self.resource)
 
 
 Step = Callable[[WriteRequest, Obj], Obj]
@@ -180,17 +172,17 @@ def check_resource_version(request: WriteRequest, obj: Obj) -> Obj:
     if old is None or given == old["metadata"]["resourceVersion"]:
         return obj
     resource, name = request.request_kind, old["metadata"]["name"]
-    if parse_resource_version(given):
-        raise conflict(resource.plural, resource.group, name, MODIFIED)
-    if not (strategy_of(request.resource).allow_unconditional_update or request.options.internal):
-        raise missing_resource_version(resource, name)
+    if prepare.parse_resource_version(given):
+        raise conflict(resource.plural, resource.group, name, prepare.MODIFIED)
+    if not (request.strategy.allow_unconditional_update or request.options.internal):
+        raise prepare.missing_resource_version(resource, name)
     return obj
 
 
 def deduplicate_owners(request: WriteRequest, obj: Obj) -> Obj:
     meta = obj.get("metadata")
     if meta and len(meta.get("ownerReferences") or ()) > 1:
-        obj, warnings = dedup_owner_references(obj)
+        obj, warnings = prepare.dedup_owner_references(obj)
         request.warnings += warnings
     return obj
 
@@ -201,7 +193,7 @@ def set_identity(request: WriteRequest, obj: Obj) -> Obj:
         return obj
     resource = request.resource
     meta = prepare.new_metadata(resource, request.namespace, obj, request.now, request.rng)
-    if strategy_of(request.resource).has_generation:
+    if request.strategy.has_generation:
         meta["generation"] = 1
     return {"apiVersion": resource.api_version, "kind": resource.kind, **obj, "metadata": meta}
 
@@ -233,9 +225,7 @@ def check_create(request: WriteRequest, obj: Obj) -> Obj:
     """Raise StatusError if no objects of the kind can be created now."""
     if request.old is None:
         name = obj["metadata"]["name"]
-        strategy_of(request.resource).check_create(
-            request.resource, "" if prepare.has_generated_name(obj, name) else name
-        )
+        request.strategy.check_create(request.resource, "" if prepare.has_generated_name(obj, name) else name)
     return obj
 
 
@@ -256,21 +246,21 @@ def check_escalation(request: WriteRequest, obj: Obj) -> Obj:
 
 def complete(request: WriteRequest, obj: Obj) -> Obj:
     """Set the allocated and generated fields of the kind."""
-    if request.subresource == "status" and not strategy_of(request.resource).completes_status:
+    if request.subresource == "status" and not request.strategy.completes_status:
         return obj
-    return strategy_of(request.resource).complete(request, obj, request.server.store.objects)
+    return request.strategy.complete(request, obj, request.server.store.objects)
 
 
 def validate(request: WriteRequest, obj: Obj) -> Obj:
     """Raise StatusError (422) if the object is invalid, and warn about questionable settings."""
     resource, old = request.resource, request.old
-    errors, warnings = strategy_of(request.resource).validate(resource, request.subresource, obj, old)
+    errors, warnings = request.strategy.validate(resource, request.subresource, obj, old)
     if request.request_kind is not resource:
         errors = [*errors, *validate_as(request.request_kind.group_resource, request.resource.group_resource, obj, old)]
     if errors:
         raise status_error(resource, obj["metadata"]["name"], errors)
     if not (request.subresource or request.options.internal):  # clients in this process get no warnings
-        warnings = warnings + strategy_of(request.resource).warnings(obj, old)
+        warnings = warnings + request.strategy.warnings(obj, old)
     if warnings:
         request.warnings += tuple(warnings)
     return obj
@@ -299,13 +289,6 @@ STEPS: tuple[Step, ...] = (
 )
 
 
-def run(request: WriteRequest, obj: Obj) -> WriteResult:
-    """Take the object through the steps and commit it. Raises StatusError."""
-    for step in STEPS:
-        obj = step(request, obj)
-    return _commit_new(request, obj) if request.old is None else _commit_update(request, obj, request.old)
-
-
 def _commit_new(request: WriteRequest, obj: Obj) -> WriteResult:
     """Commit a new object. Raises StatusError (409) if it exists."""
     server, kind, name = request.server, request.request_kind, obj["metadata"]["name"]
@@ -328,7 +311,7 @@ def _commit_update(request: WriteRequest, obj: Obj, old: Obj) -> WriteResult:
     if request.dry_run:
         return WriteResult(200, obj, warnings)
     is_terminating = meta.get("deletionTimestamp") and not meta.get("deletionGracePeriodSeconds")
-    if is_terminating and strategy_of(request.resource).is_finalized(obj):
+    if is_terminating and request.strategy.is_finalized(obj):
         server.store.remove(request.group_resource, request.namespace, meta["name"])
         return WriteResult(200, obj, warnings)
     return WriteResult(200, server.put(request.resource, obj), warnings)
@@ -449,7 +432,9 @@ class ApiServer:
         """
         obj = convert_to_stored(self.rest_mapper, resource, obj)
         request = WriteRequest(self, resource, namespace, subresource, old, options, applied, warnings)
-        return run(request, obj)
+        for step in STEPS:
+            obj = step(request, obj)
+        return _commit_new(request, obj) if old is None else _commit_update(request, obj, old)
 
     def delete(self, resource: APIResource, namespace: str, name: str, options: Options) -> WriteResult:
         request_kind, resource = resource, stored_kind(self.rest_mapper, resource)
@@ -475,45 +460,25 @@ class ApiServer:
     def admit_deletion(self, request_kind: APIResource, old: Obj, options: Options) -> tuple[str, ...]:
         """Run admission for a deletion and return its warnings. Raises StatusError."""
         kind, meta = stored_kind(self.rest_mapper, request_kind), old["metadata"]
-        attributes = AdmissionAttributes(
-            "DELETE",
-            kind,
-            meta.get("namespace", ""),
-            meta["name"],
-            "",
-            None,
-            old,
-            options.user,
-            self.loop.now(),
-            self.rng,
-            options.dry_run,
-            request_kind,
-            options,
-        )
+        attributes = self._attributes("DELETE", kind, meta.get("namespace", ""), meta["name"], options)
+        attributes.old, attributes.request_kind = old, request_kind
         return self.validating.run(self.mutating.run(attributes, self.store.objects), self.store.objects).warnings
 
     def admit_posted_object(
         self, resource: APIResource, subresource: str, name: str, posted: APIResource, obj: Obj, options: Options
     ) -> None:
         """Run admission for an object posted to a subresource, such as an Eviction or Binding. Raises StatusError."""
-        namespace = obj["metadata"].get("namespace", "")
-        attributes = AdmissionAttributes(
-            "CREATE",
-            resource,
-            namespace,
-            name,
-            subresource,
-            obj,
-            None,
-            options.user,
-            self.loop.now(),
-            self.rng,
-            options.dry_run,
-            None,
-            options,
-            object_kind=posted,
-        )
+        attributes = self._attributes("CREATE", resource, obj["metadata"].get("namespace", ""), name, options)
+        attributes.subresource, attributes.obj, attributes.object_kind = subresource, obj, posted
         self.validating.run_dynamic(self.posted_plugins.run(attributes, self.store.objects), self.store.objects)
+
+    def _attributes(
+        self, operation: Literal["CREATE", "DELETE"], resource: APIResource, namespace: str, name: str, options: Options
+    ) -> AdmissionAttributes:
+        user, now, dry_run = options.user, self.loop.now(), options.dry_run
+        return AdmissionAttributes(
+            operation, resource, namespace, name, "", None, None, user, now, self.rng, dry_run, options=options
+        )
 
     # -- what the verbs share
 
@@ -547,10 +512,6 @@ class ApiServer:
             return tracked
         return {**obj, "metadata": {**obj["metadata"], "managedFields": tracked["metadata"].get("managedFields") or []}}
 
-    def adopt_events(self) -> None:
-        """After a restart: start the TTL of every stored event."""
-        self.event_ttl.adopt()
-
     def put(self, resource: APIResource, obj: Obj) -> Obj:
         """Commit an object and return it with its resourceVersion."""
         if resource.custom is not None:
@@ -569,4 +530,4 @@ def _check_identity(
         raise not_found(resource.plural, resource.group, name)
     given_uid = obj["metadata"].get("uid")
     if given_uid and (old is None or given_uid != old["metadata"]["uid"]):
-        raise uid_conflict(resource, namespace, name, given_uid, "" if old is None else old["metadata"]["uid"])
+        raise prepare.uid_conflict(resource, namespace, name, given_uid, "" if old is None else old["metadata"]["uid"])

@@ -1,8 +1,9 @@
 """The warnings that a write gets for deprecated or doubtful fields."""
 
 from base64 import b64decode
-from collections.abc import Iterator
-from ipaddress import IPv6Address, IPv6Interface, ip_address, ip_interface
+from collections.abc import Callable, Iterator
+from functools import partial
+from ipaddress import IPv6Address, ip_address, ip_interface
 
 from quorate.kube import Obj, quantity
 from quorate.kube.names import dns1123_label_errors, label_value_errors
@@ -12,24 +13,18 @@ from quorate.kube.regexes import lazy_regex
 # Warnings about IP addresses that are valid but not in the usual form (Kubernetes: GetWarningsForIP, GetWarningsForCIDR).
 
 
-def ip_warnings(path: str, text: str) -> list[str]:
+def _not_canonical(parse: Callable[[str], object], what: str, path: str, text: str) -> list[str]:
     try:
-        parsed = ip_address(text)
+        parsed = parse(text)
     except ValueError:
         return []
     if not isinstance(parsed, IPv6Address) or str(parsed) == text:
         return []
-    return [f'{path}: IPv6 address "{text}" should be in RFC 5952 canonical format ("{parsed}")']
+    return [f'{path}: IPv6 {what} "{text}" should be in RFC 5952 canonical format ("{parsed}")']
 
 
-def cidr_warnings(path: str, text: str) -> list[str]:
-    try:
-        parsed = ip_interface(text)
-    except ValueError:
-        return []
-    if not isinstance(parsed, IPv6Interface) or str(parsed) == text:
-        return []
-    return [f'{path}: IPv6 CIDR value "{text}" should be in RFC 5952 canonical format ("{parsed}")']
+ip_warnings = partial(_not_canonical, ip_address, "address")
+cidr_warnings = partial(_not_canonical, ip_interface, "CIDR value")
 
 
 # Warnings that Kubernetes sends with every response about a deprecated kind.
@@ -72,6 +67,7 @@ _SECCOMP = "seccomp.security.alpha.kubernetes.io/pod"
 _SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/"
 _SECCOMP_FIELD = 'non-functional in v1.27+; use the "seccompProfile" field instead'
 _APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
+REQUIRED, PREFERRED = (f"{how}DuringSchedulingIgnoredDuringExecution" for how in ("required", "preferred"))
 _NO_POD = "a null labelSelector results in matching no pod"
 
 
@@ -99,8 +95,8 @@ def template_warnings(path: str, template: Obj) -> list[str]:
     ]
     if spec.get("volumes"):
         out += _volume_warnings(at, spec["volumes"])
-    out += _duplicates(f"{at}.hostAliases", spec, "hostAliases", "ip")
-    out += _duplicates(f"{at}.imagePullSecrets", spec, "imagePullSecrets", "name")
+    out += _duplicates(at, spec, "hostAliases", "ip")
+    out += _duplicates(at, spec, "imagePullSecrets", "name")
     for i, secret in enumerate(spec.get("imagePullSecrets") or ()):
         if not secret.get("name"):
             out.append(f'{at}.imagePullSecrets[{i}].name: invalid empty name ""')
@@ -145,12 +141,11 @@ def _node_label_warnings(at: str, spec: Obj) -> list[str]:
     ]
     nodes = (spec.get("affinity") or {}).get("nodeAffinity")
     if nodes:
-        field = "requiredDuringSchedulingIgnoredDuringExecution"
-        for i, term in enumerate((nodes.get(field) or {}).get("nodeSelectorTerms") or ()):
-            out += _term(f"{at}.affinity.nodeAffinity.{field}.nodeSelectorTerms[{i}]", term)
-        field = "preferredDuringSchedulingIgnoredDuringExecution"
-        for i, preferred in enumerate(nodes.get(field) or ()):
-            term, path = preferred.get("preference") or {}, f"{at}.affinity.nodeAffinity.{field}[{i}].preference"
+        for i, term in enumerate(field_at(nodes, REQUIRED).get("nodeSelectorTerms") or ()):
+            out += _term(f"{at}.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms[{i}]", term)
+
+        for i, preferred in enumerate(nodes.get(PREFERRED) or ()):
+            term, path = preferred.get("preference") or {}, f"{at}.affinity.nodeAffinity.{PREFERRED}[{i}].preference"
             out += _term(path, term, check_values=True)
     for i, constraint in enumerate(spec.get("topologySpreadConstraints") or ()):
         field_path, key = f"{at}.topologySpreadConstraints[{i}]", constraint.get("topologyKey", "")
@@ -235,13 +230,13 @@ def _file(path: str, source: str) -> str:
     return f'"{path}" ({source})' if source else f'"{path}"'
 
 
-def _duplicates(field_path: str, spec: Obj, field: str, key: str) -> list[str]:
+def _duplicates(at: str, spec: Obj, field: str, key: str) -> list[str]:
     out: list[str] = []
     seen: set[str] = set()
     for i, item in enumerate(spec.get(field) or ()):
         value = item.get(key, "")
         if value in seen:
-            out.append(f'{field_path}[{i}].{key}: duplicate {key} "{value}"')
+            out.append(f'{at}.{field}[{i}].{key}: duplicate {key} "{value}"')
         seen.add(value)
     return out
 
@@ -286,27 +281,27 @@ def _hidden_variables(field_path: str, container: Obj) -> list[str]:
 
 
 def _ports(at: str, spec: Obj) -> list[str]:
+    ports = [
+        (f"{path}.ports[{i}]", port)
+        for path, container in _containers(at, spec)
+        for i, port in enumerate(container.get("ports") or ())
+    ]
     out: list[str] = []
     seen: dict[tuple[int, str], list[tuple[str, Obj]]] = {}
-    for field_path, container in _containers(at, spec):
-        for i, port in enumerate(container.get("ports") or ()):
-            place = f"{field_path}.ports[{i}]"
-            if port.get("hostIP") and not port.get("hostPort"):
-                out.append(f"{place}: hostIP set without hostPort: {_go_port(port)}")
-            same_port = seen.setdefault((port.get("containerPort", 0), port.get("protocol", "")), [])
-            for other, other_port in same_port:
-                kind = _port_conflict(port, other_port)
-                if kind:
-                    out.append(f"{place}: {kind} port definition with {other}")
-            same_port.append((place, port))
+    for place, port in ports:
+        if port.get("hostIP") and not port.get("hostPort"):
+            out.append(f"{place}: hostIP set without hostPort: {_go_port(port)}")
+        same_port = seen.setdefault((port.get("containerPort", 0), port.get("protocol", "")), [])
+        for other, other_port in same_port:
+            if kind := _port_conflict(port, other_port):
+                out.append(f"{place}: {kind} port definition with {other}")
+        same_port.append((place, port))
     names: dict[str, str] = {}
-    for field_path, container in _containers(at, spec):
-        for i, port in enumerate(container.get("ports") or ()):
-            place, name = f"{field_path}.ports[{i}]", port.get("name")
-            if name and names.setdefault(name, place) != place:
-                first = names[name]
-                effect = f"services and probes that select ports by name will use {first}"
-                out.append(f'{place}: duplicate port name "{name}" with {first}, {effect}')
+    for place, port in ports:
+        name = port.get("name")
+        if name and (first := names.setdefault(name, place)) != place:
+            effect = f"services and probes that select ports by name will use {first}"
+            out.append(f'{place}: duplicate port name "{name}" with {first}, {effect}')
     return out
 
 
@@ -331,15 +326,13 @@ def _affinities(at: str, affinity: Obj) -> list[str]:
     out: list[str] = []
     for field in ("podAffinity", "podAntiAffinity"):
         terms = affinity.get(field) or {}
-        for i, term in enumerate(terms.get("requiredDuringSchedulingIgnoredDuringExecution") or ()):
+        for i, term in enumerate(terms.get(REQUIRED) or ()):
             if term.get("labelSelector") is None:
-                field_path = f"{at}.affinity.{field}.requiredDuringSchedulingIgnoredDuringExecution[{i}]"
+                field_path = f"{at}.affinity.{field}.{REQUIRED}[{i}]"
                 out.append(f"{field_path}.labelSelector: {_NO_POD}")
-        for i, weighted in enumerate(terms.get("preferredDuringSchedulingIgnoredDuringExecution") or ()):
+        for i, weighted in enumerate(terms.get(PREFERRED) or ()):
             if (weighted.get("podAffinityTerm") or {}).get("labelSelector") is None:
-                field_path = (
-                    f"{at}.affinity.{field}.preferredDuringSchedulingIgnoredDuringExecution[{i}].podAffinityTerm"
-                )
+                field_path = f"{at}.affinity.{field}.{PREFERRED}[{i}].podAffinityTerm"
                 out.append(f"{field_path}.labelSelector: {_NO_POD}")
     return out
 

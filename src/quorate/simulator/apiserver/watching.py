@@ -1,7 +1,7 @@
 """Watches: the existing objects, then each matching change."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from weakref import WeakValueDictionary
 
 import orjson
@@ -94,7 +94,7 @@ class WatchRequest:
     query: ListQuery
     encode: EncodeEvent = encode_event
     content_type: str = "application/json"
-    headers: tuple[tuple[str, str], ...] = field(default=())
+    headers: tuple[tuple[str, str], ...] = ()
 
     @property
     def timeout_seconds(self) -> int | None:
@@ -129,7 +129,8 @@ class Watcher:
         self.stored_resource = resource.stored_resource
         self.predicate: SelectionPredicate | None = selection_predicate(resource, query)
         self._term = self.predicate.exact_term() if self.predicate is not None else None
-        self._open = False
+        self.is_open = False
+        """False once the stream has ended, e.g. at its start because of an expired resourceVersion."""
         self._last_revision = 0
 
     def start(self) -> None:
@@ -152,21 +153,16 @@ class Watcher:
                 return
             for change in changes:
                 self.on_change(change)
-        self._open = True
+        self.is_open = True
         if self._term is None:
             store.watch(self.stored_resource, self.on_change)
         else:
             watch_index(store, self.stored_resource).add(self._term, self.on_change)
 
-    @property
-    def is_open(self) -> bool:
-        """False once the stream has ended, e.g. at its start because of an expired resourceVersion."""
-        return self._open
-
     def close(self) -> None:
-        if not self._open:
+        if not self.is_open:
             return
-        self._open = False
+        self.is_open = False
         if self._term is None:
             self.store.unwatch(self.stored_resource, self.on_change)
         else:

@@ -73,12 +73,13 @@ class CertificateAuthority:
         self._key = ec.generate_private_key(ec.SECP256R1())
         self._name = _subject("quorate-ca")
         public = self._key.public_key()
-        self._identifier = x509.SubjectKeyIdentifier.from_public_key(public)
+        identifier = x509.SubjectKeyIdentifier.from_public_key(public)
+        self._issuer = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(identifier)
         certificate = (
             self._builder(self._name, public)
             .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
             .add_extension(_usage({"digital_signature", "key_cert_sign", "crl_sign"}), critical=True)
-            .add_extension(self._identifier, critical=False)
+            .add_extension(identifier, critical=False)
             .sign(self._key, hashes.SHA256())
         )
         self._end = certificate.not_valid_after_utc
@@ -102,9 +103,7 @@ class CertificateAuthority:
             .not_valid_before(now - BACKDATED)
             .not_valid_after(min(now + valid - (BACKDATED if valid >= SHORT else datetime.timedelta()), self._end))
             .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-            .add_extension(
-                x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(self._identifier), critical=False
-            )
+            .add_extension(self._issuer, critical=False)
         )
         if bits := {KEY_USAGES[usage] for usage in usages if usage in KEY_USAGES}:
             builder = builder.add_extension(_usage(bits), critical=True)
@@ -124,9 +123,7 @@ class CertificateAuthority:
             .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
             .add_extension(_usage({"digital_signature"}), critical=True)
             .add_extension(x509.ExtendedKeyUsage([use]), critical=False)
-            .add_extension(
-                x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(self._identifier), critical=False
-            )
+            .add_extension(self._issuer, critical=False)
         )
         if names is not None:
             builder = builder.add_extension(names, critical=False)
@@ -137,11 +134,7 @@ class CertificateAuthority:
     def _builder(self, subject: x509.Name, public: ec.EllipticCurvePublicKey) -> x509.CertificateBuilder:
         now = datetime.datetime.now(datetime.UTC)
         return (
-            x509.CertificateBuilder()
-            .subject_name(subject)
-            .issuer_name(self._name)
-            .public_key(public)
-            .serial_number(x509.random_serial_number())
+            x509.CertificateBuilder(self._name, subject, public, x509.random_serial_number())
             .not_valid_before(now - datetime.timedelta(hours=1))
             .not_valid_after(now + YEAR)
         )

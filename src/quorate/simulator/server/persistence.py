@@ -9,13 +9,14 @@ from contextlib import closing
 from dataclasses import dataclass
 from operator import attrgetter
 from pathlib import Path
-from typing import Any, Protocol
+from typing import NamedTuple
 from urllib.parse import quote
 from zlib import crc32
 
 import orjson
 
 from quorate.errors import QuorateError
+from quorate.simulator.apiserver.store import Change
 from quorate.system.files import move_into_place, try_lock
 
 # The SQLite file of a world: created atomically, and verified without changing it.
@@ -46,8 +47,7 @@ class DataError(QuorateError):
     """The data folder cannot be used. The message names it, with the reason and what to do."""
 
 
-@dataclass(frozen=True, slots=True)
-class Version:
+class Version(NamedTuple):
     """A version of an object. `deleted`: it is the last state of a deleted object."""
 
     revision: int
@@ -124,20 +124,6 @@ COMPACT_EVERY = 10_000
 """Revisions between compactions, and revisions that remain for watches to resume from."""
 
 
-class Commit(Protocol):
-    """A committed change of the store."""
-
-    @property
-    def revision(self) -> int: ...
-    @property
-    def resource(self) -> str: ...
-    @property
-    def type(self) -> str: ...
-    @property
-    def new(self) -> dict[str, Any]: ...
-    def json(self) -> bytes: ...
-
-
 @dataclass(frozen=True, slots=True)
 class SavedWorld:
     """The content of a data folder. `now` is the world's time at the last write in microseconds, 0 for a new folder."""
@@ -147,10 +133,6 @@ class SavedWorld:
     compacted: int
     now: int
     starts: int
-
-
-def _zero() -> int:
-    return 0
 
 
 class Persistence:
@@ -172,11 +154,11 @@ class Persistence:
             os.close(self._lock)
             raise
         self._pool = ThreadPoolExecutor(1, thread_name_prefix="durable")
-        self._pending: list[Commit] = []
+        self._pending: list[Change] = []
         self._last_revision = self._synced_revision = self._compacted_revision = 0
         self._waiting: list[tuple[int, asyncio.Future[None]]] = []
         self._has_pending = asyncio.Event()
-        self.clock: Callable[[], int] = _zero
+        self.clock: Callable[[], int] = lambda: 0
         self.failed: DataError | None = None
 
     def _open(self, folder: Path) -> tuple[tuple[Version, ...], dict[str, int], sqlite3.Connection]:
@@ -232,7 +214,7 @@ class Persistence:
             raise self._write_error(error) from None
         self._versions, self._facts = tuple(sorted(imported, key=attrgetter("revision"))), facts
 
-    def on_change(self, commit: Commit) -> None:
+    def on_change(self, commit: Change) -> None:
         """Queue a commit for writing. The store calls this for each commit, in order."""
         self._pending.append(commit)
         self._last_revision = commit.revision
@@ -276,7 +258,7 @@ class Persistence:
                     waiter.set_result(None)
             self._waiting = remaining
 
-    def _write(self, group: Iterable[Commit], now: int) -> None:
+    def _write(self, group: Iterable[Change], now: int) -> None:
         rows = []
         for commit in group:
             meta = commit.new["metadata"]

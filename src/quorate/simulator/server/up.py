@@ -197,9 +197,7 @@ def _world(options: UpOptions, persistence: Persistence | None) -> World:
         config = replace(config, start=snapshot.now)
     saved = persistence.load()
     store = Store(WATCH_CACHE_SIZE)
-    store.restore(
-        ((v.revision, v.resource, v.deleted, v.json) for v in saved.versions), saved.revision, saved.compacted
-    )
+    store.restore(saved.versions, saved.revision, saved.compacted)
     store.subscribe(persistence.on_change)
     # A clock that was advanced stays ahead. The seed differs at each start, so that uids do not repeat.
     config = replace(config, start=max(config.start, saved.now))

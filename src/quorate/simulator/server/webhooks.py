@@ -292,7 +292,7 @@ class HttpWebhookClient:
         self._controller_results: dict[bytes, tuple[float, Result]] = {}
         self._waiting: dict[bytes, list[Callable[[], None]]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
-        self.on_wake: Callable[[], None] = _do_nothing
+        self.on_wake: Callable[[], None] = lambda: None
         """Called when a controller can continue."""
 
     @contextmanager
@@ -366,10 +366,6 @@ class HttpWebhookClient:
         self.on_wake()
 
 
-def _do_nothing() -> None:
-    """The default of `on_wake`."""
-
-
 def _key(call: WebhookCall) -> bytes:
     """Return a key that identical calls share."""
     request = {k: v for k, v in call.review["request"].items() if k != "uid"}
@@ -388,21 +384,18 @@ def _without_volatile_metadata(obj: Obj) -> Obj:
     return {**obj, "metadata": {k: v for k, v in meta.items() if k not in VOLATILE_METADATA}}
 
 
+def _replace_uid(result: Result, old: object, new: object) -> Result:
+    response = None if isinstance(result, WebhookCallError) else result.get("response")
+    if not isinstance(result, dict) or not isinstance(response, dict) or response.get("uid") != old:
+        return result
+    return {**result, "response": {**response, "uid": new}}
+
+
 def _restore_uid(call: WebhookCall, result: Result) -> Result:
     """Insert the uid of this attempt into a saved response."""
-    if isinstance(result, WebhookCallError) or not isinstance(result.get("response"), dict):
-        return result
-    uid = result["response"].get("uid")
-    return {
-        **result,
-        "response": {**result["response"], "uid": call.review["request"]["uid"] if uid == REQUEST_UID else uid},
-    }
+    return _replace_uid(result, REQUEST_UID, call.review["request"]["uid"])
 
 
 def _mask_uid(call: WebhookCall, result: Result) -> Result:
     """Return the response for saving, with a placeholder for the uid of the request."""
-    response = None if isinstance(result, WebhookCallError) else result.get("response")
-    if not isinstance(response, dict) or response.get("uid") != call.review["request"]["uid"]:
-        return result
-    assert isinstance(result, dict)
-    return {**result, "response": {**response, "uid": REQUEST_UID}}
+    return _replace_uid(result, call.review["request"]["uid"], REQUEST_UID)

@@ -95,8 +95,8 @@ VALIDATING: tuple[Plugin, ...] = (
     ("CertificateApproval", certificates.RESOURCES, UPDATE, certificates.check_approval),
     ("CertificateSigning", certificates.RESOURCES, UPDATE, certificates.check_signing),
     ("CertificateSubjectRestriction", certificates.RESOURCES, CREATE, certificates.check_subject),
-    ("ResourceQuota", None, CREATE, resource_quota.check),
-    ("ResourceQuota", CHARGED_ON_UPDATE, UPDATE, resource_quota.check),
+    ("ResourceQuota", None, CREATE, resource_quota.check_quotas),
+    ("ResourceQuota", CHARGED_ON_UPDATE, UPDATE, resource_quota.check_quotas),
 )
 
 POSTED: tuple[Plugin, ...] = (

@@ -34,39 +34,26 @@ def _pod_errors(pod: Obj, items: list[Obj]) -> list[str]:
 
 
 def _limit_errors(item: Obj, requests: ResourceList, limits: ResourceList) -> list[str]:
-    errors: list[str] = []
-    kind = item["type"]
-    for name, min_ in sorted((item.get("min") or {}).items()):
-        errors += _min_errors(kind, name, min_, requests, limits)
-    for name, max_ in sorted((item.get("max") or {}).items()):
-        errors += _max_errors(kind, name, max_, requests, limits)
+    errors = _bound_errors(item, "min", {"request": requests, "limit": limits})
+    errors += _bound_errors(item, "max", {"limit": limits, "request": requests})
     for name, ratio in sorted((item.get("maxLimitRequestRatio") or {}).items()):
-        errors += _ratio_errors(kind, name, ratio, requests.get(name), limits.get(name))
+        errors += _ratio_errors(item["type"], name, ratio, requests.get(name), limits.get(name))
     return errors
 
 
-def _min_errors(kind: str, name: str, min_: str, requests: ResourceList, limits: ResourceList) -> list[str]:
-    bound = f"minimum {name} usage per {kind} is {canonical(min_)}"
-    request, limit = requests.get(name), limits.get(name)
-    if request is None:
-        return [f"{bound}. No request is specified"]
-    if compare(request, min_) < 0:
-        return [f"{bound}, but request is {canonical(request)}"]
-    if limit is not None and compare(limit, min_) < 0:
-        return [f"{bound}, but limit is {canonical(limit)}"]
-    return []
-
-
-def _max_errors(kind: str, name: str, max_: str, requests: ResourceList, limits: ResourceList) -> list[str]:
-    bound = f"maximum {name} usage per {kind} is {canonical(max_)}"
-    request, limit = requests.get(name), limits.get(name)
-    if limit is None:
-        return [f"{bound}. No limit is specified"]
-    if compare(limit, max_) > 0:
-        return [f"{bound}, but limit is {canonical(limit)}"]
-    if request is not None and compare(request, max_) > 0:
-        return [f"{bound}, but request is {canonical(request)}"]
-    return []
+def _bound_errors(item: Obj, side: str, amounts: dict[str, ResourceList]) -> list[str]:
+    """Check the "min" or "max" of an item. `amounts`: by "request" and "limit"; the first of them must be specified."""
+    errors, required = [], next(iter(amounts))
+    for name, bound in sorted((item.get(side) or {}).items()):
+        text = f"{side}imum {name} usage per {item['type']} is {canonical(bound)}"
+        if amounts[required].get(name) is None:
+            errors.append(f"{text}. No {required} is specified")
+            continue
+        for what, values in amounts.items():
+            if values.get(name) is not None and compare(values[name], bound) * (1 if side == "max" else -1) > 0:
+                errors.append(f"{text}, but {what} is {canonical(values[name])}")
+                break
+    return errors
 
 
 def _ratio_errors(kind: str, name: str, max_: str, request: str | None, limit: str | None) -> list[str]:
@@ -81,20 +68,9 @@ def _ratio_errors(kind: str, name: str, max_: str, request: str | None, limit: s
 
 def _claim_errors(claim: Obj, items: list[Obj]) -> list[str]:
     """Check a claim, which has requests but no limits."""
-    requested: ResourceList = resources_of(claim["spec"], "requests")
-    errors: list[str] = []
-    for item in items:
-        if item.get("type") != "PersistentVolumeClaim":
-            continue
-        for name, min_ in sorted((item.get("min") or {}).items()):
-            errors += _min_errors(item["type"], name, min_, requested, {})
-        for name, max_ in sorted((item.get("max") or {}).items()):
-            bound = f"maximum {name} usage per {item['type']} is {canonical(max_)}"
-            if name not in requested:
-                errors.append(f"{bound}. No request is specified")
-            elif compare(requested[name], max_) > 0:
-                errors.append(f"{bound}, but request is {canonical(requested[name])}")
-    return errors
+    amounts = {"request": resources_of(claim["spec"], "requests")}
+    of_claims = (item for item in items if item.get("type") == "PersistentVolumeClaim")
+    return [error for item in of_claims for side in ("min", "max") for error in _bound_errors(item, side, amounts)]
 
 
 # Sets default requests and limits from the namespace's LimitRanges on containers (Kubernetes: LimitRanger).

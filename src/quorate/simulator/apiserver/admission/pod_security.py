@@ -1,4 +1,7 @@
-"""Pod Security admission."""
+"""Enforces the Pod Security Standards by the namespace's labels (Kubernetes: PodSecurity; k8s.io/pod-security-admission).
+
+Without labels a namespace is privileged, and there are no exemptions: Kubernetes' defaults.
+"""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -516,36 +519,23 @@ RESTRICTED_CHECKS = (
 # All violations of a Pod Security Standard, in Kubernetes' order: baseline, then restricted.
 
 
-class Violations(NamedTuple):
-    found: tuple[Violation, ...]
-
-    def __bool__(self) -> bool:
-        return bool(self.found)
-
-    def reasons(self) -> str:
-        return ", ".join(v.reason for v in self.found)
-
-    def details(self) -> str:
-        return ", ".join(f"{v.reason} ({v.detail})" for v in self.found)
-
-
-def violations(standard: Standard, pod: Obj) -> Violations:
+def violations(standard: Standard, pod: Obj) -> list[Violation]:
     """Return the violations of a pod or pod template."""
     level, version = standard
     if level == "privileged":
-        return Violations(())
+        return []
     checks = [check for check in RESTRICTED_CHECKS if check.since <= version] if level == "restricted" else []
     replaced = {check.replaces for check in checks}
     checks = [c for c in BASELINE_CHECKS if c.since <= version and c.name not in replaced] + checks
     found = (check.find(pod, version) for check in checks)
-    return Violations(tuple(v for v in found if v is not None))
+    return [violation for violation in found if violation is not None]
 
 
-# Enforces the Pod Security Standards by the namespace's labels (Kubernetes: PodSecurity; k8s.io/pod-security-admission).
-#
-#
-#
-# Without labels a namespace is privileged, and there are no exemptions: Kubernetes' defaults.
+def _details(found: list[Violation]) -> str:
+    return ", ".join(f"{reason} ({detail})" for reason, detail in found)
+
+
+# The plugin.
 
 RESOURCES = frozenset({"pods", "namespaces", *(name for name, kind in STRATEGIES.items() if kind.pod_template)})
 _MAX_PODS = 3000
@@ -580,13 +570,13 @@ def _pod(attributes: AdmissionAttributes, pod: Obj, policy: Policy) -> tuple[str
         return ()
     found = violations(policy.enforce, pod)
     if found:
-        raise new_forbidden(attributes, f'violates PodSecurity "{policy.enforce}": {found.details()}')
+        raise new_forbidden(attributes, f'violates PodSecurity "{policy.enforce}": {_details(found)}')
     return _warnings(policy.warn, pod)
 
 
 def _warnings(standard: Standard, pod: Obj) -> tuple[str, ...]:
     found = violations(standard, pod)
-    return (f'would violate PodSecurity "{standard}": {found.details()}',) if found else ()
+    return (f'would violate PodSecurity "{standard}": {_details(found)}',) if found else ()
 
 
 def _needs_check(pod: Obj, old: Obj) -> bool:
@@ -628,7 +618,7 @@ def _existing_pods_warnings(namespace: str, standard: Standard, reader: Reader) 
     for pod in pods[:_MAX_PODS]:
         found = violations(standard, pod)
         if found:
-            pods_by_reason.setdefault(found.reasons(), []).append(name_of(pod))
+            pods_by_reason.setdefault(", ".join(violation.reason for violation in found), []).append(name_of(pod))
     warnings: list[str] = []
     if len(pods) > _MAX_PODS:
         warnings.append(

@@ -82,11 +82,7 @@ def _keep_priority(pod: Obj, old_spec: Obj) -> Obj:
 def default_class(reader: Reader) -> Obj | None:
     """Return the class for pods that name none: of the global defaults the one with the lowest value."""
     defaults = [c for c in reader.list(PRIORITY_CLASSES) if c.get("globalDefault")]
-    return min(defaults, key=_value, default=None) if defaults else None
-
-
-def _value(priority_class: Obj) -> int:
-    return int(priority_class.get("value", 0))
+    return min(defaults, key=lambda priority_class: priority_class.get("value", 0), default=None)
 
 
 def check_priority_class(attributes: AdmissionAttributes, reader: Reader) -> None:

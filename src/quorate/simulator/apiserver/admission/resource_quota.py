@@ -27,7 +27,7 @@ from quorate.simulator.apiserver.admission.errors import new_forbidden
 from quorate.simulator.apiserver.conversion import get_view
 
 
-def check(attributes: AdmissionAttributes, reader: Reader) -> None:
+def check_quotas(attributes: AdmissionAttributes, reader: Reader) -> None:
     """Raise StatusError (403) if a quota is exceeded or requires a resource that the object does not specify."""
     quotas = reader.list("resourcequotas", attributes.namespace)
     if not quotas or attributes.group_resource in NEVER_COUNTED or attributes.obj is None:

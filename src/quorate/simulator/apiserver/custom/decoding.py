@@ -15,6 +15,7 @@ from quorate.simulator.apiserver.validation.fields import Fields, TextRule
 from quorate.simulator.apiserver.validation.formats import subdomain_prefix_errors
 
 META = ("apiVersion", "kind", "metadata")
+_DROPPED = object()
 _OBJECT_META = type_named("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")
 
 
@@ -103,31 +104,26 @@ def _prune(schema: Obj | None, value: Any, path: str, unknown: list[str]) -> Any
     return value
 
 
+def _changed(value: Obj, changes: Obj) -> Obj:
+    return {name: item for name, item in (value | changes).items() if item is not _DROPPED}
+
+
 def _prune_map(schema: Obj | None, preserve: bool, value: Obj, path: str, unknown: list[str]) -> Obj:
-    properties = (schema.get("properties") or {}) if schema is not None else {}
-    extra = schema.get("additionalProperties") if schema is not None else None
-    embedded = schema is not None and _is_embedded(schema)
-    out: Obj | None = None
+    schema = schema or {}
+    properties, extra = schema.get("properties") or {}, schema.get("additionalProperties")
+    embedded = _is_embedded(schema)
+    changes: Obj = {}
     for name, item in value.items():
         if embedded and name in META:
             continue
-        inner = properties.get(name)
-        at = f"{path}.{name}" if path else name
-        if inner is not None:
-            new = _prune(inner, item, at, unknown)
-        elif isinstance(extra, dict):
-            new = _prune(extra, item, at, unknown)
-        elif extra is not None or preserve:
-            continue
-        else:
+        inner, at = properties.get(name), f"{path}.{name}" if path else name
+        if inner is not None or isinstance(extra, dict):
+            if (new := _prune(extra if inner is None else inner, item, at, unknown)) is not item:
+                changes[name] = new
+        elif extra is None and not preserve:
             unknown.append(at)
-            out = dict(value) if out is None else out
-            del out[name]
-            continue
-        if new is not item:
-            out = dict(value) if out is None else out
-            out[name] = new
-    return value if out is None else out
+            changes[name] = _DROPPED
+    return _changed(value, changes) if changes else value
 
 
 def apply_defaults(schema: Obj, value: Any) -> Any:
@@ -146,39 +142,19 @@ def apply_defaults(schema: Obj, value: Any) -> Any:
 
 def _apply_map_defaults(schema: Obj, value: Obj) -> Obj:
     properties, extra = schema.get("properties") or {}, schema.get("additionalProperties")
-    out: Obj | None = None
-    for name, inner in properties.items():
-        default = inner.get("default")
-        if name in value:
-            item = value[name]
-            if item is None and not inner.get("nullable"):
-                out = dict(value) if out is None else out
-                if default is None:
-                    del out[name]
-                    continue
-                item = default
-            new = apply_defaults(inner, item) if isinstance(item, dict | list) else item
-            if new is not value[name]:
-                out = dict(value) if out is None else out
-                out[name] = new
-        elif default is not None:
-            out = dict(value) if out is None else out
-            out[name] = apply_defaults(inner, default)
     if isinstance(extra, dict):
-        for name, item in value.items():
-            if name in properties:
-                continue
-            with_default = item
-            if item is None and not extra.get("nullable"):
-                with_default = extra.get("default")
-            new = apply_defaults(extra, with_default)
-            if new is not item:
-                out = dict(value) if out is None else out
-                if new is None:
-                    del out[name]
-                else:
-                    out[name] = new
-    return value if out is None else out
+        properties = {**dict.fromkeys(value, extra), **properties}
+    changes: Obj = {}
+    for name, inner in properties.items():
+        item = value.get(name)
+        if item is None and not (name in value and inner.get("nullable")):
+            if (default := inner.get("default")) is not None:
+                changes[name] = apply_defaults(inner, default)
+            elif name in value and name in (schema.get("properties") or ()):
+                changes[name] = _DROPPED
+        elif isinstance(item, dict | list) and (new := apply_defaults(inner, item)) is not item:
+            changes[name] = new
+    return _changed(value, changes) if changes else value
 
 
 # Validation of the metadata of custom objects and of resources embedded in them.

@@ -1,5 +1,6 @@
 """Parts of a CustomResourceDefinition as error messages print them: Kubernetes' internal structs as JSON."""
 
+from functools import cache
 from typing import Any
 
 from quorate.kube import Obj
@@ -8,60 +9,67 @@ from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import json_kind
 from quorate.kube.schema import type_named
 
-_SCHEMA: tuple[tuple[str, str, Any], ...] = (
-    ("ID", "id", ""),
-    ("Schema", "$schema", ""),
-    ("Ref", "$ref", None),
-    ("Description", "description", ""),
-    ("Type", "type", ""),
-    ("Nullable", "nullable", False),
-    ("Format", "format", ""),
-    ("Title", "title", ""),
-    ("Default", "default", None),
-    ("Maximum", "maximum", None),
-    ("ExclusiveMaximum", "exclusiveMaximum", False),
-    ("Minimum", "minimum", None),
-    ("ExclusiveMinimum", "exclusiveMinimum", False),
-    ("MaxLength", "maxLength", None),
-    ("MinLength", "minLength", None),
-    ("Pattern", "pattern", ""),
-    ("MaxItems", "maxItems", None),
-    ("MinItems", "minItems", None),
-    ("UniqueItems", "uniqueItems", False),
-    ("MultipleOf", "multipleOf", None),
-    ("Enum", "enum", None),
-    ("MaxProperties", "maxProperties", None),
-    ("MinProperties", "minProperties", None),
-    ("Required", "required", None),
-    ("Items", "items", None),
-    ("AllOf", "allOf", None),
-    ("OneOf", "oneOf", None),
-    ("AnyOf", "anyOf", None),
-    ("Not", "not", None),
-    ("Properties", "properties", None),
-    ("AdditionalProperties", "additionalProperties", None),
-    ("PatternProperties", "patternProperties", None),
-    ("Dependencies", "dependencies", None),
-    ("AdditionalItems", "additionalItems", None),
-    ("Definitions", "definitions", None),
-    ("ExternalDocs", "externalDocs", None),
-    ("Example", "example", None),
-    ("XPreserveUnknownFields", "x-kubernetes-preserve-unknown-fields", None),
-    ("XEmbeddedResource", "x-kubernetes-embedded-resource", False),
-    ("XIntOrString", "x-kubernetes-int-or-string", False),
-    ("XListMapKeys", "x-kubernetes-list-map-keys", None),
-    ("XListType", "x-kubernetes-list-type", None),
-    ("XMapType", "x-kubernetes-map-type", None),
-    ("XValidations", "x-kubernetes-validations", None),
-)
-"""(field of the struct, JSON field, zero value), in the struct's order."""
+_SCHEMA = {
+    "id": "",
+    "$schema": "",
+    "$ref": None,
+    "description": "",
+    "type": "",
+    "nullable": False,
+    "format": "",
+    "title": "",
+    "default": None,
+    "maximum": None,
+    "exclusiveMaximum": False,
+    "minimum": None,
+    "exclusiveMinimum": False,
+    "maxLength": None,
+    "minLength": None,
+    "pattern": "",
+    "maxItems": None,
+    "minItems": None,
+    "uniqueItems": False,
+    "multipleOf": None,
+    "enum": None,
+    "maxProperties": None,
+    "minProperties": None,
+    "required": None,
+    "items": None,
+    "allOf": None,
+    "oneOf": None,
+    "anyOf": None,
+    "not": None,
+    "properties": None,
+    "additionalProperties": None,
+    "patternProperties": None,
+    "dependencies": None,
+    "additionalItems": None,
+    "definitions": None,
+    "externalDocs": None,
+    "example": None,
+    "x-kubernetes-preserve-unknown-fields": None,
+    "x-kubernetes-embedded-resource": False,
+    "x-kubernetes-int-or-string": False,
+    "x-kubernetes-list-map-keys": None,
+    "x-kubernetes-list-type": None,
+    "x-kubernetes-map-type": None,
+    "x-kubernetes-validations": None,
+}
+"""The JSON fields with their zero values, in the struct's order."""
 
 
 def internal_schema(schema: Any) -> Obj | None:
     """Return the internal form of a schema; None for any other value, which Go's decoder skips."""
     if not isinstance(schema, dict):
         return None
-    return {name: _part(key, schema.get(key, zero)) for name, key, zero in _SCHEMA}
+    return {_go_field(key): _part(key, schema.get(key, zero)) for key, zero in _SCHEMA.items()}
+
+
+@cache
+def _go_field(key: str) -> str:
+    """Return the struct's name of a JSON field: "XListType" for "x-kubernetes-list-type"."""
+    words = key.removeprefix("$").replace("kubernetes-", "").split("-")
+    return "ID" if key == "id" else "".join(word[0].upper() + word[1:] for word in words)
 
 
 def _part(key: str, value: Any) -> Any:

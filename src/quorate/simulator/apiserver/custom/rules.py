@@ -465,7 +465,7 @@ class _Evaluation:
         reason: Cause = rule.source.get("reason") or "FieldValueInvalid"
         match reason:
             case "FieldValueForbidden":
-                return FieldError(reason, field, f"Forbidden: {detail}")
+                return forbidden(field, detail)
             case "FieldValueRequired":
                 return FieldError(reason, field, f"Required value: {detail}")
             case "FieldValueDuplicate":

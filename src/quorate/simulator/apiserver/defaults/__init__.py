@@ -40,6 +40,18 @@ _default_claim = defaulter(
     },
 )
 
+_default_claim_template = defaulter(
+    {
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
+        "metadata": {},
+        "spec": {},
+        "status": {},
+        "status.phase": "Pending",
+    },
+    {"spec": default_claim_spec},
+)
+
 DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "endpoints": (defaulter({"subsets[].ports[].protocol": "TCP"}),),
     "limitranges": (defaulter({}, {"spec.limits[]": core.default_limits}),),
@@ -114,17 +126,11 @@ DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
                 "spec.persistentVolumeClaimRetentionPolicy": {},
                 "spec.persistentVolumeClaimRetentionPolicy.whenDeleted": "Retain",
                 "spec.persistentVolumeClaimRetentionPolicy.whenScaled": "Retain",
-                "spec.volumeClaimTemplates[].apiVersion": "v1",
-                "spec.volumeClaimTemplates[].kind": "PersistentVolumeClaim",
-                "spec.volumeClaimTemplates[].metadata": {},
-                "spec.volumeClaimTemplates[].spec": {},
-                "spec.volumeClaimTemplates[].status": {},
-                "spec.volumeClaimTemplates[].status.phase": "Pending",
             },
             {
                 "spec.template": default_template,
-                "spec.updateStrategy": workloads.default_stateful_set_strategy,
-                "spec.volumeClaimTemplates[].spec": default_claim_spec,
+                "spec.updateStrategy": core.default_stateful_set_strategy,
+                "spec.volumeClaimTemplates[]": _default_claim_template,
             },
         ),
     ),

@@ -12,10 +12,11 @@ from quorate.kube.pod import is_finished, qos_class
 from quorate.kube.ports import Reader
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.allocation import allocate
+from quorate.simulator.apiserver.defaults.copy_on_write import map_field_items
 from quorate.simulator.apiserver.disabled_fields import copy_field, drop_max_unavailable, drop_pod_fields
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.apiserver.warnings import name_warnings, pod_warnings, template_warnings
+from quorate.simulator.apiserver.warnings import PREFERRED, REQUIRED, name_warnings, pod_warnings, template_warnings
 
 # Strategies for Services, Namespaces and EndpointSlices (Kubernetes: pkg/registry/core, pkg/registry/discovery).
 
@@ -214,8 +215,7 @@ class JobStrategy(WorkloadStrategy):
 
 # Fields of Pods that the API server sets or keeps on writes (Kubernetes: registry/core/pod/strategy.go).
 
-_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-_PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+
 _RESIZED = ("resources", "resizePolicy")
 SPEC_SUBRESOURCES = frozenset({"ephemeralcontainers", "resize"})
 """Subresources that change only parts of the spec."""
@@ -305,24 +305,17 @@ def apply_match_label_keys(pod: Obj) -> Obj:
         affinity = {name: _affinity(value, labels) for name, value in spec["affinity"].items()}
         if any(affinity[name] is not value for name, value in spec["affinity"].items()):
             out = {**out, "affinity": affinity}
-    if spec.get("topologySpreadConstraints"):
-        constraints = spec["topologySpreadConstraints"]
-        updated = [_with_label_keys(constraint, labels) for constraint in constraints]
-        if any(a is not b for a, b in zip(updated, constraints, strict=True)):
-            out = {**out, "topologySpreadConstraints": updated}
+    out = map_field_items(out, "topologySpreadConstraints", lambda term: _with_label_keys(term, labels))
     return pod if out is spec else {**pod, "spec": out}
 
 
 def _affinity(affinity: Obj, labels: Mapping[str, str]) -> Obj:
     out = affinity
-    if isinstance(affinity.get(_REQUIRED), list):
-        terms = affinity[_REQUIRED]
-        updated = [_with_label_keys(term, labels) for term in terms]
-        if any(a is not b for a, b in zip(updated, terms, strict=True)):
-            out = {**out, _REQUIRED: updated}
-    weighted = [w for w in affinity.get(_PREFERRED) or () if _has_label_keys(w.get("podAffinityTerm") or {})]
+    if isinstance(affinity.get(REQUIRED), list):
+        out = map_field_items(affinity, REQUIRED, lambda term: _with_label_keys(term, labels))
+    weighted = [w for w in affinity.get(PREFERRED) or () if _has_label_keys(w.get("podAffinityTerm") or {})]
     if weighted:
-        out = {**out, _PREFERRED: [_weighted(w, labels) for w in affinity[_PREFERRED]]}
+        out = {**out, PREFERRED: [_weighted(w, labels) for w in affinity[PREFERRED]]}
     return out
 
 

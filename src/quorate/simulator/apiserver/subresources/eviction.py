@@ -19,7 +19,8 @@ from quorate.kube.objects import metadata_of, name_of, set_condition, status_of
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.deletion import check_preconditions
-from quorate.simulator.apiserver.options import dry_run_errors, invalid_options
+from quorate.simulator.apiserver.listing import reject_options
+from quorate.simulator.apiserver.options import dry_run_errors
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
 
@@ -167,9 +168,7 @@ def evict(server: ApiServer, namespace: str, name: str, body: Obj, options: Opti
 
     Raises StatusError: 400, 404, 409, 422, 429, 500.
     """
-    errors = dry_run_errors((body.get("deleteOptions") or {}).get("dryRun"))
-    if errors:
-        raise invalid_options("DeleteOptions", errors)
+    reject_options("DeleteOptions", dry_run_errors((body.get("deleteOptions") or {}).get("dryRun")))
     check_name(name, body)
     pods, budgets = (
         server.rest_mapper.by_resource("pods"),

@@ -1,4 +1,4 @@
-"""The scale subresource."""
+"""The scale subresource: the replicas of any workload as an autoscaling/v1 Scale."""
 
 from typing import Any
 
@@ -6,17 +6,14 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, bad_request, conflict, not_found
 from quorate.kube.objects import metadata_of, spec_of, status_of, uid_of
-from quorate.kube.patch import PatchError
-from quorate.kube.patch.apply import apply
-from quorate.kube.patch.fieldset import EMPTY, Path
+from quorate.kube.patch.fieldset import Path
 from quorate.kube.patch.managed import to_scale, to_workload, with_managed_fields
 from quorate.kube.selectors import of_labels, text
-from quorate.kube.times import time_text
 from quorate.simulator.apiserver.custom.object_validation import nested_field, nested_int
 from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.prepare import check_name, check_namespace, uid_conflict
 from quorate.simulator.apiserver.request import Options, WriteResult
-from quorate.simulator.apiserver.server import ApiServer, patch_status_error
+from quorate.simulator.apiserver.server import ApiServer, merge_configuration
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation.errors import invalid, status_error
 
@@ -79,7 +76,7 @@ def _with(obj: Obj, path: list[str], value: int) -> Obj:
     return {**obj, path[0]: _with(inner if isinstance(inner, dict) else {}, path[1:], value)}
 
 
-# The scale subresource: the replicas of any workload as an autoscaling/v1 Scale.
+# Any workload.
 
 _NAMED = dict.fromkeys(("deployments.apps", "replicasets.apps", "replicationcontrollers"), "/scale")
 """Kinds whose 404 names the subresource when a Scale is read. For StatefulSets it names the object, as it does for writes."""
@@ -139,21 +136,7 @@ def apply_scale(
     path = _replicas_path(resource)
     entries = obj["metadata"].get("managedFields") or []
     current = with_managed_fields(scale_of(resource, obj), to_scale(entries, path, SCALE.api_version))
-    try:
-        merged = apply(
-            SCALE.type,
-            current,
-            config,
-            options.field_manager,
-            options.force,
-            time_text(server.loop.now()),
-            SCALE.api_version,
-            "scale",
-            kind=SCALE.kind,
-            reset=EMPTY,
-        )
-    except PatchError as error:
-        raise patch_status_error(error) from None
+    merged = merge_configuration(SCALE, current, config, options, server.loop.now(), "scale")
     check_namespace(resource, namespace, merged)
     check_name(name, merged)
     scale_entries = merged["metadata"].get("managedFields") or []

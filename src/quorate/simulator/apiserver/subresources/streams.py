@@ -1,7 +1,7 @@
 """The subresources that reach into a node: log, exec, attach, port-forward and proxy."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
@@ -13,7 +13,8 @@ from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, Route
 from quorate.simulator.apiserver.options import flag, number
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.store import Change, Store
-from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
+from quorate.simulator.apiserver.validation.errors import status_error
+from quorate.simulator.apiserver.validation.fields import Fields
 from quorate.simulator.loop import SimulationLoop, TimerHandle
 
 # GET pods/NAME/log: the log of a container, at once or as a stream.
@@ -27,7 +28,7 @@ Send = Callable[[bytes], None]
 OPTIONS = APIResource("", "v1", "PodLogOptions", "", "", False, "")
 POLL_INTERVAL = 2 * SECOND
 """Interval at which a follower reads new lines, in simulated time."""
-_CONTAINERS = (("initContainers", "init container"), ("containers", "container"), ("ephemeralContainers", ""))
+_CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
 
 
 def read_log(
@@ -55,26 +56,17 @@ def read_log(
 def _checked(query: dict[str, str], name: str) -> dict[str, str]:
     """Validate the parameters and return them as the nodes expect them. Raises StatusError (422)."""
     out = {key: "true" for key in ("previous", "timestamps") if flag(query.get(key))}
-    errors: list[FieldError] = []
-    tail, since, limit = (number(query.get(key)) for key in ("tailLines", "sinceSeconds", "limitBytes"))
-    if tail is not None and tail < 0:
-        errors.append(invalid("tailLines", tail, "must be greater than or equal to 0"))
-    if limit is not None and limit < 1:
-        errors.append(invalid("limitBytes", limit, "must be greater than 0"))
-    if since is not None and query.get("sinceTime"):
-        errors.append(
-            FieldError(
-                "FieldValueForbidden", "", "Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified"
-            )
-        )
-    elif since is not None and since < 1:
-        errors.append(invalid("sinceSeconds", since, "must be greater than 0"))
-    if errors:
-        raise status_error(OPTIONS, name, errors)
-    if tail is not None:
-        out["tailLines"] = str(tail)
-    if since is not None:
-        out["sinceSeconds"] = str(since)
+    numbers = Fields({key: number(query.get(key)) for key in ("tailLines", "sinceSeconds", "limitBytes")})
+    numbers.not_negative("tailLines")
+    if numbers.has("limitBytes"):
+        numbers.positive("limitBytes", "must be greater than 0")
+    if numbers.has("sinceSeconds") and query.get("sinceTime"):
+        numbers.forbidden("", "at most one of `sinceTime` or `sinceSeconds` may be specified")
+    elif numbers.has("sinceSeconds"):
+        numbers.positive("sinceSeconds", "must be greater than 0")
+    if numbers.errors:
+        raise status_error(OPTIONS, name, numbers.errors)
+    out |= {key: str(numbers[key]) for key in ("tailLines", "sinceSeconds") if numbers.has(key)}
     if query.get("sinceTime"):
         out["sinceTime"] = query["sinceTime"]
     return out
@@ -82,7 +74,7 @@ def _checked(query: dict[str, str], name: str) -> dict[str, str]:
 
 def _container(pod: Obj, requested: str) -> str:
     name, spec = name_of(pod), pod["spec"]
-    known = [c["name"] for part, _ in _CONTAINERS for c in spec.get(part) or ()]
+    known = [c["name"] for part in _CONTAINERS for c in spec.get(part) or ()]
     if requested:
         if requested not in known:
             raise bad_request(f"container {requested} is not valid for pod {name}")
@@ -105,7 +97,7 @@ class LogRequest:
     query: dict[str, str]
     limit: int | None = None
     content_type: str = "text/plain"
-    headers: tuple[tuple[str, str], ...] = field(default=())
+    headers: tuple[tuple[str, str], ...] = ()
     timeout_seconds: int | None = None
     bookmarks: bool = False
 
@@ -124,7 +116,7 @@ class LogFollower:
         self._bytes_left = request.limit
         self._sent = 0
         self._run = ""
-        self._open = False
+        self.is_open = False
         self._timer: TimerHandle | None = None
 
     def start(self) -> None:
@@ -132,26 +124,22 @@ class LogFollower:
         if pod is None:
             raise not_found("pods", "", self.request.name)
         self._run = _run_of(pod, self.request.container)
-        first = list(self.request.logs(pod, self.request.container, self.request.query, self.request.loop.now()))
-        self._sent = self._count(pod)
-        self._open = True
+        first = self._read(pod, self.request.query)
+        self._sent = len(self._read(pod, {}))  # also the lines that the query skips
+        self.is_open = True
         self._send_lines(first)
         if self._has_terminated(pod):
-            self._open = False
-        if self._open:
+            self.is_open = False
+        if self.is_open:
             self.store.watch("pods", self.on_change)
             self._timer = self.request.loop.call_later(POLL_INTERVAL, self._poll)
-
-    @property
-    def is_open(self) -> bool:
-        return self._open
 
     def close(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
             self.store.unwatch("pods", self.on_change)
-        self._open = False
+        self.is_open = False
 
     def bookmark(self) -> None:
         """Do nothing: log streams have no bookmarks."""
@@ -167,18 +155,18 @@ class LogFollower:
 
     def _poll(self) -> None:
         pod = self.store.get("pods", self.request.namespace, self.request.name)
-        if pod is None or not self._open:
+        if pod is None or not self.is_open:
             return
         self._send_new(pod)
-        if self._open:
+        if self.is_open:
             self._timer = self.request.loop.call_later(POLL_INTERVAL, self._poll)
 
     def _send_new(self, pod: Obj) -> None:
         """Send the new lines of this run of the container."""
-        if not self._open or _run_of(pod, self.request.container) not in (self._run, ""):
+        if not self.is_open or _run_of(pod, self.request.container) not in (self._run, ""):
             return
         try:
-            lines = list(self.request.logs(pod, self.request.container, self._plain_query(), self.request.loop.now()))
+            lines = self._read(pod, self._plain_query())
         except StatusError:
             return
         self._send_lines(lines[self._sent :])
@@ -187,9 +175,8 @@ class LogFollower:
     def _plain_query(self) -> dict[str, str]:
         return {"timestamps": "true"} if "timestamps" in self.request.query else {}
 
-    def _count(self, pod: Obj) -> int:
-        """Return the number of all lines of this run, including those that the query skips."""
-        return len(list(self.request.logs(pod, self.request.container, {}, self.request.loop.now())))
+    def _read(self, pod: Obj, query: dict[str, str]) -> list[str]:
+        return list(self.request.logs(pod, self.request.container, query, self.request.loop.now()))
 
     def _has_terminated(self, pod: Obj) -> bool:
         """Whether the followed run has terminated. The kubelet closes the stream then."""
@@ -206,19 +193,16 @@ class LogFollower:
             self._end()
 
     def _end(self) -> None:
-        self._open = False
+        self.is_open = False
         # Wakes the edge, which only checks the stream after a send.
         self.send(b"")
 
 
-def _status(pod: Obj, container: str) -> Obj:
-    status = status_of(pod)
-    fields = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
-    return next((c for f in fields for c in status.get(f) or () if c["name"] == container), {})
-
-
 def _state(pod: Obj, container: str) -> Obj:
-    return _status(pod, container).get("state") or {}
+    fields = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
+    return next(
+        (c.get("state") or {} for f in fields for c in status_of(pod).get(f) or () if c["name"] == container), {}
+    )
 
 
 def _run_of(pod: Obj, container: str) -> str:
