@@ -16,7 +16,7 @@ from quorate.simulator.apiserver.listing import field_filter
 from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.apiserver.subresources import binding, eviction
+from quorate.simulator.apiserver.subresources import placement
 
 
 class LocalClient:
@@ -103,10 +103,10 @@ class LocalClient:
         body: Obj = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name, "namespace": namespace}}
         if grace_seconds is not None:
             body["deleteOptions"] = {"gracePeriodSeconds": grace_seconds}
-        return eviction.evict(self.server, namespace, name, body, self.options)
+        return placement.evict(self.server, namespace, name, body, self.options)
 
     def bind(self, namespace: str, name: str, uid: str, node: str) -> Obj:
-        return binding.bind(self.server, namespace, name, (uid, ""), node, {}, self.options)
+        return placement.bind(self.server, namespace, name, (uid, ""), node, {}, self.options)
 
     def issue_token(self, secret: Obj, claims: Obj) -> Obj:
         token = b64encode(self.server.authorizer.sign(claims).encode()).decode()

@@ -14,8 +14,7 @@ from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.patch.json_patch import go_value, json_kind
 from quorate.kube.schema import type_named
 from quorate.simulator.apiserver.conversion import is_converted, stored_kind, to_stored
-from quorate.simulator.apiserver.custom.crd_strategy import cannot_handle
-from quorate.simulator.apiserver.custom.strategy import check_kind
+from quorate.simulator.apiserver.custom.strategy import cannot_handle, check_kind
 from quorate.simulator.apiserver.negotiate import Body, unrecognized
 from quorate.simulator.apiserver.request import FieldValidation
 from quorate.simulator.apiserver.strategies.registry import strategy_of

@@ -3,7 +3,7 @@
 import yaml
 
 from quorate.simulator.apiserver.prepare import dedup_owner_references
-from quorate.simulator.apiserver.strategies.built_in import apply_match_label_keys, prepare_subresource_update
+from quorate.simulator.apiserver.strategies.registry import apply_match_label_keys, prepare_subresource_update
 
 OLD = {
     "metadata": {"name": "p", "resourceVersion": "1", "labels": {"a": "b"}},

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError
-from quorate.simulator.apiserver.subresources.eviction import check_name, decide_eviction
+from quorate.simulator.apiserver.subresources.placement import check_name, decide_eviction
 
 Obj = dict[str, Any]
 NOW = 1_767_225_600 * SECOND

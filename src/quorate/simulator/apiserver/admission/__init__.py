@@ -5,9 +5,10 @@ validating ones None or warnings; both raise `StatusError`. The
 cluster's own policies and webhooks run after each list, but before ResourceQuota, which counts only admitted objects.
 """
 
-from quorate.simulator.apiserver.admission import cluster, limits, node_restriction, pod_security, pods, resource_quota
+from quorate.simulator.apiserver.admission import cluster, limits, node_restriction, pod_security, pods
 from quorate.simulator.apiserver.admission import cluster as certificates
 from quorate.simulator.apiserver.admission import cluster as storage
+from quorate.simulator.apiserver.admission import limits as resource_quota
 from quorate.simulator.apiserver.admission.chain import Plugin
 
 CREATE = frozenset({"CREATE"})

@@ -1,7 +1,4 @@
-"""Strategy for custom resources (Kubernetes: apiextensions-apiserver's registry/customresource).
-
-`APIResource.custom` is a `CustomResourceVersion`; None for built-in kinds.
-"""
+"""Strategies for custom resources and for their definitions."""
 
 from typing import Any
 
@@ -9,18 +6,85 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import Instant
 from quorate.kube.decode import Decoded, DecodeError
 from quorate.kube.errors import bad_request, forbidden
 from quorate.kube.indexer import key_of
+from quorate.kube.objects import set_condition, spec_of, status_of
 from quorate.kube.patch.fieldset import EMPTY, Node
 from quorate.kube.schema import Type
+from quorate.kube.times import time_text
 from quorate.simulator.apiserver.custom import decoding
-from quorate.simulator.apiserver.custom.crd_strategy import cannot_handle
-from quorate.simulator.apiserver.custom.version import CustomResourceVersion, type_of
+from quorate.simulator.apiserver.custom.internal_form import decode_schemas
+from quorate.simulator.apiserver.custom.version import (
+    CLEANUP_FINALIZER,
+    CustomResourceVersion,
+    storage_version,
+    type_of,
+)
 from quorate.simulator.apiserver.disabled_fields import copy_field
 from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 from quorate.simulator.apiserver.validation.errors import FieldError
+
+# Strategy for CustomResourceDefinitions: initial status, stored versions, first step of a deletion.
+#
+# (Kubernetes: apiextensions-apiserver's registry/customresourcedefinition.)
+
+
+def cannot_handle(resource: APIResource) -> str:
+    """Return the beginning of the error for a body that cannot be decoded."""
+    return f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: '
+
+
+class CustomResourceDefinitionStrategy(Strategy):
+    def decode(self, resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
+        try:
+            decoded = super().decode(resource, body)
+            return decoded._replace(obj=decode_schemas(decoded.obj))
+        except DecodeError as error:
+            raise DecodeError(f"{cannot_handle(resource)}{error}") from None
+
+    def prepare_for_create(self, resource: APIResource, obj: Obj) -> Obj:
+        version = storage_version(spec_of(obj))
+        stored = [version] if version else None
+        status = {"conditions": None, "acceptedNames": {"plural": "", "kind": ""}, "storedVersions": stored}
+        return {**obj, "status": status}
+
+    def prepare_for_update(self, resource: APIResource, subresource: str, new: Obj, old: Obj) -> Obj:
+        """Add the storage version to status.storedVersions, which lists every version ever stored."""
+        result = super().prepare_for_update(resource, subresource, new, old)
+        version = storage_version(spec_of(result))
+        status = status_of(result)
+        stored = list(status.get("storedVersions") or ())
+        if subresource or not version or version in stored:
+            return result
+        return {**result, "status": {**status, "storedVersions": [*stored, version]}}
+
+    def mark_terminating(self, obj: Obj, now: Instant) -> Obj:
+        """Return the definition after its first DELETE: terminating, with a finalizer until its objects are deleted."""
+        meta, status = obj["metadata"], status_of(obj)
+        finalizers = list(meta.get("finalizers") or ())
+        if CLEANUP_FINALIZER not in finalizers:
+            finalizers.append(CLEANUP_FINALIZER)
+        conditions = set_condition(
+            status.get("conditions") or (),
+            "Terminating",
+            "True",
+            now,
+            reason="InstanceDeletionPending",
+            message="CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon",
+        )
+        return {
+            **obj,
+            "metadata": {**meta, "deletionTimestamp": time_text(now), "finalizers": finalizers},
+            "status": {**status, "conditions": conditions},
+        }
+
+
+# Strategy for custom resources (Kubernetes: apiextensions-apiserver's registry/customresource).
+#
+# `APIResource.custom` is a `CustomResourceVersion`; None for built-in kinds.
 
 STATUS_METADATA = ("managedFields", "resourceVersion")
 """The only metadata that a write to the status of a custom object may set."""

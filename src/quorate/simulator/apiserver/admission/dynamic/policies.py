@@ -40,7 +40,7 @@ from quorate.simulator.apiserver.admission.dynamic.matching import (
 from quorate.simulator.apiserver.admission.dynamic.review import with_mutated_object
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
-from quorate.simulator.apiserver.custom.crd_strategy import cannot_handle
+from quorate.simulator.apiserver.custom.strategy import cannot_handle
 from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 
