@@ -13,7 +13,7 @@ from quorate.simulator.apiserver.access.user import ADMIN
 from quorate.simulator.apiserver.admission import MUTATING, VALIDATING
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain
-from quorate.simulator.apiserver.admission.pod_security import Standard, policy_of, violations
+from quorate.simulator.apiserver.admission.pod_security import Standard, details, policy_of, violations
 from quorate.simulator.loop import RandomStreams
 
 Obj = dict[str, Any]
@@ -30,7 +30,7 @@ PLAIN = (
 
 
 def found(level: str, spec: str, version: int = 36) -> str:
-    return violations(Standard(level, version), {"metadata": {}, "spec": yaml.safe_load(f"{{{spec}}}")}).details()
+    return details(violations(Standard(level, version), {"metadata": {}, "spec": yaml.safe_load(f"{{{spec}}}")}))
 
 
 BASELINE = [

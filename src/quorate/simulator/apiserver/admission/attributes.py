@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from operator import attrgetter
 from typing import TYPE_CHECKING, Literal
 
 from quorate.kube import Obj
@@ -65,11 +64,22 @@ class AdmissionAttributes:
     def copy(
         self, obj: Obj | None, warnings: tuple[str, ...], authorizer: "Authorizer | None"
     ) -> "AdmissionAttributes":
-        new = AdmissionAttributes(
-            *_arguments(self)
-        )  # faster than `replace`, and every plugin that changes a pod copies
-        new.obj, new.warnings, new.authorizer = obj, warnings, authorizer
-        return new
-
-
-_arguments = attrgetter(*AdmissionAttributes.__match_args__)
+        # Much faster than `replace`: every plugin that changes a pod copies.
+        return AdmissionAttributes(
+            self.operation,
+            self.resource,
+            self.namespace,
+            self.name,
+            self.subresource,
+            obj,
+            self.old,
+            self.user,
+            self.now,
+            self.rng,
+            self.dry_run,
+            self.request_kind,
+            self.options,
+            warnings,
+            self.object_kind,
+            authorizer,
+        )

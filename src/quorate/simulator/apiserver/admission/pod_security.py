@@ -531,7 +531,7 @@ def violations(standard: Standard, pod: Obj) -> list[Violation]:
     return [violation for violation in found if violation is not None]
 
 
-def _details(found: list[Violation]) -> str:
+def details(found: list[Violation]) -> str:
     return ", ".join(f"{reason} ({detail})" for reason, detail in found)
 
 
@@ -570,13 +570,13 @@ def _pod(attributes: AdmissionAttributes, pod: Obj, policy: Policy) -> tuple[str
         return ()
     found = violations(policy.enforce, pod)
     if found:
-        raise new_forbidden(attributes, f'violates PodSecurity "{policy.enforce}": {_details(found)}')
+        raise new_forbidden(attributes, f'violates PodSecurity "{policy.enforce}": {details(found)}')
     return _warnings(policy.warn, pod)
 
 
 def _warnings(standard: Standard, pod: Obj) -> tuple[str, ...]:
     found = violations(standard, pod)
-    return (f'would violate PodSecurity "{standard}": {_details(found)}',) if found else ()
+    return (f'would violate PodSecurity "{standard}": {details(found)}',) if found else ()
 
 
 def _needs_check(pod: Obj, old: Obj) -> bool:
