@@ -37,7 +37,7 @@ from quorate.monitoring.slo.objective import DEFAULT, Objective
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 from quorate.sources.silences import SetKey
-from quorate.watch.alerts import PlannedSilences
+from quorate.watch.tracker import PlannedSilences
 
 BUDGET = "quorate:slo_budget_left:ratio"
 DELAY = INTERVAL + 30 * SECOND

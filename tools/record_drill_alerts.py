@@ -12,8 +12,7 @@ from pathlib import Path
 
 import yaml
 
-from quorate.drills.alerts.evaluation import Inputs, engine_task
-from quorate.drills.alerts.judging import AlertRules, as_played, judge_alerts, sort_rules
+from quorate.drills.alerts.evaluation import AlertRules, Inputs, as_played, engine_task, judge_alerts, sort_rules
 from quorate.drills.alerts.report import DrillKey
 from quorate.drills.alerts.rule import groups_of
 from quorate.drills.alerts.series import SCRAPE

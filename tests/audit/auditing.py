@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.audit.api import run_audit
-from quorate.audit.result import AuditResult
+from quorate.audit.engine import AuditResult
 from quorate.checks.check import MALFORMED
 from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
-from quorate.audit.result import AuditResult
+from quorate.audit.engine import AuditResult
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Create, Fix, ObjectRef

@@ -4,7 +4,7 @@ import pytest
 from tests.audit.results import CHECK, finding, result
 
 from quorate.audit.baseline import baseline_of, baseline_text, parse_baseline, with_baseline
-from quorate.audit.result import AuditResult, Ignored
+from quorate.audit.engine import AuditResult, Ignored
 from quorate.errors import ConfigError
 from quorate.model.finding import undecided
 

@@ -24,8 +24,7 @@ from tests.programs import program
 
 from quorate.audit.checklist import RULES, Checklist, ChecklistItem, ChecklistReport, checklist_formats, fill_in, tick
 from quorate.audit.configuration import Configuration
-from quorate.audit.engine import WorldSimulator
-from quorate.audit.result import AuditResult
+from quorate.audit.engine import AuditResult, WorldSimulator
 from quorate.checks.registry import load
 from quorate.cli.main import main
 from quorate.kube import Obj

@@ -7,8 +7,7 @@ from functools import partial
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.engine import WorldSimulator, audit
-from quorate.audit.result import AuditResult
+from quorate.audit.engine import AuditResult, WorldSimulator, audit
 from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial

@@ -25,8 +25,8 @@ from quorate.change.run import Event, run
 from quorate.change.trial import Members
 from quorate.kube.claims import STORAGE_PROVISIONER
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.external_owners import LAST_APPLIED
 from quorate.model.fix import Delete
-from quorate.model.managed_fields import LAST_APPLIED
 from quorate.simulator.world import World
 from quorate.sources.cluster.connection import RequestError
 

@@ -8,8 +8,8 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.audit.auditing import audited, cluster, commands, example, example_file, input_of_file, manifests
 
+from quorate.checks.placement.members import bare_node
 from quorate.checks.placement.rules import CONSTRAINTS, PREFERRED, REQUIRED
-from quorate.checks.placement.simulations import bare_node
 from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.checks.budgets.evictions import _shorter_outage, drill_with
+from quorate.checks.budgets.limits import _shorter_outage, drill_with
 from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.drills.verdict import Outcome, without_counts

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from tests.change.cluster import NAMESPACE, statefulset
 
-from quorate.change.restore_drill import causes_of
+from quorate.change.restore_run import causes_of
 from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
 from quorate.model.fix import ObjectRef

@@ -11,9 +11,9 @@ from typing import IO
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
+from quorate.diagnose.diagnosing import changes, follow, main_cause_changed
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.repeating import changes, follow, main_cause_changed
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import Target, parse_target, resolve
 from quorate.kube.clock import MINUTE

@@ -13,7 +13,7 @@ from quorate.cli.parsing import candidates
 from quorate.cli.watch import EVENTS, what_if_targets
 from quorate.kube import Obj
 from quorate.sources.cluster.connection import ClusterError, RequestError
-from quorate.watch.questions import cluster as targets
+from quorate.watch.questions import copies as targets
 from quorate.watch.questions.asking import read_cluster
 
 DUMP = [Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz"]

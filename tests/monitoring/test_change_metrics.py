@@ -9,8 +9,8 @@ from quorate.change.view import record_ref
 from quorate.kube.claims import CLAIMS
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.stateful_sets import RECORD_LABEL
-from quorate.monitoring import change_metrics
-from quorate.monitoring.change_metrics import SETS, ChangeMetrics
+from quorate.monitoring import metrics as change_metrics
+from quorate.monitoring.metrics import SETS, ChangeMetrics
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.server.api import WorldApi
 from quorate.simulator.world import WorldConfig, create_world

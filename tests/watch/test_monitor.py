@@ -14,8 +14,8 @@ from quorate.monitoring.alerting import rules
 from quorate.monitoring.promql import duration
 from quorate.monitoring.slo.objective import DAY, Availability, Objective
 from quorate.simulator.world_config import WorldConfig
-from quorate.watch.alerts import AFTERWARDS, BURN, RULES, PlannedSilences
 from quorate.watch.state import problem_data
+from quorate.watch.tracker import AFTERWARDS, BURN, RULES, PlannedSilences
 
 SETS, DB = "statefulsets.apps", f"{NAMESPACE}/db"
 READY = "sim.quorate.dev/ready"

@@ -11,7 +11,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch import tracker
-from quorate.watch.alerts import BURN, PlannedSilences
+from quorate.watch.tracker import BURN, PlannedSilences
 
 STANDS_BY = {"log": "entering standby mode"}
 

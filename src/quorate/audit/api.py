@@ -6,9 +6,8 @@ from functools import partial
 from pathlib import Path
 
 from quorate.audit.configuration import Configuration, configured, read_configuration
-from quorate.audit.engine import WorldSimulator, audit, ignore_progress
+from quorate.audit.engine import AuditResult, WorldSimulator, audit, combined, file_of, ignore_progress
 from quorate.audit.reading import read_cluster
-from quorate.audit.result import AuditResult, combined, file_of
 from quorate.checks.check import Check
 from quorate.checks.registry import load
 from quorate.checks.scope import Scope

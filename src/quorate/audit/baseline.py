@@ -10,7 +10,7 @@ from typing import Annotated
 
 from msgspec import Meta
 
-from quorate.audit.result import AuditResult
+from quorate.audit.engine import AuditResult
 from quorate.kube.config import document
 from quorate.model.finding import Finding, Severity, is_at_least
 

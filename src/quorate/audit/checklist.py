@@ -7,22 +7,14 @@ from typing import Any, Literal
 
 from quorate.audit.api import run_audit
 from quorate.audit.configuration import Configuration
-from quorate.audit.engine import WorldSimulator, ignore_progress
+from quorate.audit.engine import AuditResult, WorldSimulator, ignore_progress
 from quorate.audit.inventory import budget_text
 from quorate.audit.report import ref_data
-from quorate.audit.result import AuditResult
 from quorate.checks.alerts import SITUATION, covering_alerts, fires, firing_alerts, loaded_rules, replay_command
-from quorate.checks.backups.status import (
-    can_be_drilled,
-    drill_command,
-    list_command,
-    newest_backup,
-    newest_restore_test,
-)
+from quorate.checks.backups import can_be_drilled, drill_command, list_command, newest_backup, newest_restore_test
 from quorate.checks.check import Check
 from quorate.checks.mistakes import is_headless, retain_volume
-from quorate.checks.placement.nodes import are_apart_by_volumes
-from quorate.checks.placement.rules import member_groups
+from quorate.checks.placement.rules import are_apart_by_volumes, member_groups
 from quorate.checks.registry import load
 from quorate.checks.resources import BUDGETS, CLAIMS, CLASSES, DUMP_AGAIN, PODS, SERVICES, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command, rehearse_command, scopes_of, sources_of

@@ -9,7 +9,7 @@ from typing import Annotated, Any
 import msgspec
 from msgspec import Meta
 
-from quorate.audit.result import AuditResult, Ignored
+from quorate.audit.engine import AuditResult, Ignored
 from quorate.checks.registry import load, no_such_check
 from quorate.checks.resources import SETS
 from quorate.errors import UsageError

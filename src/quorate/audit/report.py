@@ -8,7 +8,7 @@ from pathlib import PurePath
 from typing import Any
 
 from quorate.audit.configuration import objects_by_ref
-from quorate.audit.result import AuditResult, Ignored, file_of, is_written, shown_place
+from quorate.audit.engine import AuditResult, Ignored, file_of, is_written, shown_place
 from quorate.checks.check import Check
 from quorate.checks.registry import check_named
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP

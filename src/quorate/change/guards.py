@@ -16,8 +16,7 @@ from quorate.kube.quantity import canonical, compare
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
-from quorate.model.external_owners import helm_release, owner_of_object
-from quorate.model.managed_fields import last_applied, spec_writes
+from quorate.model.external_owners import helm_release, last_applied, owner_of_object, spec_writes
 from quorate.model.workload import Workload
 
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")

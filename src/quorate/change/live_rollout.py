@@ -12,7 +12,7 @@ from quorate.change.leadership import NOBODY, Leads, notes_on_leader, read_leade
 from quorate.change.live import LiveChange
 from quorate.change.machine import RefusedError, Stop, WhoLeads
 from quorate.change.record import kind_of
-from quorate.change.restore_drill import causes_of
+from quorate.change.restore_run import causes_of
 from quorate.change.rollout import Plan, change_of
 from quorate.change.run import Judge
 from quorate.change.trial import hold, send_first

@@ -23,9 +23,9 @@ from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, Option, quorate
 from quorate.model.events import created_at, instant
+from quorate.model.external_owners import last_applied, spec_writes
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef, edit
-from quorate.model.managed_fields import last_applied, spec_writes
 from quorate.model.wording import verb
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
 

@@ -13,10 +13,9 @@ from quorate.model.application import Application, applications_of
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
 from quorate.model.evidence import Evidence, is_namespaced
-from quorate.model.external_owners import Owner, owner_of_object
+from quorate.model.external_owners import Owner, owner_of_object, spec_writes
 from quorate.model.finding import NOT_SIMULATED, Finding, Proof, Severity, undecided
 from quorate.model.fix import Fix, ObjectRef
-from quorate.model.managed_fields import spec_writes
 from quorate.model.workload import Workload
 
 # A stateful workload with what belongs to it: its application, pods, budgets, Services and configuration.

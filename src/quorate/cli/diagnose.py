@@ -200,7 +200,7 @@ def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full
         )
         return _fix(to_fix, kube.cluster, options.output)
     if options.watch:
-        from quorate.diagnose.repeating import follow
+        from quorate.diagnose.diagnosing import follow
 
         return follow(diagnosis, max(0.1, options.every / SECOND), verbose=options.verbose, one=one)
     with progress() as tell:

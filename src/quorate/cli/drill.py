@@ -61,7 +61,7 @@ def restore(
     output: str,
 ) -> int:
     """Restore the newest backup of a StatefulSet beside it, check it, time it, and remove it again."""
-    from quorate.change.restore_drill import DrillOptions, RestoreDrill, show_results
+    from quorate.change.restore_run import DrillOptions, RestoreDrill, show_results
     from quorate.change.restored_pod import TEST_IMAGE
 
     check_consent(yes=yes or abort or past, dry_run=dry_run)

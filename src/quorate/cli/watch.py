@@ -468,7 +468,7 @@ def what_if(event: str, target: str, source: Source, story: bool, output: str) -
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
     from quorate.watch.questions.answer import answer as ask
     from quorate.watch.questions.asking import read_cluster, read_dump
-    from quorate.watch.questions.cluster import event_named
+    from quorate.watch.questions.copies import event_named
     from quorate.watch.questions.question import Question, answer_formats
 
     source.check()

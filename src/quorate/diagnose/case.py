@@ -46,10 +46,10 @@ from quorate.model.command import Command, Option, describe, get, logs
 from quorate.model.discovery import application_of
 from quorate.model.events import Event, created_at, transition_at
 from quorate.model.evidence import Evidence
+from quorate.model.external_owners import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.model.fix import Delete, ObjectRef
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, messages_of
-from quorate.model.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import verb

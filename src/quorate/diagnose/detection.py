@@ -3,8 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from quorate.diagnose.advice.following import followable
-from quorate.diagnose.advice.safety import gated
+from quorate.diagnose.advice.following import followable, gated
 from quorate.diagnose.advice.source import advise_at_source
 from quorate.diagnose.advice.steps import corrects_template
 from quorate.diagnose.case import Case, per_case

@@ -19,8 +19,7 @@ from quorate.kube.quantity import compare
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import time_text
 from quorate.model.events import Event, created_at, deleted_at, instant, transition_at
-from quorate.model.external_owners import owner_of_object
-from quorate.model.managed_fields import SYSTEM_MANAGERS
+from quorate.model.external_owners import SYSTEM_MANAGERS, owner_of_object
 from quorate.model.replication import quorum_word
 from quorate.model.wording import plural, verb
 

@@ -21,8 +21,8 @@ from quorate.kube.times import human_duration
 from quorate.model.application import Decision
 from quorate.model.disruption import gate
 from quorate.model.events import created_at
+from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import RESTARTED_AT, Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
-from quorate.model.managed_fields import managed_fields_of
 from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs

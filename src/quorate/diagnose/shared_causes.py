@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.advice.safety import safe
+from quorate.diagnose.advice.following import safe
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.kube.clock import HOUR

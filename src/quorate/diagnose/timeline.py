@@ -9,7 +9,7 @@ from quorate.kube.clock import HOUR, Duration, Instant
 from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import condition
 from quorate.model.events import created_at, instant, transition_at
-from quorate.model.managed_fields import SYSTEM_MANAGERS
+from quorate.model.external_owners import SYSTEM_MANAGERS
 from quorate.model.pod_state import PodState
 
 # A timeline of events, conditions, container states, spec writes, revisions and Leases.

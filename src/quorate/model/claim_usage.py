@@ -13,7 +13,7 @@ from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, sta
 from quorate.model.backups import taken_at
 from quorate.model.events import about_of, created_at, instant, transition_at
 from quorate.model.evidence import Evidence
-from quorate.model.managed_fields import managed_fields_of, spec_writes
+from quorate.model.external_owners import managed_fields_of, spec_writes
 
 Key = tuple[str, str]
 """(namespace, name)"""

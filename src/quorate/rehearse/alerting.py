@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from quorate.drills.alerts.judging import judge_alerts, sort_rules
+from quorate.drills.alerts.evaluation import judge_alerts, sort_rules
 from quorate.drills.errors import RehearsalError
 from quorate.drills.sampling import Scrape
 from quorate.monitoring.alerting import rule_groups, rules

@@ -9,8 +9,7 @@ from dataclasses import replace
 
 from quorate.checks.budgets.coverage import budget_selects_nothing, budgets_overlap
 from quorate.checks.budgets.selection import selects_any
-from quorate.checks.network.bootstrap import bootstrap_deadlock
-from quorate.checks.network.services import headless_service_missing, service_not_headless
+from quorate.checks.network.services import bootstrap_deadlock, headless_service_missing, service_not_headless
 from quorate.checks.placement.spread import spread_selects_nothing
 from quorate.checks.resources import BUDGETS, SERVICES, VOLUMES
 from quorate.checks.scope import Scope, scopes_of

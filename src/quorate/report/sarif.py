@@ -6,15 +6,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from os.path import normpath
 from pathlib import PurePath
-from typing import Any
 from urllib.parse import quote
 
 from quorate import __version__
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Severity
 from quorate.model.redaction import redact
 from quorate.report.markdown import escape
 
-Obj = dict[str, Any]
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 MAX_DESCRIPTION = 1024
 """Characters of a rule's description that GitHub takes."""

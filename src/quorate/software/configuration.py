@@ -8,9 +8,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.software.entry import Catalogue, per_catalogue
-
-Obj = dict[str, Any]
 
 NO_SERVERS = frozenset(
     {

@@ -8,8 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.kube import Obj
-from quorate.monitoring.change_metrics import ChangeMetrics, ends_attaching
-from quorate.monitoring.metrics import CONTENT_TYPE, Exposition, family_text
+from quorate.monitoring.metrics import CONTENT_TYPE, ChangeMetrics, Exposition, ends_attaching, family_text
 from quorate.monitoring.metrics import all_metrics as shown_kinds
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.connection import ClusterError

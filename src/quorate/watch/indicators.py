@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any, Literal
 
 from quorate.audit.api import read_cluster
-from quorate.checks.backups.status import newest_backup
+from quorate.checks.backups import newest_backup
 from quorate.checks.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes

@@ -9,7 +9,6 @@ from dataclasses import dataclass
 
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.silences import Silencer
-from quorate.watch.alerts import BLIND_AFTER, PlannedSilences, blind_cluster
 from quorate.watch.history import HistoryError
 from quorate.watch.monitor import Step
 from quorate.watch.notify.destinations import Destination
@@ -17,6 +16,7 @@ from quorate.watch.notify.notifying import Notifier
 from quorate.watch.page_routes import PageServer
 from quorate.watch.questions.asking import WhatIf
 from quorate.watch.state import Entry
+from quorate.watch.tracker import BLIND_AFTER, PlannedSilences, blind_cluster
 from quorate.watch.watching import INTERVAL, Watcher
 
 FIRST_DIAGNOSES = 10.0

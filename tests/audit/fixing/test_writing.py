@@ -9,9 +9,9 @@ import pytest
 from tests.audit.auditing import example, example_file, input_of_file
 
 from quorate.audit.configuration import Configuration
+from quorate.audit.engine import AuditResult
 from quorate.audit.fixing import combination
 from quorate.audit.fixing.combination import Selection, fix_files
-from quorate.audit.result import AuditResult
 from quorate.cli.main import main
 from quorate.drills.drill_file import drill_named
 from quorate.sources.manifests.files import ManifestFileError, read_for_writing, replace_texts

@@ -9,8 +9,8 @@ from xml.etree.ElementTree import fromstring
 import pytest
 from tests.audit.results import CHECK, OTHER, finding, result
 
+from quorate.audit.engine import Ignored
 from quorate.audit.report import Report, audit_formats, report_data
-from quorate.audit.result import Ignored
 from quorate.model.command import kubectl
 from quorate.model.finding import Severity, undecided
 from quorate.model.fix import Fix

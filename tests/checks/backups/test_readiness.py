@@ -19,7 +19,7 @@ from tests.audit.backup_objects import (
 )
 
 from quorate.audit.engine import WorldSimulator
-from quorate.checks.backups.readiness import SnapshotAttempt
+from quorate.checks.backups import SnapshotAttempt
 from quorate.checks.trial import Trial
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR

@@ -11,7 +11,7 @@ from click.testing import CliRunner
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 
 from quorate.cli.main import app
-from quorate.diagnose.advice.safety import safe
+from quorate.diagnose.advice.following import safe
 from quorate.diagnose.engine import diagnose
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.command import get

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.alerts.judging import sort_rules
+from quorate.drills.alerts.evaluation import sort_rules
 from quorate.monitoring.alerting import rule_groups, rules
 
 

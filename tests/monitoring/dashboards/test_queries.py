@@ -13,9 +13,8 @@ from tests.programs import program
 
 from quorate.drills.sampling import known_metrics
 from quorate.monitoring.alerting import select_rules
-from quorate.monitoring.change_metrics import ATTACH, DELETED, ROLLOUTS
 from quorate.monitoring.dashboards import LAG, dashboard
-from quorate.monitoring.metrics import JOINED
+from quorate.monitoring.metrics import ATTACH, DELETED, JOINED, ROLLOUTS
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.rule_engine import EngineTask

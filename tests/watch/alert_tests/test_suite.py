@@ -15,8 +15,7 @@ from tests.programs import program
 from quorate.cli.main import app
 from quorate.sources.manifests.reader import read_manifests
 from quorate.watch.alert_tests.report import report_data, result_formats
-from quorate.watch.alert_tests.running import Selection, check_folder, play_suite, read_suite, write_unit_tests
-from quorate.watch.alert_tests.suite import Result
+from quorate.watch.alert_tests.running import Result, Selection, check_folder, play_suite, read_suite, write_unit_tests
 from quorate.watch.alert_tests.verdicts import outages
 
 PROMTOOL = program("promtool") or ""

@@ -10,10 +10,9 @@ from pathlib import Path
 from quorate.audit.api import run_audit
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration
-from quorate.audit.engine import WorldSimulator
+from quorate.audit.engine import AuditResult, WorldSimulator
 from quorate.audit.fixing.file_changes import file_and_line, why_without_file, with_fixes
 from quorate.audit.fixing.yaml_edits import EditError
-from quorate.audit.result import AuditResult
 from quorate.checks.check import Check
 from quorate.checks.scope import scopes_of
 from quorate.checks.trial import Simulator, built_in_drill, trial_objects

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from quorate.audit.engine import BUILT, STDIN, is_written
 from quorate.audit.fixing.yaml_edits import EditError, Editor, Style, canonical, document_spans, parse, style_of
-from quorate.audit.result import BUILT, STDIN, is_written
 from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, documents
 from quorate.model.command import quorate

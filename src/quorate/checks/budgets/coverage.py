@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from quorate.checks import mistakes
-from quorate.checks.budgets.evictions import Drains, HealthyPods, fewest_that_stop, simulate_eviction
+from quorate.checks.budgets.limits import Drains, HealthyPods, fewest_that_stop, simulate_eviction
 from quorate.checks.budgets.selection import (
     WITH_TEMPLATES,
     PodGroup,

@@ -6,18 +6,16 @@ from functools import partial
 from itertools import cycle
 from math import ceil
 
-from quorate.checks.budgets.evictions import fewest_that_stop
+from quorate.checks.budgets.limits import fewest_that_stop
 from quorate.checks.check import check
-from quorate.checks.placement.nodes import (
-    are_apart_by_volumes,
-    bound_domains,
-    domains_of,
-    has_nodes,
-    label_of,
-    rolled_out,
-    schedulable_fix,
-    selected_nodes,
-    usable_nodes,
+from quorate.checks.placement.members import (
+    DomainLoss,
+    bare_node,
+    bare_pods,
+    copy_of_node,
+    crowded_domain,
+    left_pending,
+    node_crash,
 )
 from quorate.checks.placement.rules import (
     ANTI_AFFINITY,
@@ -28,24 +26,24 @@ from quorate.checks.placement.rules import (
     SpreadRule,
     allow_all_zones,
     allowed_values,
+    are_apart_by_volumes,
+    bound_domains,
     constraint_patch,
     domain_word,
+    domains_of,
+    has_nodes,
     idle_rules,
     is_zone,
+    label_of,
     member_groups,
     required_terms,
+    rolled_out,
     rules_of,
+    schedulable_fix,
+    selected_nodes,
+    usable_nodes,
     with_replaced_term,
     zones_of_class,
-)
-from quorate.checks.placement.simulations import (
-    DomainLoss,
-    bare_node,
-    bare_pods,
-    copy_of_node,
-    crowded_domain,
-    left_pending,
-    node_crash,
 )
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope

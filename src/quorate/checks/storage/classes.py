@@ -8,8 +8,7 @@ from functools import partial
 from quorate.checks import mistakes
 from quorate.checks.check import check
 from quorate.checks.mistakes import EXPANDABLE, is_made_by_hand
-from quorate.checks.placement.nodes import domains_of, label_of, usable_nodes
-from quorate.checks.placement.rules import REQUIRED, zones_of_class
+from quorate.checks.placement.rules import REQUIRED, domains_of, label_of, usable_nodes, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.capacity import CSI_NODES

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks import mistakes
-from quorate.checks.backups.status import newest_backup
+from quorate.checks.backups import newest_backup
 from quorate.checks.check import check
 from quorate.checks.finalizers import BUILT_IN, Keeper
 from quorate.checks.mistakes import retain_volume

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from quorate.checks.placement.nodes import lasting_taints
+from quorate.checks.placement.rules import lasting_taints
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload
 from quorate.checks.storage.claims import ClaimSource

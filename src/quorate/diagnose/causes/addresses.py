@@ -10,8 +10,15 @@ from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
-from quorate.diagnose.logs.servers import runs, server_of, troubled_clients
+from quorate.diagnose.logs.problems import (
+    LoggedProblem,
+    failing_without_reason,
+    logged,
+    logged_problems,
+    runs,
+    server_of,
+    troubled_clients,
+)
 from quorate.diagnose.network.calls import (
     LOCAL,
     SIDE_PORTS,

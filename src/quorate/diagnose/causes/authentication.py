@@ -18,11 +18,12 @@ from quorate.diagnose.causes import (
 )
 from quorate.diagnose.cluster.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, logged
-from quorate.diagnose.logs.servers import (
+from quorate.diagnose.logs.problems import (
     HANDSHAKES,
     LOGINS,
+    LoggedProblem,
     called_server,
+    logged,
     refusing_server,
     server_behind,
     server_of,

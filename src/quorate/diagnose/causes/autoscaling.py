@@ -20,8 +20,7 @@ from quorate.diagnose.cluster.autoscaling import (
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.servers import full_broker
+from quorate.diagnose.logs.problems import full_broker, logged
 from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.settings import Setting, pod_spec
@@ -49,7 +48,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
 from quorate.model.events import transition_at
-from quorate.model.external_owners import owner_of_object
+from quorate.model.external_owners import owner_of_object, spec_writes
 from quorate.model.fix import (
     ALL_CONTAINERS,
     Delete,
@@ -64,7 +63,6 @@ from quorate.model.fix import (
 )
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import may_say, messages_of
-from quorate.model.managed_fields import spec_writes
 from quorate.model.pod_state import PodState
 from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unseen import AT_LEAST

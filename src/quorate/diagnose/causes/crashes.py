@@ -6,8 +6,19 @@ from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NEVER_READY, PROBES_FAIL, ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import CONTRAST
-from quorate.diagnose.logs.problems import LAST_WORDS, OF_CLIENTS, STILL, LoggedProblem, logged, logged_problems
-from quorate.diagnose.logs.servers import called_server, passes_on, possible_servers, runs, server_of
+from quorate.diagnose.logs.problems import (
+    LAST_WORDS,
+    OF_CLIENTS,
+    STILL,
+    LoggedProblem,
+    called_server,
+    logged,
+    logged_problems,
+    passes_on,
+    possible_servers,
+    runs,
+    server_of,
+)
 from quorate.diagnose.network.calls import service_named
 from quorate.diagnose.network.dns import several_unreached
 from quorate.diagnose.network.settings import pod_spec, setting_in

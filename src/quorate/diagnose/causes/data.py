@@ -17,8 +17,7 @@ from quorate.diagnose.causes import (
     cause,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, logged
-from quorate.diagnose.logs.servers import runs, server_of, troubled_clients
+from quorate.diagnose.logs.problems import LoggedProblem, logged, runs, server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import advice_with_rollback

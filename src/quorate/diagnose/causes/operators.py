@@ -29,9 +29,8 @@ from quorate.kube.times import human_duration
 from quorate.model.command import Command, command, get, logs
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
-from quorate.model.external_owners import is_person, owner_of_object
+from quorate.model.external_owners import SYSTEM_MANAGERS, ManagedFieldsEntry, is_person, owner_of_object
 from quorate.model.fix import Fix, ObjectRef
-from quorate.model.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
 from quorate.model.operator_status import Complaint, complaints, is_custom
 from quorate.model.unseen import UNNAMED, UNSEEN_GROUP, is_from_text
 

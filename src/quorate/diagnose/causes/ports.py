@@ -10,7 +10,7 @@ from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import APPLICATION_FAILS, PODS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity, most_certain
-from quorate.diagnose.logs.servers import troubled_clients
+from quorate.diagnose.logs.problems import troubled_clients
 from quorate.diagnose.network.calls import (
     SIDE_PORTS,
     Call,

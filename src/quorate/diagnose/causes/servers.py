@@ -11,8 +11,17 @@ from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PROBES_FAIL, REQUESTS_FAIL, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
-from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
-from quorate.diagnose.logs.servers import possible_servers, runs, server_of, stopped_consumer
+from quorate.diagnose.logs.problems import (
+    MANY,
+    STILL,
+    LoggedProblem,
+    logged,
+    logged_problems,
+    possible_servers,
+    runs,
+    server_of,
+    stopped_consumer,
+)
 from quorate.diagnose.network.calls import (
     Call,
     all_callers_of,

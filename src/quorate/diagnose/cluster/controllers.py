@@ -8,7 +8,7 @@ from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import name_of, namespace_of, uid_of
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.managed_fields import managed_fields_of, spec_writes
+from quorate.model.external_owners import managed_fields_of, spec_writes
 
 LEASES = "leases.coordination.k8s.io"
 MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"

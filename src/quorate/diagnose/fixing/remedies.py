@@ -40,8 +40,8 @@ from quorate.kube.quota import usage
 from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import ordinals
 from quorate.model.evidence import ListRequest
+from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
-from quorate.model.managed_fields import managed_fields_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural, verb
 

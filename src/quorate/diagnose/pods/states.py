@@ -23,6 +23,7 @@ from quorate.kube.pod import condition, is_ready, phase
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event, created_at, instant, transition_at
 from quorate.model.evidence import Evidence
+from quorate.model.external_owners import spec_writes
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import (
     CONNECTED,
@@ -35,7 +36,6 @@ from quorate.model.logs.messages import (
     messages_in,
     messages_of,
 )
-from quorate.model.managed_fields import spec_writes
 from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 from quorate.software.configuration import image_name
 from quorate.software.servers import images_where, is_named_after

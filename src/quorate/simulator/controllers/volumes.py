@@ -5,8 +5,36 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
-from quorate.kube.claims import CLAIM_PROTECTION, CLAIMS, VOLUME_PROTECTION, VOLUMES, claims_of, requested_storage
-from quorate.kube.clock import Instant
+from quorate.kube.claims import (
+    BETA_STORAGE_PROVISIONER,
+    BIND_COMPLETED,
+    BOUND_BY_CONTROLLER,
+    CLAIM_PROTECTION,
+    CLAIMS,
+    PROVISIONED_BY,
+    SELECTED_NODE,
+    STORAGE_CLASSES,
+    STORAGE_PROVISIONER,
+    VOLUME_PROTECTION,
+    VOLUMES,
+    access_modes_match,
+    annotation,
+    attributes_class,
+    capacity,
+    claims_of,
+    default_class,
+    has_class,
+    is_available_for,
+    is_volume_bound_to,
+    requested_storage,
+    satisfies_claim,
+    storage_class_name,
+    volume_mode,
+    waits_for_consumer,
+    with_annotations,
+    with_claim_ref,
+)
+from quorate.kube.clock import SECOND, Instant
 from quorate.kube.objects import (
     annotations_of,
     controller_reference,
@@ -20,24 +48,526 @@ from quorate.kube.objects import (
     owners_of,
     spec_of,
     status_of,
+    uid_of,
     without,
 )
 from quorate.kube.pod import is_finished, node_name_of, phase
 from quorate.kube.ports import Reader
-from quorate.kube.quantity import compare
-from quorate.simulator.controllers import volume_binding as binding
+from quorate.kube.quantity import compare, value
+from quorate.kube.times import time_text
 from quorate.simulator.runtime.controller import (
+    NO_EVENTS,
     NOTHING,
+    Action,
+    ActionEvents,
     Controller,
     Create,
+    Delete,
+    Index,
     Key,
+    Patch,
     Plan,
+    RecordEvent,
+    Ref,
     Update,
     Watch,
     existing,
     keys_of,
     normal,
+    warning,
 )
+
+# Bind claims to volumes and reclaim released volumes (Kubernetes: pkg/controller/volume/persistentvolume).
+
+# The snapshots of claims and volumes. Both share one queue: a volume's key has no namespace.
+
+LastEvent = tuple[str, str, int]
+"""The last event about a waiting claim: (uid of the claim, message, time)."""
+
+
+class ClaimState(NamedTuple):
+    """`volume`: the one in spec.volumeName. `candidates`: volumes that are free or reserved for the claim."""
+
+    claim: Obj
+    volume: Obj | None = None
+    candidates: tuple[Obj, ...] = ()
+    storage_class: Obj | None = None
+    default_class: Obj | None = None
+    pods: tuple[str, ...] = ()
+    """Names of unscheduled pods that use the claim."""
+    last_event: LastEvent | None = None
+
+
+class VolumeState(NamedTuple):
+    """`claim`: the one in spec.claimRef; None if missing or if its uid differs."""
+
+    volume: Obj
+    claim: Obj | None
+
+
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimState | VolumeState | None:
+    """Return None for an object that does not exist, or whose binding is complete."""
+    namespace, name = key
+    if namespace:
+        claim = reader.get(CLAIMS, namespace, name)
+        return None if claim is None else _claim_state(reader, claim, memory)
+    volume = reader.get(VOLUMES, "", name)
+    if volume is None:
+        return None
+    ref = volume["spec"].get("claimRef") or {}
+    claim = reader.get(CLAIMS, ref["namespace"], ref["name"]) if ref.get("uid") else None
+    if claim is None or uid_of(claim) != ref["uid"]:
+        return VolumeState(volume, None)
+    return None if _is_complete(claim, volume) else VolumeState(volume, claim)
+
+
+def _is_complete(claim: Obj, volume: Obj) -> bool:
+    """Whether the two refer to each other, and all that `writes.bind` sets is set."""
+    meta, status, spec = claim["metadata"], claim.get("status"), volume["spec"]
+    if not status or status.get("phase") != "Bound" or phase(volume) != "Bound":
+        return False
+    ref = spec.get("claimRef") or {}
+    return (
+        claim["spec"].get("volumeName") == name_of(volume)
+        and (ref.get("uid"), ref.get("namespace"), ref.get("name")) == (meta["uid"], meta["namespace"], meta["name"])
+        and status.get("accessModes") == spec.get("accessModes")
+        and BIND_COMPLETED in (meta.get("annotations") or ())
+    )
+
+
+def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState | None:
+    meta = claim["metadata"]
+    last_event: LastEvent | None = memory if memory and memory[0] == meta["uid"] else None
+    volume_name = claim["spec"].get("volumeName")
+    if volume_name or BIND_COMPLETED in (meta.get("annotations") or ()):
+        volume = reader.get(VOLUMES, "", volume_name) if volume_name else None
+        if volume is not None and _is_complete(claim, volume):
+            return None
+        return ClaimState(claim, volume, last_event=last_event)
+    class_name = storage_class_name(claim)
+    storage_class = reader.get(STORAGE_CLASSES, "", class_name)
+    claim_key = f"{meta['namespace']}/{meta['name']}"
+    reserved = reader.indexed(VOLUMES, RESERVED_FOR_CLAIM.name, claim_key)
+    pods: tuple[str, ...] = ()
+    free: Iterable[Obj] = ()
+    if waits_for_consumer(storage_class):
+        pods_of_claim = reader.indexed("pods", "claim", claim_key)
+        unscheduled = [p for p in pods_of_claim if not node_name_of(p) and not is_finished(p)]
+        if last_event is None:
+            # The first sync of a claim does not see pods created after it.
+            unscheduled = [p for p in unscheduled if _version(p) < _version(claim)]
+        pods = tuple(name_of(p) for p in unscheduled)
+    else:
+        free = reader.indexed(VOLUMES, FREE_IN_CLASS.name, class_name)
+    default = None if class_name or has_class(claim) else default_class(reader.list(STORAGE_CLASSES))
+    return ClaimState(claim, None, (*reserved, *free), storage_class, default, pods, last_event)
+
+
+def _version(obj: Obj) -> int:
+    version = obj["metadata"]["resourceVersion"]
+    return int(version) if version.isdigit() else 0
+
+
+def _reserved_for(volume: Obj) -> Iterable[str]:
+    ref = volume["spec"].get("claimRef")
+    return (f"{ref.get('namespace')}/{ref.get('name')}",) if ref else ()
+
+
+def _free_in_class(volume: Obj) -> Iterable[str]:
+    return () if volume["spec"].get("claimRef") else (storage_class_name(volume),)
+
+
+RESERVED_FOR_CLAIM = Index(VOLUMES, "binder-reserved", _reserved_for)
+FREE_IN_CLASS = Index(VOLUMES, "binder-free", _free_in_class)
+
+
+def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The claim; if deleted, its volume, which is then released."""
+    if new is not None:
+        return (key_of(new),)
+    assert old is not None
+    volume_name = old["spec"].get("volumeName")
+    return (("", volume_name),) if volume_name else ()
+
+
+def volume_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """The volume, and the claim that waits for it or has just lost it."""
+    volume = new or old or {}
+    keys: list[Key] = [("", name_of(volume))] if new is not None else []
+    old_ref, new_ref = old["spec"].get("claimRef") if old is not None else None, volume["spec"].get("claimRef")
+    for claim_ref in (new_ref,) if old_ref is new_ref else (old_ref, new_ref):
+        if not claim_ref or not claim_ref.get("name"):
+            continue
+        key = (claim_ref.get("namespace") or "", claim_ref["name"])
+        claim = reader.get(CLAIMS, *key)
+        if claim is None or key in keys:
+            continue
+        if new is None or not claim["spec"].get("volumeName") or old_ref != new_ref:
+            keys.append(key)
+    return keys
+
+
+WATCHES = (Watch(CLAIMS, claim_changed), Watch(VOLUMES, volume_changed))
+
+
+# Find the volume for a claim (Kubernetes: the binder's index by access modes, FindMatchingVolume).
+
+
+def find_matching_volume(claim: Obj, volumes: Iterable[Obj], delayed: bool) -> Obj | None:
+    """Return the volume reserved for the claim, or else the smallest available one that fits.
+
+    Volumes with fewer access modes are preferred over smaller ones with more. With `delayed` (WaitForFirstConsumer) only a
+    reserved volume is returned: the scheduler chooses among the others.
+    """
+    candidates = [volume for volume in volumes if access_modes_match(claim, volume) and satisfies_claim(volume, claim)]
+
+    for modes in sorted({_access_modes(volume) for volume in candidates}):
+        group = [volume for volume in candidates if _access_modes(volume) == modes]
+        reserved = next((volume for volume in group if is_volume_bound_to(volume, claim)), None)
+        if reserved is not None:
+            return reserved
+        available = [] if delayed else [volume for volume in group if is_available_for(volume, claim)]
+        if available:
+            return min(available, key=lambda volume: (value(capacity(volume)), name_of(volume)))
+    return None
+
+
+def _access_modes(volume: Obj) -> tuple[int, tuple[str, ...]]:
+    modes = tuple(sorted(set(volume["spec"].get("accessModes") or ())))
+    return len(modes), modes
+
+
+def check_volume_satisfies_claim(claim: Obj, volume: Obj) -> str:
+    """Return why a claim cannot be bound to the volume that it requests by name; "" if it can."""
+    if is_terminating(volume):
+        return f'the volume is marked for deletion "{name_of(volume)}"'
+    if compare(capacity(volume), requested_storage(claim)) < 0:
+        return "requested PV is too small"
+    if storage_class_name(volume) != storage_class_name(claim):
+        return "storageClassName does not match"
+    if attributes_class(volume) != attributes_class(claim):
+        return "volumeAttributesClassName does not match"
+    if volume_mode(volume) != volume_mode(claim):
+        return "incompatible volumeMode"
+    if not access_modes_match(claim, volume):
+        return "incompatible accessMode"
+    return ""
+
+
+# The writes that bind and release claims and volumes. Each changes one thing; unnecessary ones are left out.
+
+
+def bind(volume: Obj, claim: Obj, now: Instant) -> tuple[Action, ...]:
+    """Bind volume and claim, the volume first, so that a claim never refers to a volume without claimRef.
+
+    After a failed request the next sync does the rest.
+    """
+    actions: list[Action] = []
+    new_volume = with_claim_ref(volume, claim)
+    if new_volume is not volume:
+        actions.append(Update(VOLUMES, new_volume))
+    if phase(volume) != "Bound":
+        actions.append(update_volume_phase(volume, "Bound", now))
+    new_claim = _with_volume_name(claim, volume)
+    if new_claim is not claim:
+        actions.append(Update(CLAIMS, new_claim))
+    actions.extend(update_claim_status(claim, "Bound", volume))
+    return tuple(actions)
+
+
+def _with_volume_name(claim: Obj, volume: Obj) -> Obj:
+    name, old = name_of(volume), annotations_of(claim)
+    updated, annotations = claim, {}
+    if claim["spec"].get("volumeName") != name:
+        updated = {**claim, "spec": {**claim["spec"], "volumeName": name}}
+        if BOUND_BY_CONTROLLER not in old:
+            annotations[BOUND_BY_CONTROLLER] = "yes"
+    if BIND_COMPLETED not in old:
+        annotations[BIND_COMPLETED] = "yes"
+    return with_annotations(updated, annotations) if annotations else updated
+
+
+def unbind(volume: Obj, now: Instant) -> tuple[Action, ...]:
+    """Undo a binding. The controller's own claimRef is removed; a user's reservation loses only its uid."""
+    spec, meta = dict(volume["spec"]), dict(volume["metadata"])
+    if annotation(volume, BOUND_BY_CONTROLLER) is not None:
+        del spec["claimRef"]
+        annotations = without(meta["annotations"], BOUND_BY_CONTROLLER)
+        meta["annotations"] = annotations
+        if not annotations:
+            del meta["annotations"]
+    else:
+        spec["claimRef"] = without(spec["claimRef"], "uid")
+    actions: tuple[Action, ...] = (Update(VOLUMES, {**volume, "metadata": meta, "spec": spec}),)
+    return actions if phase(volume) == "Available" else (*actions, update_volume_phase(volume, "Available", now))
+
+
+def update_volume_phase(
+    volume: Obj, new_phase: str, now: Instant, message: str = "", event: RecordEvent | None = None
+) -> Patch:
+    """Set a volume's phase, its transition time and message; "" removes the message."""
+    status: dict[str, Any] = {"phase": new_phase, "lastPhaseTransitionTime": time_text(now)}
+    if message or status_of(volume).get("message"):
+        status["message"] = message or None
+    return _status_patch(Ref(VOLUMES, "", name_of(volume)), status, event)
+
+
+def _status_patch(ref: Ref, status: Obj, event: RecordEvent | None) -> Patch:
+    return Patch(ref, {"status": status}, "merge", "status", NO_EVENTS if event is None else ActionEvents(event))
+
+
+def update_claim_status(
+    claim: Obj, new_phase: str, volume: Obj | None, event: RecordEvent | None = None
+) -> tuple[Patch, ...]:
+    """Set a claim's phase, and accessModes and capacity of its volume; () if nothing changes.
+
+    The capacity is copied only when the claim becomes Bound: later it differs while the file system is expanded.
+    """
+    status = status_of(claim)
+    changes: dict[str, Any] = {}
+    if status.get("phase") != new_phase:
+        changes["phase"] = new_phase
+    if volume is None:
+        for field in ("accessModes", "capacity"):
+            if status.get(field):
+                changes[field] = None
+    else:
+        if status.get("accessModes") != volume["spec"].get("accessModes"):
+            changes["accessModes"] = volume["spec"].get("accessModes")
+        if "phase" in changes:
+            old_capacity = (status.get("capacity") or {}).get("storage")
+            if old_capacity is None or compare(old_capacity, capacity(volume)) != 0:
+                changes["capacity"] = volume["spec"].get("capacity")
+            attributes = volume["spec"].get("volumeAttributesClassName")
+            if attributes and status.get("currentVolumeAttributesClassName") != attributes:
+                changes["currentVolumeAttributesClassName"] = attributes
+    if not changes:
+        return ()
+    return (_status_patch(Ref.of(CLAIMS, claim), changes, event),)
+
+
+RESYNC_PERIOD = 15 * SECOND
+"""How often a waiting claim is synced: the controller has no watch for new volumes or classes that would fit."""
+
+
+def decide(snapshot: ClaimState | VolumeState, now: Instant) -> Plan:
+    if isinstance(snapshot, VolumeState):
+        return Plan(sync_volume(snapshot, now))
+    if BIND_COMPLETED in annotations_of(snapshot.claim):
+        return Plan(sync_bound_claim(snapshot, now))
+    if snapshot.claim["spec"].get("volumeName"):
+        return _sync_claim_with_volume_name(snapshot, now)
+    return _sync_unbound_claim(snapshot, now)
+
+
+# -- claims
+
+
+def _sync_unbound_claim(snapshot: ClaimState, now: Instant) -> Plan:
+    """Bind a claim to a matching volume, or provision one."""
+    claim = snapshot.claim
+    delayed = waits_for_consumer(snapshot.storage_class)
+    volume = find_matching_volume(claim, snapshot.candidates, delayed)
+    if volume is not None:
+        return Plan(bind(volume, claim, now))
+    if snapshot.default_class is not None:
+        spec = {**claim["spec"], "storageClassName": name_of(snapshot.default_class)}
+        return Plan((Update(CLAIMS, {**claim, "spec": spec}),))
+    if delayed and not annotation(claim, SELECTED_NODE):
+        return _wait(snapshot, now, _wait_for_pod_event(snapshot))
+    if storage_class_name(claim):
+        return _provision_claim(snapshot, now)
+    message = "no persistent volumes available for this claim and no storage class is set"
+    return _wait(snapshot, now, normal(claim, "FailedBinding", message))
+
+
+def _wait_for_pod_event(snapshot: ClaimState) -> RecordEvent:
+    if not snapshot.pods:
+        message = "waiting for first consumer to be created before binding"
+        return normal(snapshot.claim, "WaitForFirstConsumer", message)
+    pods = f"pod {snapshot.pods[0]}" if len(snapshot.pods) == 1 else f"pods {','.join(snapshot.pods)}"
+    return normal(snapshot.claim, "WaitForPodScheduled", f"waiting for {pods} to be scheduled")
+
+
+def _provision_claim(snapshot: ClaimState, now: Instant) -> Plan:
+    """Request a volume from the external provisioner of the class."""
+    claim = snapshot.claim
+    if snapshot.storage_class is None:
+        message = f'storageclass.storage.k8s.io "{storage_class_name(claim)}" not found'
+        return _wait(snapshot, now, warning(claim, "ProvisioningFailed", message), status=False)
+    provisioner = snapshot.storage_class["provisioner"]
+    if provisioner.startswith("kubernetes.io/"):
+        message = f"no volume plugin matched name: {provisioner}"
+        return _wait(snapshot, now, warning(claim, "ProvisioningFailed", message), status=False)
+    message = (
+        f"Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the "
+        "system administrator. If volume creation is delayed, please verify that the provisioner is running and "
+        "correctly registered."
+    )
+    event = normal(claim, "ExternalProvisioning", message)
+    actions: tuple[Action, ...] = ()
+    if annotation(claim, STORAGE_PROVISIONER) != provisioner:
+        requested = with_annotations(claim, {BETA_STORAGE_PROVISIONER: provisioner, STORAGE_PROVISIONER: provisioner})
+        actions = (Update(CLAIMS, requested),)
+    return _wait(snapshot, now, event, actions, status=False)
+
+
+def _wait(
+    snapshot: ClaimState,
+    now: Instant,
+    event: RecordEvent,
+    first_actions: tuple[Action, ...] = (),
+    *,
+    status: bool = True,
+) -> Plan:
+    """Record why the claim waits, at most once per resync period, and set its phase to Pending.
+
+    After a request in this sync (`first_actions`) the event is always recorded.
+    """
+    actions = list(first_actions)
+    last_event = snapshot.last_event
+    if first_actions or last_event is None or last_event[1] != event.message or now - last_event[2] >= RESYNC_PERIOD:
+        actions.append(event)
+        last_event = (uid_of(snapshot.claim), event.message, now)
+    if status:
+        actions.extend(update_claim_status(snapshot.claim, "Pending", None))
+    return Plan(tuple(actions), requeue_at=last_event[2] + RESYNC_PERIOD, memory=last_event)
+
+
+def _sync_claim_with_volume_name(snapshot: ClaimState, now: Instant) -> Plan:
+    """Sync an unbound claim that requests a volume by name."""
+    claim, volume = snapshot.claim, snapshot.volume
+    if volume is None:
+        return Plan(update_claim_status(claim, "Pending", None), requeue_at=now + RESYNC_PERIOD)
+    name = name_of(volume)
+    if not volume["spec"].get("claimRef"):
+        error = check_volume_satisfies_claim(claim, volume)
+        if not error:
+            return Plan(bind(volume, claim, now))
+        return _wait(
+            snapshot, now, warning(claim, "VolumeMismatch", f'Cannot bind to requested volume "{name}": {error}')
+        )
+    if is_volume_bound_to(volume, claim):
+        return Plan(bind(volume, claim, now))
+    if annotation(claim, BOUND_BY_CONTROLLER) is not None:
+        # A client removed the bind-completed annotation. Kubernetes does not try to recover from that.
+        return Plan(requeue_at=now + RESYNC_PERIOD)
+    return _wait(snapshot, now, warning(claim, "FailedBinding", f'volume "{name}" already bound to a different claim.'))
+
+
+def sync_bound_claim(snapshot: ClaimState, now: Instant) -> tuple[Action, ...]:
+    """Sync a bound claim: complete its binding, or set it Lost if its volume is missing or bound to another claim."""
+    claim, volume = snapshot.claim, snapshot.volume
+    if volume is not None:
+        ref = volume["spec"].get("claimRef")
+        if not ref or ref.get("uid") == uid_of(claim):
+            return bind(volume, claim, now)
+        return _set_claim_lost(
+            claim, "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly"
+        )
+    missing = "its PersistentVolume" if claim["spec"].get("volumeName") else "reference to PersistentVolume"
+    return _set_claim_lost(claim, "ClaimLost", f"Bound claim has lost {missing}. Data on the volume is lost!")
+
+
+def _set_claim_lost(claim: Obj, reason: str, message: str) -> tuple[Action, ...]:
+    if phase(claim) == "Lost":
+        return ()
+    return update_claim_status(claim, "Lost", None, warning(claim, reason, message))
+
+
+# -- volumes
+
+
+def sync_volume(snapshot: VolumeState, now: Instant) -> tuple[Action, ...]:
+    volume, claim = snapshot.volume, snapshot.claim
+    ref = volume["spec"].get("claimRef")
+    if not ref or not ref.get("uid"):
+        return () if phase(volume) == "Available" else (update_volume_phase(volume, "Available", now),)
+    if claim is None:
+        return _reclaim_volume(volume, now)
+    volume_name = claim["spec"].get("volumeName")
+    if not volume_name:
+        return _volume_mode_mismatch(volume, claim)
+    if volume_name == name_of(volume):
+        return () if phase(volume) == "Bound" else (update_volume_phase(volume, "Bound", now),)
+    # The claim has been bound to another volume meanwhile.
+    if annotation(volume, PROVISIONED_BY) is not None and _reclaim_policy(volume) == "Delete":
+        return _reclaim_volume(volume, now)
+    return unbind(volume, now)
+
+
+def _volume_mode_mismatch(volume: Obj, claim: Obj) -> tuple[Action, ...]:
+    """Return events if the volume modes differ. Otherwise the sync of the claim binds them."""
+    if volume_mode(volume) == volume_mode(claim):
+        return ()
+    reason = "due to incompatible volumeMode."
+    name, claim_name = name_of(volume), name_of(claim)
+    volume_message = f'Cannot bind PersistentVolume to requested PersistentVolumeClaim "{claim_name}" {reason}'
+    claim_message = f'Cannot bind PersistentVolume "{name}" to requested PersistentVolumeClaim {reason}'
+    return (warning(volume, "VolumeMismatch", volume_message), warning(claim, "VolumeMismatch", claim_message))
+
+
+def _reclaim_policy(volume: Obj) -> str:
+    return volume["spec"].get("persistentVolumeReclaimPolicy") or "Retain"
+
+
+def _reclaim_volume(volume: Obj, now: Instant) -> tuple[Action, ...]:
+    actions: tuple[Action, ...] = ()
+    if phase(volume) not in ("Released", "Failed"):
+        actions = (update_volume_phase(volume, "Released", now),)
+    match _reclaim_policy(volume):
+        case "Retain":
+            return actions
+        case "Delete":
+            return (*actions, *_delete_volume(volume, now))
+        case "Recycle" if {"hostPath", "nfs"} & set(volume["spec"]):
+            # Kubernetes starts a recycler pod here. It would never finish on a simulated node.
+            return actions
+        case "Recycle":
+            return (
+                *actions,
+                *_set_volume_failed(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!", now),
+            )
+    message = "Volume has unrecognized PersistentVolumeReclaimPolicy"
+    return (*actions, *_set_volume_failed(volume, "VolumeUnknownReclaimPolicy", message, now))
+
+
+def _delete_volume(volume: Obj, now: Instant) -> tuple[Action, ...]:
+    """Delete a hostPath volume below /tmp. Provisioned volumes are deleted by their provisioner, others cannot be."""
+    provisioner = annotation(volume, PROVISIONED_BY)
+    if provisioner and not provisioner.startswith("kubernetes.io/"):
+        return ()
+    path = (volume["spec"].get("hostPath") or {}).get("path")
+    if path is None:
+        name = name_of(volume)
+        message = f'error getting deleter volume plugin for volume "{name}": no deletable volume plugin matched'
+    elif not path.startswith("/tmp/"):
+        message = f"host_path deleter only supports /tmp/.+ but received provided {path}"
+    elif is_terminating(volume):
+        return ()
+    else:
+        return (Delete(Ref.of(VOLUMES, volume)),)
+    return _set_volume_failed(volume, "VolumeFailedDelete", message, now)
+
+
+def _set_volume_failed(volume: Obj, reason: str, message: str, now: Instant) -> tuple[Action, ...]:
+    if phase(volume) == "Failed":
+        return ()
+    return (update_volume_phase(volume, "Failed", now, message, warning(volume, reason, message)),)
+
+
+# The persistentvolume-controller, which binds claims and reclaims volumes.
+
+CONTROLLER = Controller(
+    name="persistentvolume-controller",
+    watches=WATCHES,
+    take_snapshot=take_snapshot,
+    decide=decide,
+    indexes=(RESERVED_FOR_CLAIM, FREE_IN_CLASS),
+    expectations="controller",
+    account="persistent-volume-binder",
+)
+
 
 # Keep deleted claims and volumes while they are in use (Kubernetes: pkg/controller/volume/{pvc,pv}protection).
 
@@ -287,7 +817,7 @@ EPHEMERAL_CONTROLLER = Controller(
 # PersistentVolumeClaims and PersistentVolumes: binding, reclaim, protection, expansion.
 
 CONTROLLERS: tuple[Controller, ...] = (
-    binding.CONTROLLER,
+    CONTROLLER,
     CLAIM_PROTECTION_CONTROLLER,
     VOLUME_PROTECTION_CONTROLLER,
     CLASS_PROTECTION_CONTROLLER,

@@ -1,7 +1,7 @@
 """kube-scheduler's default profile: filters, scores, volume binding, preemption, and the scheduling queue."""
 
 from quorate.simulator.runtime.controller import Controller
-from quorate.simulator.scheduler.decide import BACKOFF, decide, take_snapshot
+from quorate.simulator.scheduler.cycle import BACKOFF, decide, take_snapshot
 from quorate.simulator.scheduler.queue import INDEXES, WATCHES, priority
 from quorate.simulator.scheduler.view import ClusterView
 

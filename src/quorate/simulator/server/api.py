@@ -17,8 +17,7 @@ from aiohttp import web
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.times import parse_duration, time_text
-from quorate.monitoring.change_metrics import RESOURCES, ChangeMetrics
-from quorate.monitoring.metrics import CONTENT_TYPE, Exposition
+from quorate.monitoring.metrics import CONTENT_TYPE, RESOURCES, ChangeMetrics, Exposition
 from quorate.simulator.apiserver.access.authenticate import (
     Authenticator,
     Authority,

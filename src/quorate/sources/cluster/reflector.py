@@ -21,7 +21,7 @@ from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.objects import without
 from quorate.kube.times import parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.managed_fields import LAST_APPLIED
+from quorate.model.external_owners import LAST_APPLIED
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster.client import ClusterClient, path_of
 from quorate.sources.cluster.connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError, RequestError, read_error

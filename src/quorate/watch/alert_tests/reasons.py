@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
-from quorate.drills.alerts.judging import has_job
+from quorate.drills.alerts.evaluation import has_job
 from quorate.drills.alerts.rule import AlertRule
 from quorate.drills.alerts.series import accepts, series_labels
 from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics

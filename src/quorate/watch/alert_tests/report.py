@@ -11,7 +11,7 @@ from quorate.model.wording import plural
 from quorate.report.document import Document, Gap, Item, Paragraph, Section, table
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
-from quorate.watch.alert_tests.suite import Result
+from quorate.watch.alert_tests.running import Result
 from quorate.watch.alert_tests.verdicts import Outage, Verdict, seconds_text
 
 HEADER = ("Drill", "Alert", "After", "Expected", "Also in")

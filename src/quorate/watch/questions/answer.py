@@ -18,16 +18,19 @@ from quorate.model.replication import copies_needed
 from quorate.model.wording import join_words, plural, short_duration, verb
 from quorate.simulator.cluster_copy import copy_cluster
 from quorate.software.entry import Loss
-from quorate.watch.questions.cluster import LiveCluster, Target, key_of, target_of
 from quorate.watch.questions.copies import (
     ASSUMED_START,
     COPY,
+    LiveCluster,
     Selection,
+    Target,
     Volumes,
+    key_of,
     moves_roles,
     priority_of,
     reduced,
     select,
+    target_of,
 )
 from quorate.watch.questions.play import PLAYED, History, Play, Record
 from quorate.watch.questions.question import Answer, Effect, Question

@@ -14,11 +14,14 @@ from quorate.model.pod_owner import REPLICATED
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
 from quorate.watch.groups import Part
-from quorate.watch.questions.cluster import LiveCluster, Owner, Target, key_of
 from quorate.watch.questions.copies import (
     NEVER_READY,
     OWNER,
+    LiveCluster,
+    Owner,
     Selection,
+    Target,
+    key_of,
     label_of,
     priority_of,
     start_of,

@@ -8,7 +8,7 @@ import pytest
 from quorate.kube.claims import BIND_COMPLETED
 from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.controllers.volume_binding import CONTROLLER, ClaimState, VolumeState
+from quorate.simulator.controllers.volumes import CONTROLLER, ClaimState, VolumeState
 from quorate.simulator.runtime.controller import Delete, Patch, Plan, RecordEvent, Update
 
 Obj = dict[str, Any]

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.simulator.controllers.volume_binding import check_volume_satisfies_claim, find_matching_volume
+from quorate.simulator.controllers.volumes import check_volume_satisfies_claim, find_matching_volume
 
 Obj = dict[str, Any]
 

@@ -10,7 +10,7 @@ from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.fields import Fields, Rules, UpdateRule, if_spec_is_new, semantic_equal
 from quorate.simulator.apiserver.validation.formats import Errors, percent_errors
 from quorate.simulator.apiserver.validation.internal_form import internal_struct
-from quorate.simulator.apiserver.validation.pod_spec import pod_template
+from quorate.simulator.apiserver.validation.pod import pod_template
 from quorate.simulator.apiserver.validation.volumes import claim_spec
 
 NO_MATCH = "`selector` does not match template `labels`"

@@ -16,7 +16,7 @@ from quorate.simulator.apiserver.validation.apps import labels_match
 from quorate.simulator.apiserver.validation.fields import Fields, Rules, errors_of, if_spec_is_new, semantic_equal
 from quorate.simulator.apiserver.validation.formats import Errors, domain_prefixed_errors
 from quorate.simulator.apiserver.validation.internal_form import internal_struct, internal_template
-from quorate.simulator.apiserver.validation.pod_spec import pod_template
+from quorate.simulator.apiserver.validation.pod import pod_template
 
 _LABELS = ("batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name", "controller-uid", "job-name")
 MAX_INDEXED, MAX_PARALLELISM_OF_MANY = 100_000, 10_000
