@@ -28,7 +28,7 @@ def install(session: nox.Session, dependencies: str, *packages: str) -> None:
 def smoke(session: nox.Session, dependencies: str) -> None:
     """Run every main command once, in less than a minute."""
     install(session, dependencies, ".", "pytest", "pytest-xdist", "hypothesis")
-    session.run("pytest", "tests/cli/test_smoke.py", *session.posargs)
+    session.run("pytest", "tests/cli/test_cli_smoke.py", *session.posargs)
 
 
 @nox.session(python=PYTHONS, default=False)

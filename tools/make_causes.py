@@ -60,7 +60,8 @@ HEAD = """# What a diagnosis looks for
 
 Every cause that `quorate diagnose` knows is a function in [causes/](../src/quorate/diagnose/causes). `python tools/make_causes.py`
 generates this page from them. For each cause the tests have faults that produce it, recorded dumps of these, and similar
-clusters without it ([tests/diagnose](../tests/diagnose/test_catalogue.py)), or recorded clusters with an expert's answer.
+clusters without it ([tests/diagnose](../tests/diagnose/test_diagnosing_catalogue.py)),
+or recorded clusters with an expert's answer.
 Most also have variants with other kinds of workloads and other resources. `FIRST=3000 python -m bench diagnosis` measures the
 accuracy: in 300 seeded worlds with 424 faults, the right cause was first in 100.0 % and among the first three in 100.0 %; of
 334 healthy workloads, 100.0 % had no finding.

@@ -2,7 +2,7 @@
 
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
-from tests.diagnose.test_readers import diagnose_live
+from tests.diagnose.test_diagnosing_readers import diagnose_live
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose

@@ -10,8 +10,8 @@ ROOT = Path(__file__).parents[2]
 PACKAGE = ROOT / "src" / "quorate"
 MOST_MODULES = 33
 """About 30."""
-UNMIRRORED = {"conformance", "e2e", "examples", "real", "repo", "simulator/worlds"}
-"""Tests of the whole program, or of the repository."""
+UNMIRRORED = {"conformance", "e2e", "examples", "real", "repo", "simulator/faults", "simulator/worlds"}
+"""Tests of the whole program or of the repository; those of faults are named after their fault."""
 
 
 def modules_in(folder: Path) -> list[str]:
@@ -32,3 +32,17 @@ def test_no_folder_has_too_many_modules() -> None:
 def test_nothing_opts_out_of_the_formatter() -> None:
     files = [file for folder in ("src", "bench", "scenarios", "tools") for file in (ROOT / folder).rglob("*.py")]
     assert [file for file in files if re.search(r"# fmt: (skip|off)", file.read_text())] == []
+
+
+def is_named_after_its_module(test: Path) -> bool:
+    """test_MODULE.py or test_MODULE_ASPECT.py in the module's folder, or any name in a folder that is named after it."""
+    subject = PACKAGE / test.parent
+    names = [*modules_in(subject), subject.name] if subject.is_dir() else []
+    return subject.with_suffix(".py").exists() or any(f"{test.stem}_".startswith(f"test_{name}_") for name in names)
+
+
+def test_tests_are_named_after_their_modules() -> None:
+    tests = [file.relative_to(ROOT / "tests") for file in (ROOT / "tests").rglob("test_*.py")]
+    mirrored = [test for test in tests if not any(map(test.is_relative_to, UNMIRRORED))]
+    assert len(mirrored) > 100
+    assert [str(test) for test in mirrored if not is_named_after_its_module(test)] == []

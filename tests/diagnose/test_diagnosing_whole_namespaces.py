@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.diagnose.causes.test_running_applications import NOW, PLACE, ago, pod, service
+from tests.diagnose.causes.test_causes_running_applications import NOW, PLACE, ago, pod, service
 
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.hypothesis import Hypothesis
