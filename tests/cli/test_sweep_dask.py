@@ -94,7 +94,9 @@ def test_workers_without_quorate_are_named(dask: DaskProcesses, tmp_path: Path) 
 
 @pytest.mark.parametrize("address", ["tcp://127.0.0.1:1", "nowhere"])
 def test_no_scheduler(address: str) -> None:
-    impatient = "from quorate.rehearse.sweep import dask_cluster; dask_cluster.TIMEOUT = 1; from quorate.cli.main import main; main()"
+    impatient = (
+        "from quorate.rehearse.sweep import sweeping; sweeping.TIMEOUT = 1; from quorate.cli.main import main; main()"
+    )
     command = [sys.executable, "-c", impatient, *OPTIONS, "--scheduler", address]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 2 and done.stderr.startswith(f"quorate: no Dask scheduler at {address}: ")

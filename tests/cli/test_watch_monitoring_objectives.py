@@ -75,7 +75,7 @@ def test_what_init_writes_is_read_back(run: Run, form: str) -> None:
 
 
 def test_init_overwrites_only_if_asked(run: Run) -> None:
-    assert run("init", "sets.json", "--output-file", "slos.yaml") == (0, "", "Wrote 5 objectives to slos.yaml.\n")
+    assert run("init", "sets.json", "--output-file", "slos.yaml") == (0, "", "Wrote 6 objectives to slos.yaml.\n")
     again = ("init", "sets.json", "--output-file", "slos.yaml", "--objective", "99.99")
     assert run(*again)[::2] == (2, "quorate: slos.yaml exists: name another file, or add --overwrite\n")
     assert run("init", "service.yaml", "--output-file", "slos.yaml", "--overwrite")[0] == 2

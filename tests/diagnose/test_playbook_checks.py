@@ -21,7 +21,9 @@ def test_volumes_that_were_not_read_may_exist(cluster: ScenarioCluster) -> None:
     objects = collect(o for o in cluster.objects() if o["kind"] != "PersistentVolume")
     evidence = Evidence(objects, cluster.world.now, read=frozenset(objects.resources()))
     observation = CHECKS["volumes"](Case(evidence, cluster.get(STS, name)))
-    assert observation.lines == ("the volumes were not read, and there are no events about attaching or mounting",)
+    assert tuple(observation.lines) == (
+        "the volumes were not read, and there are no events about attaching or mounting",
+    )
 
 
 def test_a_failed_probe_that_the_spec_does_not_have(cluster: ScenarioCluster) -> None:

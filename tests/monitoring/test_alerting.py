@@ -165,7 +165,7 @@ def test_the_alerts_of_the_playbooks_are_among_them() -> None:
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.alert)
 def test_what_a_rule_reads_is_served(rule: Rule) -> None:
     served = {family.name for kind in all_metrics() for family in kind.families} | {"quorate_world_time_seconds"}
-    served |= {family.name for family in JOINED}
+    served |= {name for name, *_ in JOINED}
     read = set(METRIC.findall(rule.expr))
     assert read <= served
     own = {name for name in read if name.startswith("quorate_statefulset")}

@@ -26,13 +26,12 @@ PRODUCTS = {
     ),
     *("mongod", "mongosh", "mysqld", "pg", "pgdata", "psql", "rabbitmqctl", "scylla", "solr", "spilo", "wsrep"),
 } - ALSO_WORDS
-EXEMPT = ("cli/", "simulator/apiserver/")
-"""The examples in the help, and Kubernetes' own etcd."""
+EXEMPT = ("cli/", "simulator/apiserver/", "model/redaction.py")
+"""The examples in the help; Kubernetes' own etcd; and redaction, which must not depend on entries that users can replace."""
 ALLOWED = {
     "Kubernetes' own etcd": r"^etcd(ctl|-full)?$|etcdctl compact|(of|and|pki/) ?etcd\b|etcd\|kube-",
     "two indicators and a drill of alerts are defined by etcd's metrics": r"\betcd(_|; for|'s fsync| elects)",
     "an example in advice for all software": r"(such as |for |\()(Kafka|PostgreSQL)|e\.g\. \w+/kafka|pg_wal|-story\.md",
-    "redaction must not depend on entries, which users can replace": r"\[\^\\n\|;\]|requirepass|\|pg\|require",
     "forms of log lines, whoever writes them": r"zaxxer\|mysql|Could not connect to \(\?:Redis",
     "sidecars, which are no servers": r"^proxy\|sidecar|^vault(-agent|\.hashicorp\.com/)",
     "the API of an operator": r"^kafka\.strimzi\.io|^elasticsearch(-controller|\.k8s\.elastic\.co)|^Elasticsearch$",

@@ -12,7 +12,7 @@ Subresource = Literal["", "status", "scale", "resize", "finalize", "approval"]
 class Reader(Protocol):
     """An indexed cache of committed objects. Never change the objects that it returns.
 
-    Indexes that always exist (objects/indexer.py): on every resource "owner" (uid of the controller ownerReference),
+    Indexes that always exist (kube/indexer.py): on every resource "owner" (uid of the controller ownerReference),
     "owners" (uid of any ownerReference) and "uid"; on pods "node" (spec.nodeName) and "claim" ("namespace/claimName").
     "uid" and "owners" also work over all resources at once ("*"). Controllers declare further ones.
     """

@@ -33,7 +33,7 @@ class Indicator:
     target: str
     measures: str
     unit: Unit
-    good: tuple[Comparison, float] | None
+    good: tuple[Comparison, int | float] | None
 
     def meets(self, value: float) -> bool:
         if self.good is None:

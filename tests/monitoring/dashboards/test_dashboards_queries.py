@@ -153,5 +153,5 @@ def test_each_selector_keeps_to_the_chosen_cluster() -> None:
 
 def test_metrics_of_kube_state_metrics_and_quorate_exist() -> None:
     named = {selector.metric for query in QUERIES for selector in selectors(interpolated(query, ""))}
-    exported = known_metrics() | {ROLLOUTS, DELETED, ATTACH} | {family.name for family in JOINED}
+    exported = known_metrics() | {ROLLOUTS, DELETED, ATTACH} | {name for name, *_ in JOINED}
     assert {metric for metric in named if re.match("kube_|quorate_", metric)} <= exported

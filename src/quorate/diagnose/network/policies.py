@@ -62,7 +62,7 @@ from quorate.software.servers import entries_of
 # Which NetworkPolicy keeps the pods of one workload from those of another.
 
 
-OUTSIDE: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
+EXTERNAL_PEER: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
 """Like a node, what is outside can only be meant by its address."""
 
 
@@ -86,12 +86,16 @@ def refusing(evidence: Evidence, source: Obj, target: Obj, port: int | None, pro
 
 def closing(evidence: Evidence, source: Obj, port: int | None) -> Obj | None:
     """Return the policy that lets a pod reach no address outside of the cluster on this port; None if one admits it."""
-    return next(iter(_policies(evidence).denying(source, OUTSIDE, port)), None)
+    return next(iter(_policies(evidence).denying(source, EXTERNAL_PEER, port)), None)
 
 
 def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | None:
     """Return the policy that lets no address outside of the pods, such as that of the API server, reach a pod; None if one may."""
-    return None if uses_host_network(target) else next(iter(_policies(evidence).denying(OUTSIDE, target, port)), None)
+    return (
+        None
+        if uses_host_network(target)
+        else next(iter(_policies(evidence).denying(EXTERNAL_PEER, target, port)), None)
+    )
 
 
 @remembered
