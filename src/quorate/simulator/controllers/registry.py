@@ -26,7 +26,7 @@ from quorate.simulator.controllers import (
     statefulset,
     volumes,
 )
-from quorate.simulator.controllers.job import decide
+from quorate.simulator.controllers.job.snapshot import TTL_CONTROLLERS
 from quorate.simulator.nodes import csi, simulated
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.scheduler import CONTROLLERS as SCHEDULER
@@ -60,7 +60,7 @@ def all_controllers(
         *job.CONTROLLERS,
         *cronjob.CONTROLLERS,
         *horizontalpodautoscaler.CONTROLLERS,
-        *decide.TTL_CONTROLLERS,
+        *TTL_CONTROLLERS,
         *(SCHEDULER if scheduler else ()),
         *simulated.controllers(node_monitor_grace_period, heartbeats),
         *csi.CONTROLLERS,

@@ -2,8 +2,8 @@
 
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.simulator.controllers.adoption import ORPHAN_PODS
-from quorate.simulator.controllers.job import decide as orphans
-from quorate.simulator.controllers.job.decide import WATCHES, JobSelectors, Snapshot, take_snapshot
+from quorate.simulator.controllers.job import snapshot as orphans
+from quorate.simulator.controllers.job.snapshot import WATCHES, JobSelectors, Snapshot, take_snapshot
 from quorate.simulator.loop import Backoff
 from quorate.simulator.runtime.controller import Controller, Plan
 
