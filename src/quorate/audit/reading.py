@@ -23,7 +23,7 @@ from quorate.checks.resources import (
     VOLUMES,
 )
 from quorate.checks.scope import scopes_of
-from quorate.checks.storage.sharing import username_of
+from quorate.checks.storage.access import username_of
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.kube.objects import namespace_of

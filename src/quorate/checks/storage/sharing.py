@@ -1,55 +1,29 @@
 """Checks of PVCs that several pods share, but that only one node can attach."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 
-from quorate.checks.api_server import BareServer
 from quorate.checks.check import check
 from quorate.checks.mistakes import RECREATE
 from quorate.checks.placement.rules import REQUIRED, has_nodes, surges, usable_nodes
-from quorate.checks.resources import (
-    CLAIMS,
-    CLASSES,
-    CRON_JOBS,
-    DEPLOYMENTS,
-    POLICIES,
-    POLICY_BINDINGS,
-    SETS,
-    pod_template,
-)
+from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.storage.simulations import claim_spec, plain_claim
+from quorate.checks.storage.simulations import claim_spec
 from quorate.checks.trial import NewCluster, Trial, built_in_drill, compared, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
-from quorate.drills.live_objects import without_server_fields
 from quorate.drills.members import hosts_of_volume
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
-from quorate.kube.names import HOSTNAME, strings_in
-from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, namespace_of, spec_of
+from quorate.kube.names import HOSTNAME
+from quorate.kube.objects import annotations_of, field_at, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
-from quorate.kube.stateful_sets import claim_name, ordinals
-from quorate.model.command import kubectl
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions, edit, new_object
-from quorate.model.wording import join_words
+from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit
 from quorate.model.workload import named_claims
-from quorate.simulator.apiserver.access.attributes import Attributes
-from quorate.simulator.apiserver.access.rbac import (
-    CLUSTER_ROLE_BINDINGS,
-    CLUSTER_ROLES,
-    ROLE_BINDINGS,
-    ROLES,
-    bootstrap,
-    matching_subject,
-    rule_allows,
-)
-from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
-from quorate.simulator.apiserver.access.user import User, service_account_username, user_named
 
 # Claims that a pod template names, so that all its pods share them, but that only one node can attach.
 
@@ -423,226 +397,3 @@ def _harm(outcome: Outcome, trial: Trial) -> str:
     if "another server wrote" in text:
         return "lets two servers write to the same files"
     return "leaves a member that cannot join" if outcome.recovery is None else ""
-
-
-# The check of who may delete PVCs.
-
-# The roles and bindings by which a user may delete the claims of a namespace.
-
-DEFAULT_ROLES = {
-    "cluster-admin": "cluster-admin",
-    "admin": "system:aggregate-to-edit",
-    "edit": "system:aggregate-to-edit",
-}
-"""The roles of every cluster that allow it -> the role that has the rule."""
-
-
-@dataclass(frozen=True, slots=True)
-class Grant:
-    """A binding with its role, as manifests. `is_explicit`: whether the role was written for claims, rather than for everything."""
-
-    binding: Obj
-    role: Obj
-    is_explicit: bool
-
-    def __str__(self) -> str:
-        return " of ".join(f"{o['kind']} {name_of(o)}" for o in (self.binding, self.role))
-
-
-def grants_to_delete(scope: Scope, user: User, claim: str) -> Iterator[Grant]:
-    """Yield what lets the user delete this claim of the namespace."""
-    attributes = Attributes("delete", resource=CLAIMS, name=claim, namespace=scope.namespace)
-    for binding in (*scope.list(ROLE_BINDINGS), *scope.list(CLUSTER_ROLE_BINDINGS)):
-        if matching_subject(user, binding.get("subjects") or (), namespace_of(binding)) is None:
-            continue
-        ref = binding.get("roleRef") or {}
-        is_default = ref.get("kind") == "ClusterRole" and ref.get("name") in DEFAULT_ROLES
-        role = scope.get(ROLES if ref.get("kind") == "Role" else CLUSTER_ROLES, ref.get("name") or "")
-        role = role or (_default_role(ref["name"]) if is_default else {})
-        if rules := [rule for rule in role.get("rules") or () if rule_allows(rule, attributes)]:
-            is_explicit = not is_default and any(CLAIMS in rule["resources"] for rule in rules)
-            yield Grant(_reduced(binding, "roleRef", "subjects"), _reduced(role, "rules"), is_explicit)
-
-
-def _reduced(obj: Obj, *fields: str) -> Obj:
-    meta = {key: value for key, value in obj["metadata"].items() if key in ("name", "namespace")}
-    return {"metadata": meta, **{field: obj[field] for field in ("apiVersion", "kind", *fields)}}
-
-
-def _default_role(name: str) -> Obj:
-    roles = {name_of(o): o for resource, o in bootstrap() if resource == CLUSTER_ROLES}
-    return {**roles[DEFAULT_ROLES[name]], "metadata": {"name": name}}
-
-
-# claims-unprotected
-
-RELEASED = "quorate.dev/may-delete"
-ADMISSION = "admissionregistration.k8s.io"
-POLICY_RESOURCES = (POLICIES, POLICY_BINDINGS)
-_DELETES_CLAIMS = lazy_regex(r"\bdelete\b[^\n]*\b(?:pvc|persistentvolumeclaims?)\b")
-
-
-@dataclass(frozen=True, slots=True)
-class Claim:
-    """One claim of a workload, with the labels that all of its claims have."""
-
-    workload: ObjectRef
-    name: str
-    labels: Mapping[str, str]
-
-
-@check(
-    "claims-unprotected",
-    "A script may delete the claims",
-    severity="note",
-    sources=("a17", "a20"),
-    reads="CronJobs, their service accounts, roles and bindings; ValidatingAdmissionPolicies",
-    proof="an access review and a deletion in the simulated API server, without and with the policy",
-    fix="a ValidatingAdmissionPolicy (from Kubernetes 1.30): the script deletes claims with the labels of the workload only after a person has released them",
-    silent="people, operators and CSI drivers; CronJobs with an administrator's role whose commands delete no claims; a policy refuses it",
-    needs=(SETS, CRON_JOBS),
-)
-def claims_unprotected(scope: Scope) -> Iterator[Finding]:
-    """A CronJob may delete the claims of a stateful workload, and nothing would stop a script that picks the wrong
-    ones.
-
-    A claim that a pod uses stays until that pod goes. So the loss shows only with the next restart, long after the
-    script has run.
-    """
-    jobs = scope.evidence.objects.list(CRON_JOBS)
-    claims = [claim for w in scope.workloads if (claim := _claim_of(w)) is not None] if jobs else []
-    reported: set[User] = set()
-    for job in jobs if claims else ():
-        pod = pod_template(job).get("spec") or {}
-        ref = ObjectRef.of(job)
-        user = user_named(username_of(job))
-        deletes = _DELETES_CLAIMS.search(" ".join(strings_in(pod.get("containers")))) is not None
-        grants = {c.name: g for c in claims for g in grants_to_delete(scope, user, c.name) if g.is_explicit or deletes}
-        if grants and user not in reported:
-            reported.add(user)
-            exposed = [claim for claim in claims if claim.name in grants]
-            yield _finding(scope, ref, user, exposed, grants[exposed[0].name])
-        elif not grants and scope.is_live and ref.namespace == scope.namespace:
-            yield from [scope.unread(r) for r in RBAC if not scope.was_read(r)][:1]
-
-
-def _claim_of(workload: AuditedWorkload) -> Claim | None:
-    """The controller gives the claims of a set the labels of its selector, except to those that were there before."""
-    spec, scope = workload.spec, workload.scope
-    if workload.application is not None and workload.application.is_known and not workload.application.holds_data:
-        return None
-    first, templates = ordinals(workload.obj).start, workload.templates
-    members = range(first, first + max(1, workload.replicas))
-    names = [claim_name(name_of(t), workload.name, ordinal) for t in templates for ordinal in members]
-    names = names or list(named_claims(workload.obj))
-    found = [labels_of(c) for name in names if (c := scope.get(CLAIMS, name)) is not None]
-    labels = (spec["selector"].get("matchLabels") or {}) if templates or found else {}
-    common = {key: value for key, value in labels.items() if all(own.get(key) == value for own in found)}
-    return Claim(workload.ref, names[0], common) if names else None
-
-
-def _finding(scope: Scope, job: ObjectRef, user: User, claims: Sequence[Claim], grant: Grant) -> Finding:
-    account = user.name.rpartition(":")[2]
-    policy = _policy(f"protect-claims.{scope.namespace}.{account}", user)
-    bindings = [_binding(name_of(policy), claim) for claim in claims]
-    present = tuple(without_server_fields(o) for resource in POLICY_RESOURCES for o in scope.list(resource))
-    evidence = [f"it runs as service account {account}, which has {grant}"]
-    if scope.is_live and not all(map(scope.was_read, POLICY_RESOURCES)):
-        evidence.append("admission policies were not read: one may refuse it already")
-    release = kubectl("label", "pvc", "NAME", n=scope.namespace).followed_by(f"{RELEASED}=true")
-    fix = Fix(
-        f"add a ValidatingAdmissionPolicy that lets {account} delete these claims only with the label {RELEASED}=true",
-        tuple(Create.of(obj) for obj in (policy, *bindings)),
-        risk=f"release a claim with: {release}",
-    )
-    owners = join_words([c.workload.name for c in claims]) if len(claims) <= 3 else f"{len(claims)} workloads"
-    where = "" if job.namespace == scope.namespace else f" in {scope.namespace}"
-    return Finding(
-        subject=job,
-        field=f"spec.jobTemplate.spec.template.spec.serviceAccountName{where and f'[{scope.namespace}]'}",
-        message=f"it may delete the claims of {owners}{where}",
-        evidence=tuple(evidence),
-        simulation=Deletion(user, claims[0], grant, present),
-        fix=fix,
-    )
-
-
-def _policy(name: str, user: User) -> Obj:
-    labels = "oldObject.metadata.labels"
-    spec = {
-        "matchConstraints": {
-            "resourceRules": [
-                {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["DELETE"], "resources": [CLAIMS]}
-            ]
-        },
-        "matchConditions": [{"name": "script", "expression": f"request.userInfo.username == '{user.name}'"}],
-        "validations": [
-            {
-                "expression": f"has({labels}) && '{RELEASED}' in {labels} && {labels}['{RELEASED}'] == 'true'",
-                "message": f"this claim holds data: a person must label it {RELEASED}=true first",
-                "reason": "Forbidden",
-            }
-        ],
-    }
-    return new_object(f"{ADMISSION}/v1", "ValidatingAdmissionPolicy", name, spec=spec)
-
-
-def _binding(policy: str, claim: Claim) -> Obj:
-    """If the claims have no label in common, it concerns all of the namespace."""
-    resources = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": claim.workload.namespace}}}
-    resources |= {"objectSelector": {"matchLabels": dict(claim.labels)}} if claim.labels else {}
-    return new_object(
-        f"{ADMISSION}/v1",
-        "ValidatingAdmissionPolicyBinding",
-        f"{policy}.{claim.workload.name}",
-        spec={"policyName": policy, "validationActions": ["Deny"], "matchResources": resources},
-    )
-
-
-@dataclass(frozen=True, slots=True)
-class Deletion:
-    """A Simulation: the user asks whether it may delete the claim, and tries. `policies`: those that exist, with their bindings."""
-
-    user: User
-    claim: Claim
-    grant: Grant
-    policies: tuple[Obj, ...]
-
-    def __call__(self, trial: Trial) -> Simulated:
-        server, namespace = BareServer(), self.claim.workload.namespace
-        server.create(new_object("v1", "Namespace", namespace))
-        released = Claim(self.claim.workload, "released", {**self.claim.labels, RELEASED: "true"})
-        for obj in (_manifest(self.claim), _manifest(released), self.grant.role, self.grant.binding, *self.policies):
-            server.create(obj)
-        attributes = {"verb": "delete", "resource": CLAIMS, "namespace": namespace, "name": self.claim.name}
-        review = {"spec": {"user": self.user.name, "groups": self.user.groups, "resourceAttributes": attributes}}
-        status = server.request("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", review)[1]["status"]
-        if not status["allowed"] or self._delete(server, self.claim) >= 400:
-            return refuted("the deletion is refused", "access-review", "refused")
-        present = set(map(ObjectRef.of, self.policies))
-        for obj in (change.new for change in trial.changes if ObjectRef.of(change.new) not in present):
-            server.create(obj)
-        after, after_release = self._delete(server, self.claim), self._delete(server, released)
-        return Simulated(
-            f"an access review allows it, and nothing refuses the deletion of {self.claim.name}",
-            "access-review",
-            "deleted",
-            "refused" if after >= 400 else "deleted",
-            status["reason"],
-            fix_helps=after >= 400 > after_release,
-        )
-
-    def _delete(self, server: BareServer, claim: Claim) -> int:
-        path = f"/api/v1/namespaces/{claim.workload.namespace}/{CLAIMS}/{claim.name}"
-        return server.request("DELETE", path, user=self.user, dryRun="All")[0]
-
-
-def _manifest(claim: Claim) -> Obj:
-    meta = {"name": claim.name, "namespace": claim.workload.namespace, "labels": dict(claim.labels)}
-    return {**plain_claim(claim.name), "metadata": meta}
-
-
-def username_of(cron_job: Obj) -> str:
-    """Return the user as which its pods reach the API server."""
-    account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
-    return service_account_username(namespace_of(cron_job), account)
