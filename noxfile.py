@@ -11,6 +11,8 @@ import nox
 
 PYTHONS = ["3.11", "3.14"]
 DEPENDENCIES = nox.parametrize("dependencies", ["oldest", "newest"], ids=["oldest", "newest"])
+COMPILED = ("orjson", "PyYAML", "msgspec", "google-re2", "regex")
+"""Their oldest allowed versions are older than the newest Python, and have no wheels for it."""
 
 nox.options.default_venv_backend = "micromamba|uv|virtualenv"
 nox.options.error_on_missing_interpreters = True
@@ -19,6 +21,8 @@ nox.options.error_on_missing_interpreters = True
 def install(session: nox.Session, dependencies: str, *packages: str) -> None:
     """Install the wheel of this project. With "oldest" each of its dependencies has the version of its lower bound."""
     allowed = nox.project.load_toml("pyproject.toml")["project"]["dependencies"]
+    if session.python != PYTHONS[0]:
+        allowed = [requirement for requirement in allowed if not requirement.startswith(COMPILED)]
     chosen = [requirement.replace(">=", "==") for requirement in allowed] if dependencies == "oldest" else []
     session.install(*packages, *chosen)
 
