@@ -19,7 +19,7 @@ nox.options.error_on_missing_interpreters = True
 
 
 def install(session: nox.Session, dependencies: str, *packages: str) -> None:
-    """Install the wheel of this project. With "oldest" each of its dependencies has the version of its lower bound."""
+    """Install this project. With "oldest" each of its dependencies has the version of its lower bound."""
     allowed = nox.project.load_toml("pyproject.toml")["project"]["dependencies"]
     if session.python != PYTHONS[0]:
         allowed = [requirement for requirement in allowed if not requirement.startswith(COMPILED)]
@@ -39,5 +39,5 @@ def smoke(session: nox.Session, dependencies: str) -> None:
 @DEPENDENCIES
 def tests(session: nox.Session, dependencies: str) -> None:
     """Run the tests."""
-    install(session, dependencies, ".[dev]")
+    install(session, dependencies, "--editable", ".[dev]")  # so that it finds promtool in .tools
     session.run("pytest", *session.posargs)
