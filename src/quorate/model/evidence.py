@@ -19,6 +19,7 @@ from quorate.model.events import Event, about_of, parse_event
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
+from quorate.model.not_judged import NotJudged
 from quorate.model.redaction import redact
 from quorate.software.log_phrases import Phrase
 
@@ -106,8 +107,12 @@ class Evidence:
     unread: Sequence[UnreadResource] = ()
     remarks: tuple[str, ...] = ()
     """What was cut, left out or assumed in reading."""
+    not_judged: tuple[NotJudged, ...] = ()
+    """Applications that could not be rendered, and files that could not be read."""
 
     # Of manifests only.
+    environment: str = ""
+    """Of a repository that describes several clusters, the one that these objects are applied to: "production"."""
     documents: tuple[Manifest, ...] = ()
     """All that were read, in order and as they were written, also those that are skipped."""
     manifests: tuple[Manifest, ...] = ()

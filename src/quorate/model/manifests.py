@@ -11,6 +11,20 @@ HELM_HOOK = "helm.sh/hook"
 
 
 @dataclass(frozen=True, slots=True)
+class ValuesPlace:
+    """Where a user writes the values of a release that override all others.
+
+    line   of the YAML document in the file
+    path   the keys and positions that lead to the values in the document: ("spec", "values"); () in a file of values.
+           The last keys may be missing yet. What it leads to may be a text of YAML, as in a ConfigMap
+    """
+
+    file: str
+    line: int = 1
+    path: tuple[str | int, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class Chart:
     """A Helm chart and how to install it.
 
@@ -19,6 +33,9 @@ class Chart:
     settings   NAME=VALUE, as for `helm install --set`
     release    by default the chart's name
     stdin      what "-" stands for; None: helm reads our standard input
+    inline     texts of YAML or JSON with further values; they override those of `values`, the last one all
+    place      where the release is declared, "apps/db/release.yaml:3"; "" if the command line declares it
+    values_at  where its values are changed; None if there is no such place
     """
 
     path: str
@@ -27,6 +44,9 @@ class Chart:
     release: str = ""
     namespace: str = ""
     stdin: bytes | None = None
+    inline: tuple[str, ...] = ()
+    place: str = ""
+    values_at: ValuesPlace | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +59,7 @@ class Manifest:
     chart      the chart, if it was rendered here
     is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
     unseparated  the place above which "---" is missing, so that this object has replaced the one before; else ""
+    applications  the names of the applications of a repository through which it is delivered, the outermost first
     """
 
     source: str
@@ -49,6 +70,7 @@ class Manifest:
     chart: Chart | None = None
     is_broken: bool = False
     unseparated: str = ""
+    applications: tuple[str, ...] = ()
 
 
 def is_helm_test(manifest: Manifest) -> bool:
