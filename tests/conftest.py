@@ -8,6 +8,7 @@ import signal
 import tempfile
 from collections.abc import Generator
 from types import FrameType
+from uuid import uuid4
 
 import pytest
 from hypothesis import HealthCheck, settings
@@ -20,6 +21,9 @@ signal.signal(signal.SIGINT, signal.default_int_handler)
 # Worlds that tests start with quorate up take names of their own, whatever else runs on this machine.
 os.environ["XDG_STATE_HOME"] = tempfile.mkdtemp(prefix="quorate-state-")
 atexit.register(shutil.rmtree, os.environ["XDG_STATE_HOME"], ignore_errors=True)
+
+# Never the user's cache. Each test has a folder of its own within this one, so none depends on another's entries.
+CACHES = os.environ["QUORATE_CACHE_DIR"] = os.path.join(os.environ["XDG_STATE_HOME"], "cache")
 
 # Kubectl and promtool then take a quarter less time.
 os.environ.setdefault("GOGC", "400")
@@ -52,8 +56,10 @@ def pytest_collection() -> Generator[None, object, object]:
 def pytest_runtest_protocol() -> Generator[None, object, object]:
     signal.signal(signal.SIGALRM, _expire)
     signal.alarm(LIMIT)
+    cache = os.environ["QUORATE_CACHE_DIR"] = os.path.join(CACHES, uuid4().hex)
     try:
         return (yield)
     finally:
         signal.alarm(0)
+        shutil.rmtree(cache, ignore_errors=True)
         gc.collect(1)  # the worlds of this test; a full collection can take a second

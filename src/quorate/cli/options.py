@@ -220,6 +220,22 @@ def software_option(function: Callable[..., Any]) -> Callable[..., Any]:
     return call
 
 
+def cache_option(function: Callable[..., Any]) -> Callable[..., Any]:
+    """--no-cache."""
+
+    @flag("--no-cache", help="Neither read nor write the cache: $QUORATE_CACHE_DIR, by default ~/.cache/quorate.")
+    @wraps(function)
+    def call(no_cache: bool, **given: Any) -> Any:
+        if not no_cache:
+            return function(**given)
+        from quorate.system.cache import cache_disabled
+
+        with cache_disabled():
+            return function(**given)
+
+    return call
+
+
 text_output = output_option("text", "json", "yaml")
 all_namespaces = flag("-A", "--all-namespaces", "everywhere", help="All namespaces.")
 dump_option = repeatable(

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import Typed, output_option, software_option
+from quorate.cli.options import Typed, cache_option, output_option, software_option
 from quorate.cli.parsing import (
     PATH,
     POSITIVE,
@@ -166,6 +166,7 @@ judging_options = combined(
     help="Write the manifests with all fixes as a kustomization to this new folder.",
 )
 @software_option
+@cache_option
 def rehearse(
     given: RehearsalInput,
     drill: Sequence[str],

@@ -1,0 +1,123 @@
+"""The user's cache: bytes by the content that they were computed from (docs/decisions/042-simulation-cache.md).
+
+    key = cache_key("render", chart, values)
+    if (text := load(key)) is None:
+        store(key, text := render(chart, values))
+
+Nothing here raises: an entry that is missing, damaged or cannot be written is computed again. Entries are data. Never unpickle one.
+"""
+
+import os
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from functools import cache
+from hashlib import sha256
+from pathlib import Path
+
+MOST_BYTES = 512 * 2**20
+"""Above it, the entries that were not used for the longest time are removed."""
+BLOCK = 4096
+"""What a small file takes on disk."""
+PRUNE_SECONDS = 3600
+
+_disabled: list[bool] = []
+
+
+@contextmanager
+def cache_disabled() -> Iterator[None]:
+    """Meanwhile read and write no entry, in all threads of this process."""
+    _disabled.append(True)
+    try:
+        yield
+    finally:
+        _disabled.pop()
+
+
+def cache_folder() -> Path:
+    """Return $QUORATE_CACHE_DIR, else the platform's folder, such as ~/.cache/quorate. It may not exist."""
+    if given := os.environ.get("QUORATE_CACHE_DIR"):
+        return Path(given)
+    from platformdirs import user_cache_path
+
+    return user_cache_path("quorate", appauthor=False)
+
+
+@cache
+def code_version() -> str:
+    """Return a hash of this package's code and data files, and of Python's version."""
+    digest, package = sha256(sys.version.encode()), os.path.dirname(os.path.dirname(__file__))
+    for folder, folders, files in os.walk(package):
+        folders[:] = sorted(set(folders) - {"__pycache__"})
+        for name in sorted(name for name in files if not name.endswith(".pickle")):  # compiled from the others
+            with suppress(OSError), open(path := os.path.join(folder, name), "rb") as file:
+                digest.update(os.fsencode(path.removeprefix(package)) + sha256(file.read()).digest())
+    return digest.hexdigest()
+
+
+def cache_key(*parts: str | bytes, versioned: bool = True) -> str:
+    """Return the key of what is computed from these parts. Not `versioned`: our code has no part in it, as in a download."""
+    digest = sha256()
+    for part in (code_version() if versioned else "", *parts):
+        digest.update(sha256(part.encode(errors="surrogatepass") if isinstance(part, str) else part).digest())
+    return digest.hexdigest()
+
+
+def load(key: str) -> bytes | None:
+    """Return what was stored under this key; None if there is nothing, or if it is damaged."""
+    with suppress(OSError):
+        if (folder := _entries()) is None or (path := folder / key).stat().st_size > MOST_BYTES or not path.is_file():
+            return None
+        stored = path.read_bytes()
+        if stored[:32] == _checksum(key, content := stored[32:]):
+            with suppress(OSError):
+                os.utime(path)
+            return content
+    return None
+
+
+def store(key: str, content: bytes) -> None:
+    """Keep the content, readable by this user alone. Other runs see all of it or nothing."""
+    with suppress(OSError):
+        if (folder := _entries(create=True)) is None:
+            return
+        # Without fsync: the checksum tells what a crash has left.
+        descriptor, temporary = tempfile.mkstemp(dir=folder)
+        try:
+            with os.fdopen(descriptor, "wb") as file:
+                file.write(_checksum(key, content) + content)
+            os.replace(temporary, folder / key)
+        except BaseException:
+            os.unlink(temporary)
+            raise
+        _prune(folder)
+
+
+def _checksum(key: str, content: bytes) -> bytes:
+    return sha256(key.encode() + content).digest()
+
+
+def _entries(create: bool = False) -> Path | None:
+    """Return the folder of the entries; None if it is not to be used. Who can write there decides verdicts. Raises OSError."""
+    if _disabled:
+        return None
+    folder = cache_folder() / "entries"
+    if create:
+        folder.mkdir(0o700, parents=True, exist_ok=True)
+    status = folder.lstat()
+    return folder if os.name != "posix" or (status.st_uid == os.getuid() and not status.st_mode & 0o022) else None
+
+
+def _prune(folder: Path) -> None:
+    """Keep the most recently used entries, up to MOST_BYTES. It looks at every file, so it does that once in a while."""
+    stamp = folder / "pruned"
+    if stamp.exists() and abs(time.time() - stamp.stat().st_mtime) < PRUNE_SECONDS:
+        return
+    stamp.touch(0o600)
+    total = 0
+    for entry in sorted(os.scandir(folder), key=lambda entry: -entry.stat().st_mtime_ns):
+        total += max(entry.stat().st_size, BLOCK)
+        if total > MOST_BYTES and entry.name != stamp.name:
+            os.unlink(entry.path)
