@@ -11,6 +11,7 @@ from quorate.drills.nothing_to_rehearse import nothing_to_rehearse
 from quorate.model.manifests import Manifest
 
 CLAIM = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]}
+MEMBERS = {"replicas": 3, "storage": "1Gi"}
 
 
 def message(source: str, api_version: str, kind: str, *, spec: Any = None, **meta: Any) -> str:
@@ -45,7 +46,7 @@ def test_a_web_application() -> None:
 
 
 def test_custom_resources_lead_to_what_their_operator_made() -> None:
-    text = message("a.yaml:1", "example.org/v1", "Queue", namespace="prod")
+    text = message("a.yaml:1", "example.org/v1", "Queue", spec=MEMBERS, namespace="prod")
     assert "an operator makes the pods of Queue a" in text
     assert "quorate rehearse --from-cluster -n prod" in text
     assert "kubectl get sts,deploy,pod,pvc,pdb,svc,cm -n prod -o yaml | quorate rehearse -" in text
@@ -67,33 +68,15 @@ WEB = custom("apps/v1", "Deployment", "web", {"replicas": 2})
         (
             [
                 custom(KAFKA, "KafkaTopic", "orders"),
-                custom(KAFKA, "KafkaNodePool", "broker"),
-                custom(KAFKA, "Kafka", "main"),
+                custom(KAFKA, "KafkaNodePool", "broker", MEMBERS),
+                custom(KAFKA, "Kafka", "main", {"kafka": MEMBERS}),
             ],
             "Kafka main",
             "kubectl get kafka.kafka.strimzi.io -A",
         ),
         (
-            [WEB, custom("postgresql.cnpg.io/v1", "Cluster", "pg", {"instances": 3}, namespace="db")],
+            [WEB, custom("postgresql.cnpg.io/v1", "Cluster", "pg", MEMBERS, namespace="db")],
             "Cluster pg",
-            "quorate rehearse --from-cluster -n db,",
-        ),
-        (
-            [
-                custom(
-                    "argoproj.io/v1alpha1",
-                    "Application",
-                    "pg",
-                    {"destination": {"namespace": "db"}},
-                    namespace="argocd",
-                )
-            ],
-            "Application pg",
-            "quorate rehearse --from-cluster -n db,",
-        ),
-        (
-            [custom("helm.toolkit.fluxcd.io/v2", "HelmRelease", "pg", {"targetNamespace": "db"}, namespace="flux")],
-            "HelmRelease pg",
             "quorate rehearse --from-cluster -n db,",
         ),
     ],

@@ -9,15 +9,11 @@ from quorate.kube import Obj
 from quorate.kube.objects import field_at, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
-from quorate.model.manifests import Manifest, is_custom, name_of
+from quorate.model.custom_resources import export, looks_stateful
+from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import JUDGED_AS, namespace_of, title_of
 
 RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")
-WITHOUT_PODS = lazy_regex(
-    r"^(?:cert-manager|[\w.-]*\.(?:cert-manager|istio|traefik|cilium)|external-secrets|kyverno|traefik|projectcalico)\.\w+/"
-    r"|/\w*(?:Monitor|Rule|Probe|Topic|User|Backup|Restore|Schedule|Secret|SecretStore|Policy|Class|Route|Repository|AppProject)$"
-)
-"""Custom resources for which no operator makes members: "group/kind"."""
 FILE = lazy_regex(r"(?P<path>.+\.(?:ya?ml|json)):\d+")
 TEMPLATE = lazy_regex(r"(?P<path>.+?)/(?:templates|charts|crds)/.*")
 KUSTOMIZATION = lazy_regex(r"(?P<path>.+) \(kustomize\):\d+")
@@ -30,8 +26,7 @@ class NothingToRehearseError(RehearsalError):
 def nothing_to_rehearse(manifests: Sequence[Manifest], skipped: str = "") -> str:
     """Return the message for manifests, as they were given. `skipped`: the place of a document that is no object, or ""."""
     empty = [m for m in manifests if m.obj["kind"] == "StatefulSet" or _replicas(m.obj) == 0]
-    # The pods of a KafkaNodePool are those of its Kafka.
-    custom = sorted(filter(_makes_pods, manifests), key=lambda m: m.obj["kind"].endswith("Pool"))
+    custom = [m for m in manifests if looks_stateful(m.obj)]
     pods = sorted((m for m in manifests if m.obj["kind"] in RUNS_PODS), key=lambda m: RUNS_PODS.index(m.obj["kind"]))
     if empty:
         name = f"{quote(title_of(empty[0].obj))}=" if len(empty) > 1 else ""
@@ -52,24 +47,17 @@ def nothing_to_rehearse(manifests: Sequence[Manifest], skipped: str = "") -> str
     return f"nothing to rehearse: {way}"
 
 
-def _makes_pods(manifest: Manifest) -> bool:
-    kind, group = manifest.obj["kind"], manifest.obj["apiVersion"].partition("/")[0]
-    return is_custom(manifest.obj) and WITHOUT_PODS.search(f"{group}/{kind}") is None
-
-
 def _made_by_operator(manifest: Manifest) -> str:
-    """An operator makes the pods in the namespace of the custom resource, unless this names another one."""
-    obj, spec = manifest.obj, spec_of(manifest.obj)
-    destination = spec.get("destination")
-    target = spec.get("targetNamespace") or (destination.get("namespace") if isinstance(destination, dict) else None)
-    namespace = target or namespace_of(obj)
+    obj, namespace = manifest.obj, namespace_of(manifest.obj)
     option = "" if namespace == "default" else namespace
     resource = f"{obj['kind'].lower()}.{obj['apiVersion'].partition('/')[0]}"
     is_placed = option or "namespace" in obj["metadata"]
     where = "" if is_placed else f", with -n if its namespace ({get(resource, A=True)}) is not your current one"
     live = quorate("rehearse", from_cluster=True, n=option)
-    export = get("sts,deploy,pod,pvc,pdb,svc,cm", n=option, o="yaml") | quorate("rehearse").followed_by("-")
-    return f"an operator makes the pods of {_title(manifest)}. Rehearse what it made{where}: {live}, or an export: {export}"
+    piped = export(option) | quorate("rehearse").followed_by("-")
+    return (
+        f"an operator makes the pods of {_title(manifest)}. Rehearse what it made{where}: {live}, or an export: {piped}"
+    )
 
 
 def _play_by_hand(manifest: Manifest) -> str:
