@@ -21,7 +21,7 @@ from quorate.model.disruption import restarts_pods
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated, is_at_least
-from quorate.model.fix import Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
+from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
 from quorate.model.wording import join_words, plural
 from quorate.report.document import (
@@ -299,7 +299,11 @@ def fix_steps(finding: Finding, report: Report) -> list[Step]:
     """Return the steps. The risk comes first: it is read before anything is pasted."""
     fix = finding.fix
     steps = [Step(f"Mind: {fix.risk}")] if fix.risk else []
-    for change in one_for_each_object(fix.edits):
+    if (offer := fix.values) is not None:
+        hint = " (null: remove the value)" if ": null" in (text := compact_yaml(offer.values)) else ""
+        heading = offer.heading[0].upper() + offer.heading[1:]
+        steps.append(Step(f"{heading}{hint}:", text, "yaml") if offer.values else Step(f"{heading}."))
+    for change in one_for_each_object(fix.edits) if offer is None or not offer.values else ():
         steps += [_in_manifest(change)] if report.result.kind == "manifests" else _in_cluster(change, finding, report)
     if fix.immutable:
         steps.append(_immutable(finding, report))
@@ -669,10 +673,16 @@ def _finding(finding: Finding, report: Report) -> Data:
             "caveat": fix.risk,
             "immutable": fix.immutable,
             "changes": [_change(c) for c in fix.edits],
+            "values": _values(fix.values) if fix.values is not None and fix.values.values else None,
             "commands": [command for step in steps for command in step.commands],
             "steps": [{"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in steps],
         },
     }
+
+
+def _values(offer: ChartValues) -> Data:
+    file, path = (offer.at.file, list(offer.at.path)) if offer.at is not None else (None, [])
+    return {"chart": offer.chart, "release": offer.release, "file": file, "path": path, "yaml": offer.values}
 
 
 def _change(change: Edit) -> Data:

@@ -19,6 +19,7 @@ from quorate.kube.patch import apply_patch, apply_plain_patch
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.patch.strategic import strategic_difference
 from quorate.model.command import Command, placeholder
+from quorate.model.manifests import ValuesPlace
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 ALL_CONTAINERS = placeholder("container")
@@ -212,6 +213,37 @@ class Remedy:
 
 
 @dataclass(frozen=True, slots=True)
+class ChartValues:
+    """What to add to the values of a chart instead of changing what it renders.
+
+    chart      the chart's name, with its version if that is known
+    release    how it is installed
+    values     {} if the chart has none for this fix
+    ids        the fixes for which these values stand, of several that are shown as one
+    untested   what is to be known about them if the chart was not at hand; "": it was rendered with them
+    at         where they are written; None if no file has the values of this release
+    otherwise  what to do if the chart has none
+    """
+
+    chart: str
+    release: str
+    values: Obj = field(hash=False)
+    ids: frozenset[str] = frozenset()
+    untested: str = ""
+    at: ValuesPlace | None = None
+    otherwise: str = ""
+
+    @property
+    def heading(self) -> str:
+        """What the values are and where they go, or that there are none, for people."""
+        if not self.values:
+            return f"chart {self.chart} has no known value for this" + (f": {self.otherwise}" if self.otherwise else "")
+        where = f", in {self.at.file}" if self.at is not None else ""
+        under = f" under {'.'.join(map(str, self.at.path))}" if self.at is not None and self.at.path else ""
+        return f"as values of chart {self.chart}{where}{under}" + (f" ({self.untested})" if self.untested else "")
+
+
+@dataclass(frozen=True, slots=True)
 class Fix:
     """What to do about a finding.
 
@@ -222,6 +254,7 @@ class Fix:
     immutable  the field that a running object does not accept, e.g. "spec.serviceName"; else ""
     withheld   its actions would cost quorum or data now, so no command is given for them; `risk` says why
     written    when `audit --fix` writes it into manifests. Applying some does what manifests do not show
+    values     its edits as values of the chart that renders their objects; None if no chart does, or none were looked for
     """
 
     title: str
@@ -231,6 +264,7 @@ class Fix:
     immutable: str = ""
     withheld: bool = False
     written: Literal["always", "if named", "never"] = "always"
+    values: ChartValues | None = None
 
     @property
     def actions(self) -> tuple[Action, ...]:

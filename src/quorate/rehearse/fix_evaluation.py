@@ -14,11 +14,10 @@ from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvemen
 from quorate.kube import Obj
 from quorate.kube.objects import spec_of
 from quorate.kube.selectors import matches
-from quorate.model.fix import Create, Edit, Patch
+from quorate.model.fix import ChartValues, Create, Edit, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
 from quorate.model.workload import is_rehearsed, named_claims, namespace_of, pod_labels, title_of
-from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Manifests, Proposal, can_change, combine, with_edits, with_fixes
 
 # Which StatefulSets a fix for one of them can affect: those that a selector, a governing Service or a claim connects with it.

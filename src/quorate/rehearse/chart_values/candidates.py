@@ -10,8 +10,7 @@ from typing import Any
 
 from quorate.kube import Obj, go_yaml
 from quorate.kube.objects import field_at, labels_of, metadata_of, name_of
-from quorate.model.fix import Edit, Fix, nested
-from quorate.rehearse.chart_values.offer import ChartValues
+from quorate.model.fix import ChartValues, Edit, Fix, nested
 from quorate.rehearse.fixes import Proposal
 
 # Values that may set a field, found by the keys that the chart has.

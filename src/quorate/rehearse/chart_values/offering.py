@@ -12,7 +12,7 @@ from quorate.drills.verdict import Outcome, Outcomes, by_drill, improvement, sev
 from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.finding import Finding
-from quorate.model.fix import Fix, ObjectRef, nested
+from quorate.model.fix import ChartValues, Fix, ObjectRef, nested
 from quorate.model.manifests import Chart, Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.candidates import (
@@ -27,7 +27,6 @@ from quorate.rehearse.chart_values.candidates import (
     replicating_values,
     words_of,
 )
-from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixId, FixIds, VerdictChange
 from quorate.rehearse.fixes import REPLICATE, Manifests, Proposal, combine, with_fixes
