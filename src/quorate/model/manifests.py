@@ -25,17 +25,59 @@ class ValuesPlace:
 
 
 @dataclass(frozen=True, slots=True)
+class RenderOptions:
+    """What the programs that render manifests may do, and for which cluster they render.
+
+    offline             pull nothing: charts come from the cache and from `chart_folders`
+    allow_exec          commands that the repository names may run
+    kubernetes_version  such as "1.34" or "1.34.2"; by default the one that is simulated
+    root                the repository's folder: no symbolic link, dependency or file of values may lead out of it
+    api_versions        GROUP/VERSION/Kind of the CRDs that the repository has
+    """
+
+    offline: bool = False
+    chart_folders: tuple[str, ...] = ()
+    allow_exec: bool = False
+    kubernetes_version: str = ""
+    root: str = ""
+    api_versions: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class ChartReference:
+    """A chart in a chart repository or an OCI registry.
+
+    repository  https://..., oci://HOST/PATH without the chart's name, or @NAME as in `helm repo add`
+    version     exact, a range, a tag, or "" for the newest
+    digest      "sha256:..." of an OCI manifest; it wins over the version
+    plain_http  the registry has no TLS
+    """
+
+    repository: str
+    name: str
+    version: str = ""
+    digest: str = ""
+    plain_http: bool = False
+
+    def __str__(self) -> str:
+        return f"{self.name} {self.version or self.digest[:19]}".rstrip()
+
+
+@dataclass(frozen=True, slots=True)
 class Chart:
     """A Helm chart and how to install it.
 
-    path       a folder, an archive (.tgz), or what else helm accepts, such as oci://...
+    path       a folder, an archive (.tgz), or what else helm accepts, such as oci://...; "" with a `reference`
     values     files, as for `helm install -f`; "-" is standard input
     settings   NAME=VALUE, as for `helm install --set`
     release    by default the chart's name
-    stdin      what "-" stands for; None: helm reads our standard input
+    stdin      what "-" stands for
     inline     texts of YAML or JSON with further values; they override those of `values`, the last one all
     place      where the release is declared, "apps/db/release.yaml:3"; "" if the command line declares it
     values_at  where its values are changed; None if there is no such place
+    string_settings  NAME=VALUE, as for `helm install --set-string`
+    default_values   files, relative to the chart, that replace its values.yaml, as `valuesFiles` of Flux does
+    post_renderers   texts of YAML or JSON with `patches` and `images`, which kustomize applies to helm's output
     """
 
     path: str
@@ -47,6 +89,11 @@ class Chart:
     inline: tuple[str, ...] = ()
     place: str = ""
     values_at: ValuesPlace | None = None
+    reference: ChartReference | None = None
+    options: RenderOptions = RenderOptions()
+    string_settings: tuple[str, ...] = ()
+    default_values: tuple[str, ...] = ()
+    post_renderers: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

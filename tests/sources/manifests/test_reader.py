@@ -102,7 +102,7 @@ def test_a_kustomization_is_built_by_kubectl(tmp_path: Path, monkeypatch: pytest
     monkeypatch.setenv("PATH", f"{kubectl.parent}:/bin:/usr/bin")
     assert [m.obj["metadata"]["name"] for m in read_manifests([str(tmp_path)])] == ["my-a"]
     monkeypatch.setenv("PATH", str(tmp_path))
-    with pytest.raises(ManifestError, match=r"nor kustomize is in PATH.*: kubectl kustomize .* \| quorate rehearse -"):
+    with pytest.raises(ManifestError, match=r"kustomize is not in PATH. Install kustomize \(https"):
         read_manifests([str(tmp_path)])
 
 

@@ -31,7 +31,7 @@ from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixId, FixIds, VerdictChange
 from quorate.rehearse.fixes import REPLICATE, Manifests, Proposal, combine, with_fixes
 from quorate.sources.manifests.reader import ManifestError, with_values
-from quorate.sources.manifests.rendering import helm_arguments
+from quorate.sources.manifests.rendering import release_name
 
 Prepare = Callable[[Sequence[Manifest]], PreparedManifests]
 Play = Callable[[PreparedManifests], Report]
@@ -114,7 +114,7 @@ class _RenderedChart:
     def _offer(self, fix: EvaluatedFix, found: Found) -> ChartValues:
         own = _values_for(fix, found)
         values = merged(values for _, values in own)
-        release = helm_arguments(self.chart)[0]
+        release = release_name(self.chart)
         return ChartValues(
             self.releases[fix.proposal.workload].whole, release, values, frozenset(id for (_, id), _ in own)
         )
@@ -282,7 +282,7 @@ def _with_offer(
     title, why = _texts(application, keeps_volumes)
     finding = Finding(check=REPLICATE, subject=ObjectRef.of(document.obj), message=why, fix=Fix(title))
     fix = Proposal(application.title, (finding,), finding.fix)
-    offer = ChartValues(release.whole, helm_arguments(document.chart)[0], values, fix.ids)
+    offer = ChartValues(release.whole, release_name(document.chart), values, fix.ids)
     better, worse = (tuple(c for effect, c in changes if effect * sign > 0) for sign in (1, -1))
     remaining = [o for o in evaluation.remaining if o.workload != application.title] + [o for o in after if severity(o)]
     fixes = (EvaluatedFix(fix, effect, better, worse, offer), *evaluation.fixes)

@@ -1,132 +1,354 @@
-"""Build manifests with the user's own tools: kustomizations with kubectl or kustomize, charts with helm."""
+"""Render a chart with the user's helm, in a copy that has its dependencies. The result is cached by content."""
 
-import gzip
 import json
+import os
 import re
-import tarfile
-from io import BytesIO
+from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
-from quorate.errors import QuorateError
-from quorate.kube import Obj, go_yaml
-from quorate.kube.api_resources import built_in_resources
+import orjson
+
+from quorate.kube import Obj
+from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command
-from quorate.model.manifests import Chart
+from quorate.model.evidence import is_namespaced
+from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
+from quorate.software.configuration import names_server
+from quorate.software.servers import WITHOUT_DATA, usual_ports
+from quorate.sources.manifests.chart_files import (
+    Files,
+    Package,
+    all_files,
+    dependencies_in,
+    mapping_in,
+    read_file,
+    read_package,
+    subchart,
+    unpacked,
+    within,
+    write_files,
+)
+from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart
+from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
+from quorate.system.cache import cache_key, load, store
 
 KUBERNETES_VERSION = "1.36.0"
-"""What charts see as .Capabilities.KubeVersion: the version that the rehearsal simulates."""
-
-
-class RenderError(QuorateError):
-    """A tool is missing, or it failed. The message says what to do."""
-
-
-def helm_arguments(chart: Chart) -> list[str]:
-    """Return the arguments that helm install and helm template share."""
-    folder = re.sub(r"[-:]v?\d[^/]*$|\.tgz$", "", Path(chart.path).resolve().name)
-    name = re.sub(r"[^a-z0-9.]+", "-", folder.lower()).strip("-.")  # a folder may have a name that helm refuses
-    arguments = [chart.release or name, chart.path]
-    for option, values in (("-f", chart.values), ("--set", chart.settings)):
-        arguments += [argument for value in values for argument in (option, value)]
-    return arguments + (["--namespace", chart.namespace] if chart.namespace else [])
-
-
-def build_kustomization(folder: str) -> str:
-    """Return what `kubectl apply -k` would apply. Raises RenderError."""
-    import shutil
-
-    tools = (["kubectl", "kustomize"], ["kustomize", "build"])
-    command = next((c for c in tools if shutil.which(c[0]) is not None), None)
-    if command is None:
-        raise RenderError(
-            f"{folder}: a kustomization, and neither kubectl nor kustomize is in PATH. Install one of them, or build it "
-            f"elsewhere: {_piped('kubectl', 'kustomize', folder)}"
-        )
-    text, error = _run([*command, "--", folder])
-    if "enable-helm" in error:
-        error = f"it has Helm charts: {_piped(*command, '--enable-helm', folder)}"
-    if error:
-        raise RenderError(f"{folder}: {' '.join(command)}: {error}")
-    return text
-
-
-def render_chart(chart: Chart, values: Obj | None = None) -> str:
-    """Return what `helm install` would create, with hooks, tests and the chart's CRDs. Raises RenderError.
-
-    values   merged into those of the chart's files, as a further file
-    """
-    import shutil
-    from tempfile import NamedTemporaryFile
-
-    if shutil.which("helm") is None:
-        raise RenderError(
-            f"{chart.path}: a Helm chart, and helm is not in PATH. Install it (https://helm.sh/docs/intro/install), or "
-            f"render the chart elsewhere: {_piped('helm', 'template', *helm_arguments(chart))}"
-        )
-    served = ",".join(f"{r.api_version}/{r.kind}" for r in built_in_resources())
-    options = ["--include-crds", "--kube-version", KUBERNETES_VERSION, "--api-versions", served]
-    with NamedTemporaryFile("w", suffix=".json") as file:
-        if values:
-            json.dump(values, file)
-            file.flush()
-            options += ["-f", file.name]
-        text, error = _run(["helm", "template", *helm_arguments(chart), *options], chart.stdin)
-    if "missing in charts/" in error:
-        missing = error.rpartition("directory: ")[2]
-        build = Command(("helm", "dependency", "build", chart.path))
-        raise RenderError(f"{chart.path}: charts that it needs are missing ({missing}): {build}")
-    if error:
-        raise RenderError(f"{chart.path}: helm template: {error}")
-    return text
-
-
-def show_values(chart: Chart) -> str:
-    """Return the chart's own values.yaml; "" if helm does not find it."""
-    return _run(["helm", "show", "values", chart.path])[0]
-
-
-def _run(command: list[str], stdin: bytes | None = None) -> tuple[str, str]:
-    """Return (output, ""), or ("", the error on one line). Without `stdin` the program reads our standard input."""
-    import subprocess
-
-    done = subprocess.run(command, capture_output=True, check=False, input=stdin)
-    if done.returncode == 0:
-        return done.stdout.decode("utf-8", "replace"), ""
-    lines = done.stderr.decode("utf-8", "replace").strip().splitlines()
-    start = next((i for i, line in enumerate(lines) if line.lower().startswith("error:")), 0)
-    error = " ".join(" ".join(lines[start:]).split())
-    return "", error.removeprefix("error: ").removeprefix("Error: ") or f"exit code {done.returncode}"
-
-
-def _piped(*words: str) -> Command:
-    """Return the command that rehearses what this one prints."""
-    return Command(words) | Command(("quorate", "rehearse", "-"))
-
-
-# Read which values a chart has, also those of its subcharts, from its folder or archive.
-
+"""What charts see as .Capabilities.KubeVersion by default: the version that the rehearsal simulates."""
 VALUE = lazy_regex(r"\.Values\.([\w.]*\w)")
 """A value to which a template refers."""
-Files = dict[str, bytes]
-"""The files of a chart by their paths in its folder."""
-MAX_CHART = 100 << 20
-"""Bytes to which the archive of a chart may expand: the limit of helm itself."""
+BIG_SCHEMA = lazy_regex(r"^( +)openAPIV3Schema:\n(?:\1 .*\n|\n){300,}+", re.MULTILINE)
+STORAGE = lazy_regex(r"statefulset|volumeclaim|storageclass|persistence")
+"""Every chart that can create a stateful workload has one of these words in lower case, or the name of a server."""
+MAX_SUBCHARTS = 200
+
+
+def render(chart: Chart, values: Obj | None = None) -> list[Manifest]:
+    """Return the objects that run after `helm install`, with the chart's CRDs. Every thread may call it. Raises RenderError.
+
+    values   override all others
+    The source of an object is its template; the chart's `place` if the chart is not in the repository.
+    """
+    loaded, texts = _LoadedChart(chart), []
+    try:
+        texts = [*map(loaded.values_file, chart.values), *(text.encode() for text in chart.inline)]
+        loaded.load()
+        rendered = _cached(loaded, texts, values)
+    except RenderError as error:
+        reason = error.reason if chart.place else f"{chart.path}: {error.reason}"
+        raise RenderError(reason, error.next_step, _stateful(loaded, texts)) from None
+    notes = tuple(f"{chart.place or chart.path}: {note}" for note in (*loaded.notes, *rendered["notes"]))
+    manifests = []
+    for template, obj, warnings in rendered["objects"]:
+        if chart.namespace and not obj["metadata"].get("namespace") and is_namespaced(resource_of(obj)):
+            obj["metadata"]["namespace"] = chart.namespace
+        file = f"{chart.path or chart.reference}/{template.partition('/')[2]}"
+        source = chart.place if chart.place and not os.path.isfile(file) else file
+        manifests.append(Manifest(source, obj, "", (*notes, *(f"{source}: {w}" for w in warnings)), template, chart))
+        notes = ()
+    return manifests
+
+
+def release_name(chart: Chart) -> str:
+    """Return the name of the release; by default that of the chart."""
+    file = Path(chart.reference.name if chart.reference else chart.path).resolve().name
+    name = re.sub(r"[-:]v?\d[^/]*$|\.tgz$", "", file).lower()
+    return chart.release or re.sub(r"[^a-z0-9.]+", "-", name).strip("-.")  # a folder may have a name that helm refuses
+
+
+def files_of(chart: Chart) -> Files:
+    """Return the files of a chart, with its dependencies. Raises RenderError."""
+    return unpacked(_LoadedChart(chart).load())
+
+
+class _LoadedChart:
+    """A chart in memory.
+
+    notes     what was assumed
+    missing   why dependencies cannot be had. Each has a stand-in, which fails only if the values turn it on
+    """
+
+    def __init__(self, chart: Chart) -> None:
+        self.chart = chart
+        self.package: Package = {}
+        self.notes: list[str] = []
+        self.missing: dict[str, RenderError] = {}
+        self._subcharts = 0
+        path = Path(chart.path).absolute()
+        work_tree = next((folder for folder in path.parents if (folder / ".git").exists()), path.parent)
+        # What the command line names is the user's own.
+        self._root = Path(chart.options.root or (work_tree if chart.place else path.anchor))
+
+    def load(self) -> Package:
+        chart, path = self.chart, Path(self.chart.path)
+        if chart.reference or not (chart.place or path.exists()):
+            self.package = self._fetch(chart.reference or _reference_in(chart.path))
+        else:
+            self.package = self._local(path)
+        return self.package
+
+    def values_file(self, name: str) -> bytes:
+        if name == "-" and not self.chart.place:
+            return self.chart.stdin or b""
+        return read_file(within(Path(name), self._root) if self.chart.place else Path(name))
+
+    def default_values(self) -> list[bytes]:
+        """Return the texts that replace the chart's values.yaml."""
+        files = unpacked(self.package) if self.chart.default_values else {}
+        names = [os.path.normpath(name) for name in self.chart.default_values]
+        if self.chart.reference and (absent := [name for name in names if name not in files]):
+            raise RenderError(f"the chart {self.chart.reference} has no file {absent[0]}")
+        return [files[n] if n in files else read_file(within(Path(self.chart.path, n), self._root)) for n in names]
+
+    def _fetch(self, reference: ChartReference) -> Package:
+        fetched = fetch_chart(reference, self.chart.options)
+        self.notes += filter(None, [fetched.note])
+        return self._completed(fetched.package, None)
+
+    def _local(self, path: Path) -> Package:
+        return self._completed(read_package(path, self._root), path)
+
+    def _completed(self, package: Package, folder: Path | None) -> Package:
+        """Do what `helm dependency build` does, also for subcharts that are folders. An archive is complete."""
+        if isinstance(package, bytes):
+            return package
+        files = dict(package)
+        locked = {
+            (d["name"], d.get("repository")): d for d in dependencies_in(files, "Chart.lock", "requirements.lock")
+        }
+        for dependency in dependencies_in(package):
+            name, repository = str(dependency["name"]), str(dependency.get("repository") or "")
+            version = str(dependency.get("version") or "")
+            if not VERSION.fullmatch(version):
+                version = str(locked.get((name, repository), {}).get("version") or version)
+            self._subcharts += 1
+            if self._subcharts > MAX_SUBCHARTS:
+                raise RenderError(f"the chart depends on itself, or on more than {MAX_SUBCHARTS} charts")
+            if vendored := subchart(package, name):
+                added = (
+                    self._completed(vendored, folder and folder / "charts" / name) if isinstance(vendored, dict) else {}
+                )
+            else:
+                added = self._dependency(ChartReference(repository, name, version), folder)
+            if isinstance(added, bytes):
+                files[f"charts/{name}-{'.'.join(re.findall('[0-9]+', version)) or 0}.tgz"] = added
+            else:
+                files |= {f"charts/{name}/{file}": content for file, content in added.items()}
+        return files
+
+    def _dependency(self, reference: ChartReference, folder: Path | None) -> Package:
+        if reference.repository.startswith("file://") and folder:
+            return self._local(folder / reference.repository.removeprefix("file://"))
+        if not reference.repository:  # it is in charts/ under another name, or helm says that it is missing
+            return {}
+        try:
+            return self._fetch(reference)
+        except RenderError as error:
+            self.missing[reference.name] = error
+        version = ".".join([*re.findall(r"\d+", reference.version), "0", "0", "0"][:3])
+        described = {"apiVersion": "v2", "name": reference.name, "version": version}
+        return {"Chart.yaml": orjson.dumps(described), "templates/stand-in.yaml": b'{{ fail "missing" }}'}
+
+
+def _reference_in(argument: str) -> ChartReference:
+    """Return the chart that helm would take for oci://HOST/PATH/NAME[:VERSION][@DIGEST] or REPOSITORY/NAME."""
+    match = re.fullmatch(r"(oci://.+|\w[\w-]*)/([^/:@]+)(?<!\.tgz)(?::([^/@]+))?(?:@(.+))?", argument)
+    if match and not os.path.isdir(match[1]):
+        repository, name, version, digest = match.groups("")
+        return ChartReference(repository if "://" in repository else f"@{repository}", name, version, digest)
+    raise RenderError("no such file or folder")
+
+
+def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj:
+    """Return {"objects": [[template, object, warnings]], "notes": [text]}."""
+    chart, package = loaded.chart, loaded.package
+    all_texts = [*loaded.default_values(), *texts, *([json.dumps(values).encode()] if values else [])]
+    arguments = _arguments(chart)
+    content = [package] if isinstance(package, bytes) else [part for file in sorted(package.items()) for part in file]
+    settings = repr((arguments, chart.post_renderers, len(chart.default_values), len(all_texts), bool(chart.place)))
+    key = cache_key("render", _helm_version(locate("helm")), settings, *all_texts, *content)
+    if (stored := load(key)) is not None:
+        return dict(orjson.loads(stored))
+    files = unpacked(package) | ({"values.yaml": b""} if chart.default_values else {})
+    if _has_foreign_schema(files):
+        arguments.insert(0, "--skip-schema-validation")
+    notes = []
+    try:
+        text = _template(files, all_texts, arguments, loaded.missing)
+    except RenderError as error:
+        # What a repository gives may have placeholders for what only the cluster knows. Our own values must be valid.
+        is_tolerated = "specifications of the schema" in error.reason and chart.place
+        if not is_tolerated or (values and not _cached(loaded, texts, None)["notes"]):
+            raise
+        text = _template(files, all_texts, ["--skip-schema-validation", *arguments], loaded.missing)
+        notes = [f"rendered although the chart's schema refuses the values: {error.reason.partition('chart(s): ')[2]}"]
+    objects = [[m.template, m.obj, [w.partition(": ")[2] for w in m.warnings]] for m in _parsed(text)]
+    for post_renderer in chart.post_renderers:
+        objects = _post_rendered(objects, post_renderer)
+    rendered = {"objects": objects, "notes": notes}
+    if chart.place or not (texts or chart.settings):  # the command line may have passwords that no file has
+        store(key, json.dumps(rendered).encode())
+    return rendered
+
+
+@cache
+def _helm_version(path: str) -> str:
+    return run(["helm", "version", "--short"], environment=NO_PLUGINS)
+
+
+def _arguments(chart: Chart) -> list[str]:
+    common = Path(__file__).with_name("api_versions.txt").read_text().split()
+    kinds = {*(f"{r.api_version}/{r.kind}" for r in built_in_resources()), *common, *chart.options.api_versions}
+    served = sorted(kinds | {kind.rpartition("/")[0] for kind in kinds})
+    version = chart.options.kubernetes_version.removeprefix("v") or KUBERNETES_VERSION
+    return [
+        f"--namespace={chart.namespace or 'default'}",
+        *(f"--set={setting}" for setting in chart.settings),
+        *(f"--set-string={setting}" for setting in chart.string_settings),
+        f"--kube-version={version}{'.0' if version.count('.') == 1 else ''}",
+        f"--api-versions={','.join(served)}",
+        "--include-crds",
+        "--skip-tests",
+        *("--", release_name(chart), "./chart"),
+    ]
+
+
+def _has_foreign_schema(files: Files) -> bool:
+    """Whether a schema of values refers to a URL or a file, which helm would read."""
+    for name, content in all_files(files):
+        if name.endswith("values.schema.json"):
+            text = re.sub(rb"\\u00([2-7][0-9a-fA-F])", lambda escape: bytes([int(escape[1], 16)]), content)
+            if re.search(rb'"\$(\w*[rR]ef"\s*:\s*"(?!#)|schema"\s*:\s*"(?!https?://json-schema\.org/))', text):
+                return True
+    return False
+
+
+def _template(files: Files, values: list[bytes], arguments: list[str], missing: dict[str, RenderError]) -> str:
+    with TemporaryDirectory() as folder:
+        write_files(files, Path(folder, "chart"))
+        write_files(named := {f"values-{number}.yaml": text for number, text in enumerate(values, 1)}, Path(folder))
+        command = ["helm", "template", *(f"--values={name}" for name in named), *arguments]
+        try:
+            return run(command, cwd=folder, seconds=60, environment=NO_PLUGINS)
+        except RenderError as error:
+            causes = [cause for name, cause in missing.items() if f"/{name}/" in error.reason]
+            raise (causes or [*missing.values(), error])[0] from None
+
+
+def without_big_schemas(text: str) -> str:
+    """Return YAML in which the long schemas of CRDs accept anything. They can be nine tenths of a chart's output."""
+    anything = r"\1openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}\n"
+    return BIG_SCHEMA.sub(anything, text) if "openAPIV3Schema" in text else text
+
+
+def _parsed(text: str) -> list[Manifest]:
+    try:
+        documents = manifests_in(without_big_schemas(text), "the output", strict=False)
+    except ManifestError as error:
+        raise RenderError(str(error)) from None
+    if broken := next((m for m in documents if m.is_broken), None):
+        raise RenderError(broken.skipped.removesuffix(": skipped"))
+    return [m for m in documents if not m.skipped and _stays_installed(m.obj)]
+
+
+def _stays_installed(obj: Obj) -> bool:
+    """Whether an object of a chart runs after `helm install`. Some charts install their database as a hook."""
+    annotations = obj["metadata"].get("annotations")
+    if not isinstance(annotations, dict) or HELM_HOOK not in annotations:  # the API server reports what is wrong
+        return True
+    hooks = re.split(r"[\s,]+", str(annotations[HELM_HOOK]))
+    is_deleted = "hook-succeeded" in str(annotations.get(f"{HELM_HOOK}-delete-policy"))
+    return (
+        obj["kind"] not in ("Job", "Pod") and not is_deleted and not {"pre-install", "post-install"}.isdisjoint(hooks)
+    )
+
+
+def _post_rendered(objects: list[Any], post_renderer: str) -> list[Any]:
+    """Apply patches and images as Flux does. Only what is written inline is taken: no file or URL."""
+    given = mapping_in(post_renderer)
+    patches = [{key: p[key] for key in ("patch", "target", "options") if key in p} for p in given.get("patches") or ()]
+    kustomization = {"resources": ["all.yaml"], "patches": patches, "images": given.get("images") or []}
+    origins = {(obj["kind"], obj["metadata"].get("name")): (template, warnings) for template, obj, warnings in objects}
+    text = "\n---\n".join(json.dumps(obj, ensure_ascii=False) for _, obj, _ in objects)
+    with TemporaryDirectory() as folder:
+        write_files({"kustomization.yaml": orjson.dumps(kustomization), "all.yaml": text.encode()}, Path(folder))
+        built = [m.obj for m in _parsed(run([*kustomize_command(), "."], cwd=folder))]
+    found = (origins.get((obj["kind"], obj["metadata"].get("name")), ("", [])) for obj in built)
+    return [[template, obj, warnings] for obj, (template, warnings) in zip(built, found, strict=True)]
+
+
+def _stateful(loaded: _LoadedChart, texts: list[bytes]) -> Stateful:
+    """Tell from its name, values and files whether a chart that was not rendered has a stateful workload."""
+    chart, servers = loaded.chart, usual_ports().keys() - WITHOUT_DATA.keys()
+    values = [mapping_in(text) for text in texts]
+    name = chart.reference.name if chart.reference else Path(chart.path).name
+    if any(names_server(word, server) for value in values for word in _turned_on(value) for server in servers):
+        return "yes"
+    if any(names_server(name, server) for server in servers) or any(map(_persists, values)):
+        return "yes"
+    if loaded.missing or not loaded.package:
+        return "maybe"
+    try:
+        files = [
+            content for name, content in all_files(unpacked(loaded.package)) if not name.endswith((".md", ".json"))
+        ]
+    except RenderError:
+        return "maybe"
+    text = b" ".join((*files, *texts)).decode(errors="replace").lower() + repr(chart.settings).lower()
+    return "maybe" if STORAGE.search(text) or not servers.isdisjoint(re.findall("[a-z0-9]+", text)) else "no"
+
+
+def _turned_on(values: Obj) -> Iterator[str]:
+    """Yield the keys of the sections, such as subcharts, that have `enabled: true`."""
+    return (key for key, value in values.items() if isinstance(value, dict) and value.get("enabled") is True)
+
+
+def _persists(values: Any) -> bool:
+    """Whether values ask for a StatefulSet or a PVC."""
+    if not isinstance(values, dict):
+        return isinstance(values, str) and values.lower() in ("statefulset", "persistentvolumeclaim")
+    if values.get("enabled") is False:
+        return False
+    for key, value in values.items():
+        section = value if isinstance(value, dict) else {}
+        is_on = section.get("enabled", "size" in section) and re.search("(?i)persisten|statefulset|datastorage", key)
+        if is_on or (value and re.fullmatch("existingClaim|volumeClaimTemplates?", key)):
+            return True
+    return any(map(_persists, values.values()))
 
 
 def values_of(chart: Chart, subcharts: tuple[str, ...] = ()) -> Obj:
     """Return the chart's own values.yaml, or that of a subchart by the names under which each has the next.
 
-    Keys that only the templates name are {}. Of a chart that helm fetches only values.yaml is known. Raises RenderError.
+    Keys that only the templates name are {}. Raises RenderError.
     """
-    path = Path(chart.path)
-    if not path.exists():
-        return _mapping(show_values(chart)) if not subcharts else {}
-    files = _folder(path) if path.is_dir() else _unpacked(path.read_bytes())
+    files = files_of(chart)
     for name in subcharts:
-        files = _subchart(files, name)
-    values = _mapping(files.get("values.yaml", b""))
+        files = unpacked(subchart(files, name))
+    values = mapping_in(files.get("values.yaml", b""))
     for template in (content for file, content in sorted(files.items()) if file.startswith("templates/")):
         for keys in VALUE.findall(template.decode("utf-8", "replace")):
             section: Any = values
@@ -135,34 +357,9 @@ def values_of(chart: Chart, subcharts: tuple[str, ...] = ()) -> Obj:
     return values
 
 
-def _mapping(text: str | bytes) -> Obj:
-    value = go_yaml.load(text)
-    return dict(value) if isinstance(value, dict) else {}
-
-
-def _folder(folder: Path) -> Files:
-    return {f.relative_to(folder).as_posix(): f.read_bytes() for f in folder.rglob("*") if f.is_file()}
-
-
-def _unpacked(archive: bytes) -> Files:
-    """Raises RenderError: a small archive can expand to any size, also by links to one file and by sparse files."""
-    with gzip.open(BytesIO(archive)) as stream:
-        content = stream.read(MAX_CHART + 1)
-    if len(content) <= MAX_CHART:
-        with tarfile.open(fileobj=BytesIO(content), mode="r:") as tar:
-            members = [member for member in tar if member.isfile()]
-            if sum(member.size for member in members) <= MAX_CHART:
-                return {m.name.partition("/")[2]: file.read() for m in members if (file := tar.extractfile(m))}
-    raise RenderError(f"the archive of a chart expands to more than {MAX_CHART >> 20} MB")
-
-
-def _subchart(files: Files, name: str) -> Files:
-    """Return the files of the subchart with this name or alias; {} if there is none."""
-    described = [_mapping(files.get(file, b"")) for file in ("Chart.yaml", "requirements.yaml")]
-    aliases = {
-        d["alias"]: d["name"] for d in (d for c in described for d in c.get("dependencies") or ()) if d.get("alias")
-    }
-    folder = f"charts/{aliases.get(name, name)}"
-    own = {file.removeprefix(f"{folder}/"): content for file, content in files.items() if file.startswith(f"{folder}/")}
-    archives = [f for f in sorted(files) if re.fullmatch(re.escape(folder) + r"-v?\d.*\.tgz", f)]
-    return own or (_unpacked(files[archives[0]]) if archives else {})
+def build_kustomization(folder: str) -> str:
+    """Return what `kubectl apply -k` would apply. Raises RenderError."""
+    try:
+        return run([*kustomize_command(), "--", folder], network=True)
+    except RenderError as error:
+        raise RenderError(f"{folder}: {error.reason}", error.next_step) from None
