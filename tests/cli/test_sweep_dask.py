@@ -101,3 +101,15 @@ def test_no_scheduler(address: str) -> None:
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 2 and done.stderr.startswith(f"quorate: no Dask scheduler at {address}: ")
     assert done.stderr.count("\n") == 1
+
+
+@pytest.mark.parametrize("command", [["audit"], ["rehearse", "--drill", "node-drain", "--drill", "pod-delete"]])
+def test_audit_and_rehearse_give_the_same_report_as_here(
+    dask: DaskProcesses, tmp_path: Path, command: list[str]
+) -> None:
+    remote = tmp_path / "cache of the worker"
+    dask.start_worker(QUORATE_CACHE_DIR=str(remote))
+    words = [*forked_quorate(), *command, "examples/spoiled/etcd-no-budget.yaml", "-o", "json"]
+    there = [*words, "--scheduler", dask.address]
+    outputs = [subprocess.run(w, cwd=ROOT, capture_output=True).stdout for w in ([*there, "--no-cache"], words)]
+    assert outputs[0] == outputs[1] and b"node-drain" in outputs[0] and not remote.exists()

@@ -68,8 +68,9 @@ def test_a_folder_that_others_can_write_is_not_trusted():
 def test_a_disabled_cache_is_neither_read_nor_written():
     store(KEY, b"old")
     with cache_disabled():
-        store(KEY, b"new")
         assert load(KEY) is None
+        store(KEY, b"new")
+        assert load(KEY) == b"new"
     assert load(KEY) == b"old"
 
 

@@ -16,8 +16,8 @@ from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.sources.manifests.changed_files import ChangedFiles
 from quorate.sources.manifests.reader import evidence_of
-from quorate.system.parallel import ParallelMap
 from quorate.system.repository import folders_up_to_root
+from quorate.system.workers import workers
 
 __all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
 
@@ -31,7 +31,7 @@ def run_audit(
     on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:
     """Run these checks, by default all. With a configuration, annotations that ignore findings count too. Raises WorkerError."""
-    with ParallelMap(jobs) as mapper:
+    with workers(jobs) as mapper:
         result = audit(given, load() if checks is None else checks, WorldSimulator, mapper, on_progress)
     return result if configuration is None else configured(result, given, configuration)
 

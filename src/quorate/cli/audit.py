@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import Source, monitoring_options, source_options, suggesting_this_command
-from quorate.cli.options import Typed, all_namespaces, cache_option, output_option, software_option
+from quorate.cli.options import Typed, all_namespaces, cache_option, output_option, software_option, worker_options
 from quorate.cli.parsing import PATH, command, flag, option, refuse_if, repeatable
 from quorate.errors import UsageError
 from quorate.model.command import Command
@@ -103,6 +103,7 @@ def _check_ids(_: Typed) -> list[str]:
 )
 @software_option
 @cache_option
+@worker_options
 def audit(
     source: Source,
     changed: bool,

@@ -16,6 +16,7 @@ from quorate.cli.parsing import (
     FOLDER,
     PATH,
     PORT,
+    POSITIVE,
     Decorator,
     OneOf,
     argument,
@@ -228,9 +229,30 @@ def cache_option(function: Callable[..., Any]) -> Callable[..., Any]:
     def call(no_cache: bool, **given: Any) -> Any:
         if not no_cache:
             return function(**given)
-        from quorate.system.cache import cache_disabled
+        from quorate.system.cache import cache_disabled, call_without_cache
+        from quorate.system.parallel import around_tasks
 
-        with cache_disabled():
+        with cache_disabled(), around_tasks(call_without_cache):
+            return function(**given)
+
+    return call
+
+
+jobs_options = combined(
+    option("--jobs", type=POSITIVE, help="Processes; by default one for each core."),
+    option("--scheduler", metavar="ADDRESS", help="Simulate on the Dask cluster of this scheduler."),
+)
+
+
+def worker_options(function: Callable[..., Any]) -> Callable[..., Any]:
+    """--jobs and --scheduler. While the command runs, `system.workers.workers` yields these workers."""
+
+    @jobs_options
+    @wraps(function)
+    def call(jobs: int | None, scheduler: str | None, **given: Any) -> Any:
+        from quorate.system.workers import workers
+
+        with workers(jobs, scheduler):
             return function(**given)
 
     return call

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import Typed, cache_option, output_option, software_option
+from quorate.cli.options import Typed, cache_option, output_option, software_option, worker_options
 from quorate.cli.parsing import (
     PATH,
     POSITIVE,
@@ -167,6 +167,7 @@ judging_options = combined(
 )
 @software_option
 @cache_option
+@worker_options
 def rehearse(
     given: RehearsalInput,
     drill: Sequence[str],

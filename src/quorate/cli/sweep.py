@@ -12,8 +12,8 @@ import click
 
 from quorate import __version__
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import output_option, software_option
-from quorate.cli.parsing import ARGUMENTS, PATH, POSITIVE, command, gathered, option, refuse_if, repeatable
+from quorate.cli.options import jobs_options, output_option, software_option
+from quorate.cli.parsing import ARGUMENTS, PATH, command, gathered, option, refuse_if, repeatable
 from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, drill_names, judging_options
 from quorate.errors import UsageError
 from quorate.model.command import Syntax, quorate
@@ -118,8 +118,7 @@ def _number(name: str, text: str) -> int:
 @option("--cpu", metavar="QUANTITY,...", help="CPUs of each node to try.")
 @option("--memory", metavar="QUANTITY,...", help="Memory of each node to try.")
 @judging_options
-@option("--jobs", type=POSITIVE, help="Processes; by default one for each core.")
-@option("--scheduler", metavar="ADDRESS", help="Play on the Dask cluster of this scheduler.")
+@jobs_options
 @option(
     "--journal",
     type=PATH,
@@ -167,8 +166,9 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
     from quorate.rehearse.sweep import sweeping
     from quorate.rehearse.sweep.report import summarise
     from quorate.software.entry import added
-    from quorate.system.parallel import ParallelMap, WorkerError
+    from quorate.system.parallel import WorkerError
     from quorate.system.signals import exit_on_signals
+    from quorate.system.workers import workers
 
     seeds = sweeping.seeds(options.seeds)
     combinations = sweeping.combinations([sweeping.choices(name, text) for name, text in options.parameters()])
@@ -194,13 +194,11 @@ def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
             with (
                 exit_on_signals(),
                 progress_bar(len(seeds) * len(combinations), "rehearsals") as advance,
-                ParallelMap(options.jobs)
-                if options.scheduler is None
-                else sweeping.DaskCluster(options.scheduler) as workers,
+                workers(options.jobs, options.scheduler) as opened,
             ):
                 advance(sum(sweeping.Case(c, seed) in results for c in combinations for seed in seeds))
                 for case, result in sweeping.sweep(
-                    known.manifests, drills, variants, seeds, workers.as_completed, results
+                    known.manifests, drills, variants, seeds, opened.as_completed, results
                 ):
                     results[case] = result
                     if journal is not None:

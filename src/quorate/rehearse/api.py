@@ -14,7 +14,8 @@ from quorate.model.workload import NO_JUDGEMENT, Judgement
 from quorate.rehearse.chart_values.offering import offer_replication, offer_values
 from quorate.rehearse.drill_sources import known_drills
 from quorate.rehearse.engine import Report, rehearse_prepared
-from quorate.system.parallel import ParallelMap, WorkerError
+from quorate.system.parallel import WorkerError
+from quorate.system.workers import workers
 
 __all__ = ["Report", "given_objects", "known_drills", "rehearse_manifests"]
 
@@ -42,7 +43,7 @@ def rehearse_manifests(
     """
     prepared = prepare(manifests, cluster)
     try:
-        with ParallelMap(jobs) as mapper:
+        with workers(jobs) as mapper:
             play = partial(rehearse_prepared, drills=drills, seed=seed, judgement=judgement, mapper=mapper)
             report = play(prepared, recording=recording, prove=prove, on_progress=on_progress)
             if report.fix_evaluation is not None and any(m.chart is not None for m in manifests):

@@ -11,11 +11,12 @@ import os
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
+from typing import TypeVar
 
 MOST_BYTES = 512 * 2**20
 """Above it, the entries that were not used for the longest time are removed."""
@@ -23,17 +24,28 @@ BLOCK = 4096
 """What a small file takes on disk."""
 PRUNE_SECONDS = 3600
 
-_disabled: list[bool] = []
+SMALL = 65_536
+"""Without the cache, a process still remembers entries up to this size, such as the results of simulations."""
+
+T = TypeVar("T")
+R = TypeVar("R")
+_disabled: list[dict[str, bytes]] = []
 
 
 @contextmanager
 def cache_disabled() -> Iterator[None]:
-    """Meanwhile read and write no entry, in all threads of this process."""
-    _disabled.append(True)
+    """Meanwhile read and write no file, in all threads of this process."""
+    _disabled.append({})
     try:
         yield
     finally:
         _disabled.pop()
+
+
+def call_without_cache(call: Callable[[T], R], task: T) -> R:
+    """Run a task in a worker that knows nothing of this process."""
+    with cache_disabled():
+        return call(task)
 
 
 def cache_folder() -> Path:
@@ -67,6 +79,8 @@ def cache_key(*parts: str | bytes, versioned: bool = True) -> str:
 
 def load(key: str) -> bytes | None:
     """Return what was stored under this key; None if there is nothing, or if it is damaged."""
+    for memory in _disabled[:1]:
+        return memory.get(key)
     with suppress(OSError):
         if (folder := _entries()) is None or (path := folder / key).stat().st_size > MOST_BYTES or not path.is_file():
             return None
@@ -80,6 +94,10 @@ def load(key: str) -> bytes | None:
 
 def store(key: str, content: bytes) -> None:
     """Keep the content, readable by this user alone. Other runs see all of it or nothing."""
+    for memory in _disabled[:1]:
+        if len(content) <= SMALL:
+            memory[key] = content
+        return
     with suppress(OSError):
         if (folder := _entries(create=True)) is None:
             return
@@ -101,8 +119,6 @@ def _checksum(key: str, content: bytes) -> bytes:
 
 def _entries(create: bool = False) -> Path | None:
     """Return the folder of the entries; None if it is not to be used. Who can write there decides verdicts. Raises OSError."""
-    if _disabled:
-        return None
     folder = cache_folder() / "entries"
     if create:
         folder.mkdir(0o700, parents=True, exist_ok=True)

@@ -48,7 +48,19 @@ def around_tasks(around: Callable[[Callable[[Any], Any], Any], Any]) -> Iterator
 
 def for_worker(call: Callable[[T], R]) -> Callable[[T], R]:
     """Return what to send to a worker in place of `call`."""
-    return partial(_around[-1], call) if _around else call
+    for around in _around:
+        call = partial(around, call)
+    return call
+
+
+def in_order(completed: Iterable[tuple[int, R]]) -> Iterator[R]:
+    """Yield the results of (position, result) by position, each as soon as those before it are there."""
+    results, following = dict[int, R](), 0
+    for position, result in completed:
+        results[position] = result
+        while following in results:
+            yield results.pop(following)
+            following += 1
 
 
 class ParallelMap:
@@ -88,16 +100,11 @@ class ParallelMap:
         return self._jobs > 1 and len(tasks) > 1
 
     def _in_order(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[R]:
-        results, next_position = dict[int, tuple[Any, Exception | None]](), 0
         with contextlib.closing(self._run(call, tasks)) as completed:
-            for position, result, error in completed:
-                results[position] = result, error
-                while next_position in results:
-                    value, error = results.pop(next_position)
-                    if error is not None:
-                        raise error
-                    yield value
-                    next_position += 1
+            for value, error in in_order((position, outcome) for position, *outcome in completed):
+                if error is not None:
+                    raise error
+                yield value
 
     def _run(
         self, call: Callable[[T], R], tasks: Sequence[T]

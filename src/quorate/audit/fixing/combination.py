@@ -29,7 +29,7 @@ from quorate.model.manifests import Manifest
 from quorate.report.document import Block, Item, Paragraph
 from quorate.sources.manifests.files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
 from quorate.sources.manifests.reader import ManifestError, evidence_of, manifests_in
-from quorate.system.parallel import ParallelMap
+from quorate.system.workers import workers
 
 # What fixes make worse together: findings that appear, and drills that end worse.
 
@@ -276,7 +276,7 @@ def fix_files(
 
     def play(before: Evidence, after: Evidence) -> str:
         on_progress("playing the fixes together")
-        with ParallelMap() as mapper:
+        with workers() as mapper:
             return worse_drill(before, after, WorldSimulator, mapper)
 
     combination = Combiner(start, selection, unwritable, audit_texts, play).combine()
