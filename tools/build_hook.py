@@ -12,9 +12,15 @@ def compile_folders() -> None:
     sys.path.insert(0, str(SOURCE))
     from quorate.diagnose import playbook
     from quorate.kube.compiled import COMPILED
-    from quorate.software import entry, log_phrases
+    from quorate.software import entry, log_phrases, operator_entry
 
-    for files in (log_phrases.KIND_FILES, log_phrases.phrase_folder(), playbook.FILES, entry.FILES):
+    for files in (
+        log_phrases.KIND_FILES,
+        log_phrases.phrase_folder(),
+        playbook.FILES,
+        entry.FILES,
+        operator_entry.FILES,
+    ):
         partial = files.folder / f"{COMPILED}.{os.getpid()}"  # two builds may run at once
         partial.write_bytes(files.compile())
         partial.replace(files.folder / COMPILED)

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.model.manifests import Manifest
-from quorate.model.operator_sets import with_equivalent_sets
+from quorate.model.operators.equivalent_sets import with_equivalent_sets
 
 Obj = dict[str, Any]
 

@@ -22,7 +22,7 @@ from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import name_of
 from quorate.model.manifests import Manifest, latest
-from quorate.model.operator_sets import with_equivalent_sets
+from quorate.model.operators.equivalent_sets import with_equivalent_sets
 from quorate.model.references import DRIVER, in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import is_rehearsed, shared_claim

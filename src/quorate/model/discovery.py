@@ -14,7 +14,7 @@ from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, 
 from quorate.model.application import Application, Decision, applications_of
 from quorate.model.evidence import Evidence
 from quorate.model.leaders import leaders_of, lock_holders
-from quorate.model.operator_sets import SETS_OF_OPERATORS, equivalent_sets
+from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS, equivalent_sets
 from quorate.model.pod_owner import owner_of
 from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
 

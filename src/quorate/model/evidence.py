@@ -20,6 +20,7 @@ from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.model.not_judged import NotJudged
+from quorate.model.operators.translation import Translation
 from quorate.model.redaction import redact
 from quorate.software.log_phrases import Phrase
 
@@ -123,6 +124,8 @@ class Evidence:
     """Objects whose manifest names no namespace."""
     mistyped: Mapping[ObjectRef, str] = field(default_factory=dict)
     """The first field that is left out of an object, as its value has a wrong type."""
+    translations: tuple[Translation, ...] = ()
+    """What operators make of their custom resources. `objects` and `places` have those objects too, `manifests` has not."""
     autoscaled: frozenset[ObjectRef] = frozenset()
     """Workloads whose manifest has no replicas; in `objects` they have the minimum of their autoscaler."""
 

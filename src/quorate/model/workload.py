@@ -30,6 +30,8 @@ JUDGED_AS = "quorate.dev/judged-as"
 """Annotation on a workload: its software, an id of the catalogue."""
 SETTINGS = "quorate.dev/settings"
 """Annotation on a workload: settings of its software, e.g. "takeover=10s,start=30s"."""
+MADE_FROM = "quorate.dev/made-from"
+"""Annotation on what an operator would create: its custom resource, e.g. "Cluster/invoices". Only a translation sets it."""
 REHEARSED = "rehearsal.quorate.dev/rehearsed"
 """Annotation on a Deployment whose pods are members in a simulation."""
 

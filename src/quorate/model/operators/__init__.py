@@ -1,0 +1,1 @@
+"""Custom resources, and the workloads that their operators make of them."""

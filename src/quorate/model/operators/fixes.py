@@ -1,0 +1,155 @@
+"""Turns a change of what an operator makes into the change of its resource. The operator would revert any other."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import product as combinations
+from typing import Any
+
+from quorate.kube import Obj
+from quorate.kube.selectors import matches
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, one_for_each_object, value_at
+from quorate.model.manifests import Manifest, name_of
+from quorate.model.operators.translation import Product, Translation, TranslationError, translated
+from quorate.model.workload import budgets_for, namespace_of, pod_labels
+from quorate.software.operator_entry import FieldFix
+from quorate.software.templates import TemplateError, Variables, render
+
+BUDGET = "PodDisruptionBudget"
+Choice = tuple[FieldFix, Variables]
+
+
+def origin_of(ref: ObjectRef | None, translations: Sequence[Translation]) -> tuple[Translation, Product] | None:
+    """Return the translation that makes an object, and its product; None for objects that people write."""
+    found = ((t, p) for t in translations if not t.is_running for p in t.products)
+    return next((pair for pair in found if ref is not None and _is(pair[1].obj, ref)), None)
+
+
+def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
+    """Return a fix whose edits of made objects are patches of their resources; without steps if no field makes one of them.
+
+    Each patch is confirmed by translating again, and has the `place` of the document that it changes.
+    """
+    edits: list[Edit] = []
+    for change in fix.edits:
+        origin = _covered(change, translations) if isinstance(change, Create) else origin_of(change.ref, translations)
+        patches = _patches(change, *origin) if origin is not None else None
+        if origin is not None and patches is None and isinstance(change, Patch):
+            operator = origin[0].operator
+            why = f"no field of {origin[0].ref.label} is known to do that ({operator.name} {operator.version})"
+            return Fix(fix.title, risk=f"{why}, and its operator reverts changes of the {change.ref.kind}")
+        edits += patches or [change]
+    if edits == list(fix.edits):
+        return fix
+    return replace(fix, steps=one_for_each_object(edits), immutable="")
+
+
+def written_field(field: str, translation: Translation, product: Product) -> str:
+    """Return the field of the resource that decides on a field of a made object, both with dots; "" if none is known."""
+    for entry in product.entry.fixes:
+        own = f"{entry.of.removeprefix('/').replace('/', '.')}."
+        if own.startswith(f"{field}.") or f"{field}.".startswith(own):
+            with suppress(TemplateError):
+                return dotted(render(next(iter(entry.set)), product.variables))
+    return ""
+
+
+def dotted(pointer: str) -> str:
+    """Return "spec.nodeSets[0].count" for "/spec/nodeSets/0/count"."""
+    return "".join(f"[{key}]" if key.isdecimal() else f".{key}" for key in _keys(pointer)).removeprefix(".")
+
+
+def with_fields(manifest: Manifest, fields: Mapping[str, Any], variables: Variables) -> Manifest:
+    """Return the manifest with the values of templates at JSON pointers; None removes a field. Raises TemplateError."""
+    obj = manifest.obj
+    for pointer, template in fields.items():
+        obj = _with_value(obj, _keys(render(pointer, variables)), render(template, variables))
+    return replace(manifest, obj=obj)
+
+
+def _keys(pointer: str) -> list[str]:
+    return [key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:]]
+
+
+def _with_value(tree: Any, keys: Sequence[str], value: Any) -> Any:
+    if not keys:
+        return value
+    if isinstance(tree, list):
+        return [_with_value(item, keys[1:], value) if str(i) == keys[0] else item for i, item in enumerate(tree)]
+    fields = dict(tree) if isinstance(tree, dict) else {}
+    fields[keys[0]] = _with_value(fields.get(keys[0]), keys[1:], value)
+    if fields[keys[0]] is None:
+        del fields[keys[0]]
+    return fields or None
+
+
+def _is(obj: Obj, ref: ObjectRef) -> bool:
+    return (obj["kind"], name_of(obj), namespace_of(obj)) == (ref.kind, ref.name, ref.namespace or "default")
+
+
+def _sets(translation: Translation) -> list[Product]:
+    return [p for p in translation.products if p.obj["kind"] == "StatefulSet"]
+
+
+def _covered(change: Create, translations: Sequence[Translation]) -> tuple[Translation, Product] | None:
+    """Return the first made set whose pods a new PodDisruptionBudget selects."""
+    found = ((t, p) for t in translations if not t.is_running for p in _sets(t))
+    return next((pair for pair in found if budgets_for([change.obj], pair[1].obj)), None)
+
+
+def _patches(change: Edit, translation: Translation, product: Product) -> list[Edit] | None:
+    """Try the entries for the changed fields in their order, until the operator would make the change."""
+    old = {ObjectRef.of(m.obj): m for m in (translation.resource, *translation.related)}
+    with suppress(TemplateError):
+        for choices in combinations(*_choices(change, product).values()):
+            new = dict(old)
+            for entry, variables in choices:
+                ref = ObjectRef.of(translation.written_in(entry.written_in or product.entry.written_in, variables).obj)
+                new[ref] = with_fields(new[ref], entry.set, variables)
+            with suppress(TranslationError):
+                again = translated(translation.operator, new[translation.ref], list(new.values()))
+                if new != old and _makes(again, change, product):
+                    changed = ((m, new[ref]) for ref, m in old.items() if m != new[ref])
+                    return [replace(Patch.between(m.obj, after.obj), place=m.source) for m, after in changed]
+    return None
+
+
+def _choices(change: Edit, product: Product) -> dict[str, list[Choice]]:
+    """Return the ways to change each field that differs."""
+    found: dict[str, list[Choice]] = {}
+    for entry in product.entry.fixes:
+        old, new = (value_at(obj, _keys(entry.of)) for obj in (change.old, change.new))
+        if old != new and (entry.of == BUDGET) == isinstance(change, Create):
+            for variables in entry.instances({**product.variables, "value": new}):
+                found.setdefault(entry.of, []).append((entry, variables))
+    return found
+
+
+def _makes(translation: Translation, change: Edit, product: Product) -> bool:
+    made = [p.obj for p in translation.products]
+    if change.old is None:
+        return bool(budgets_for(made, product.obj))
+    pods = [pod_labels(p.obj) for p in _sets(translation)]
+    own = (obj for obj in made if _is(obj, change.ref))
+    return any(_has_change(obj["spec"], change.old["spec"], change.new["spec"], pods) for obj in own)
+
+
+def _has_change(got: Any, old: Any, new: Any, pods: Sequence[Mapping[str, str]]) -> bool:
+    """Whether `got` has what differs between `old` and `new`. Operators word their selectors differently, for the same pods."""
+    if old == new:
+        return True
+    if isinstance(new, dict) and isinstance(got, dict):
+        return all(_fields_have_change(got, old if isinstance(old, dict) else {}, new, pods))
+    if isinstance(new, list) and isinstance(got, list):
+        added, removed = [i for i in new if i not in (old or ())], [i for i in old or () if i not in new]
+        has_added = all(any(_has_change(own, None, item, pods) for own in got) for item in added)
+        return has_added and not any(item in got for item in removed)
+    return bool(got == new or not (got or new))
+
+
+def _fields_have_change(got: Obj, old: Obj, new: Obj, pods: Sequence[Mapping[str, str]]) -> Iterator[bool]:
+    for key in {*old, *new}:
+        if key == "labelSelector":
+            yield all(matches(got.get(key), labels) for labels in pods if matches(new.get(key), labels))
+        else:
+            yield _has_change(got.get(key), old.get(key), new.get(key), pods)

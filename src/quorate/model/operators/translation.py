@@ -1,0 +1,247 @@
+"""Translates custom resources into the objects that their operators would create, by the files in software/operators."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from quorate.kube import Obj
+from quorate.kube.api_resources import by_kind
+from quorate.kube.objects import annotations_of, labels_of
+from quorate.kube.patch import apply_patch
+from quorate.kube.patch.json_patch import PatchError, apply_merge_patch
+from quorate.kube.well_formed import well_formed
+from quorate.model.command import get, quorate
+from quorate.model.fix import Fix, ObjectRef, new_object
+from quorate.model.manifests import Manifest, is_custom, name_of
+from quorate.model.not_judged import NotJudged
+from quorate.model.operators.equivalent_sets import with_equivalent_sets
+from quorate.model.workload import JUDGED_AS, MADE_FROM, SETTINGS, namespace_field, namespace_of, pod_labels
+from quorate.software.operator_entry import Made, MadeSet, Operator, Related, Remark, operators
+from quorate.software.templates import TemplateError, Variables, render
+
+TYPES = {dict: "a map", list: "a list", bool: "true or false", int: "a whole number", str: "a text"}
+
+
+class TranslationError(ValueError):
+    """Why it is not known what the operator makes of a resource."""
+
+
+@dataclass(frozen=True, slots=True)
+class Product:
+    """An object that the operator would create, with the entry of its file and the variables from which it comes."""
+
+    obj: Obj
+    entry: Made
+    variables: Variables
+
+
+@dataclass(frozen=True, slots=True)
+class Translation:
+    """What an operator makes of one resource.
+
+    related      the other objects that it reads, such as node pools
+    is_running   whether the input also has the workloads that it has really made. These are judged then
+    """
+
+    operator: Operator
+    resource: Manifest
+    related: tuple[Manifest, ...]
+    variables: Variables
+    products: tuple[Product, ...]
+    is_running: bool = False
+
+    @property
+    def ref(self) -> ObjectRef:
+        return ObjectRef.of(self.resource.obj)
+
+    @property
+    def made(self) -> list[Manifest]:
+        """The objects to judge, each with the place of the document that has its fields."""
+        products = () if self.is_running else self.products
+        return [Manifest(self.written_in(p.entry.written_in, p.variables).source, p.obj) for p in products]
+
+    def written_in(self, template: Any, variables: Variables) -> Manifest:
+        """Return the related object that a template names; by default the resource."""
+        obj = render(template, variables)
+        ref = ObjectRef.of(obj) if obj else None
+        return next((m for m in self.related if ObjectRef.of(m.obj) == ref), self.resource)
+
+    @property
+    def remarks(self) -> list[str]:
+        """What is assumed about it."""
+        assumed = () if self.is_running else texts(self.operator.assumed, self.variables)
+        return [f"{self.resource.source}: {self.ref.label}: assumed: {text}" for text in assumed]
+
+
+def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[NotJudged]]:
+    """Return (the translations of the resources of known operators, those that have none). `manifests`: each object once."""
+    custom = [m for m in manifests if is_custom(m.obj)]
+    known = [(m, operator) for m in custom if (operator := operators().get(_kind(m.obj)))]
+    running = [m.obj for m in with_equivalent_sets(manifests)[0] if m.obj["kind"] == "StatefulSet"] if known else []
+    translations, not_judged = [], []
+    for manifest, operator in known:
+        is_running = any(is_made_by(operator, manifest.obj, obj) for obj in running)
+        try:
+            translations.append(replace(translated(operator, manifest, manifests), is_running=is_running))
+        except (TranslationError, TemplateError) as error:
+            if not is_running:
+                reason = f"{error} (by the rules of {operator.name} {operator.version})"
+                not_judged.append(_not_judged(manifest, reason, "correct the resource"))
+    return translations, [*not_judged, *_orphans(custom, [m for m, _ in known])]
+
+
+def with_made_objects(manifests: Sequence[Manifest], translations: Iterable[Translation]) -> list[Manifest]:
+    """Return the manifests, then what operators make of them. An object that is among the manifests is not made again."""
+    given = {_identity(m.obj) for m in manifests}
+    return [*manifests, *(m for t in translations for m in t.made if _identity(m.obj) not in given)]
+
+
+def is_made_by(operator: Operator, resource: Obj, workload: Obj) -> bool:
+    """Whether the pods of a workload have the labels that the operator gives to those of this resource."""
+    labels = pod_labels(workload)
+    is_named = labels.get(operator.name_label) == name_of(resource) and operator.labels.items() <= labels.items()
+    return is_named and namespace_of(workload) == namespace_of(resource)
+
+
+def translated(operator: Operator, resource: Manifest, manifests: Sequence[Manifest]) -> Translation:
+    """Translate one resource, whose related objects are among the manifests. Raises TranslationError, TemplateError."""
+    if (version := resource.obj["apiVersion"].rpartition("/")[2]) not in operator.versions:
+        raise TranslationError(f"the API version {version} is not known, only {', '.join(operator.versions)}")
+    obj = _with_defaults(resource.obj, {"spec": {}, **operator.defaults})
+    variables: dict[str, Any] = {"resource": obj, "name": name_of(obj), "spec": obj["spec"]}
+    related: list[Manifest] = []
+    for name, entry in operator.related.items():
+        found = list(_related(operator, entry, variables, manifests))
+        variables[name] = [item for _, item in found]
+        related += [manifest for manifest, _ in found]
+    for name, template in operator.variables.items():
+        variables[name] = render(template, variables)
+    for reason in texts(operator.not_judged, variables):
+        raise TranslationError(reason)
+    products = [Product(_stateful_set(operator, e, v), e, v) for e in operator.sets for v in e.instances(variables)]
+    products += [Product(render(e.object, v), e, v) for e in operator.objects for v in e.instances(variables)]
+    products += _governing_services(products)
+    finished = tuple(replace(product, obj=_finished(product.obj, resource.obj)) for product in products)
+    return Translation(operator, resource, tuple(related), variables, finished)
+
+
+def texts(remarks: Iterable[Remark], variables: Variables) -> list[str]:
+    """Return the sentences that apply. Raises TemplateError."""
+    return [str(render(remark.text, own)) for remark in remarks for own in remark.instances(variables)]
+
+
+def _kind(obj: Obj) -> tuple[str, str]:
+    return obj["apiVersion"].rpartition("/")[0], obj["kind"]
+
+
+def _identity(obj: Obj) -> tuple[str, str, str]:
+    return obj["kind"], str(namespace_of(obj)), name_of(obj)
+
+
+def _with_defaults(value: Any, default: Any, path: str = "") -> Any:
+    """Fill in what is missing, and check that the rest has the types of the defaults. The item of a list stands for each."""
+    if default is None:
+        return value
+    if value is None:
+        return _with_defaults({}, default) if isinstance(default, dict) else [] if _is_of_maps(default) else default
+    if type(value) is not type(default) and not (isinstance(default, str) and type(value) in (int, float)):
+        raise TranslationError(f"{path.removeprefix('.')} is not {TYPES.get(type(default), 'a number')}")
+    if isinstance(default, dict):
+        given = {key: item for key, item in value.items() if item is not None}
+        return given | {key: _with_defaults(given.get(key), d, f"{path}.{key}") for key, d in default.items()}
+    if _is_of_maps(default):
+        return [_with_defaults(item, default[0], f"{path}[{i}]") for i, item in enumerate(value)]
+    return value
+
+
+def _is_of_maps(default: Any) -> bool:
+    return isinstance(default, list) and len(default) == 1 and isinstance(default[0], dict)
+
+
+def _related(
+    operator: Operator, entry: Related, variables: Variables, manifests: Sequence[Manifest]
+) -> Iterator[tuple[Manifest, Obj]]:
+    """Yield each related manifest, and its object with the defaults."""
+    kind = operator.group if entry.group is None else entry.group, entry.kind
+    for manifest in (m for m in manifests if m.obj["kind"] == entry.kind and _kind(m.obj) == kind):
+        if entry.any_namespace or namespace_of(manifest.obj) == namespace_of(variables["resource"]):
+            obj = {**manifest.obj, "metadata": {**manifest.obj["metadata"], "labels": labels_of(manifest.obj)}}
+            item = _with_defaults(obj, entry.defaults, f"{entry.kind}/{name_of(obj)}")
+            if render(entry.where, {**variables, "item": item}):
+                yield manifest, item
+
+
+def _stateful_set(operator: Operator, entry: MadeSet, variables: Variables) -> Obj:
+    name = render(entry.name, variables)
+    labels = {**operator.labels, operator.name_label: variables["name"], **(render(entry.labels, variables) or {})}
+    spec = {
+        "replicas": render(entry.replicas, variables),
+        "serviceName": name,
+        "selector": {"matchLabels": labels},
+        "podManagementPolicy": "Parallel",
+        "template": {"metadata": {"labels": labels}, "spec": render(entry.pod, variables)},
+        "volumeClaimTemplates": render(entry.claims, variables),
+    }
+    settings = ",".join(f"{key}={value}" for key, value in (render(entry.settings, variables) or {}).items())
+    notes = {JUDGED_AS: render(entry.software, variables), SETTINGS: settings or None}
+    notes |= {k: v for k, v in annotations_of(variables["resource"]).items() if k.startswith("quorate.dev/")}
+    obj = new_object("apps/v1", "StatefulSet", name)
+    for patch in ({"metadata": {"annotations": notes}, "spec": spec}, {"spec": render(entry.spec, variables) or {}}):
+        obj = apply_merge_patch(obj, patch)
+    resource = by_kind("apps/v1", "StatefulSet")
+    assert resource is not None
+    try:
+        for override in render(entry.overrides, variables) or ():
+            obj = apply_patch(resource, obj, override, "strategic")
+    except PatchError as error:
+        raise TranslationError(f"its override of the pods of {name} does not fit: {error}") from None
+    return obj
+
+
+def _governing_services(products: Sequence[Product]) -> list[Product]:
+    """Operators give their pods names in DNS. A file need not say so."""
+    named: dict[str, list[Product]] = {}
+    for product in (p for p in products if p.obj["kind"] == "StatefulSet"):
+        named.setdefault(str(product.obj["spec"].get("serviceName")), []).append(product)
+    services = []
+    for name in named.keys() - {name_of(p.obj) for p in products if p.obj["kind"] == "Service"}:
+        first, *others = (p.obj["spec"]["selector"].get("matchLabels") or {} for p in named[name])
+        common = {key: value for key, value in first.items() if all(other.get(key) == value for other in others)}
+        spec = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": common}
+        services.append(replace(named[name][0], obj=new_object("v1", "Service", name, spec=spec)))
+    return sorted(services, key=lambda service: name_of(service.obj))
+
+
+def _finished(obj: Obj, resource: Obj) -> Obj:
+    """Put an object beside its resource and mark it. Raises TranslationError if the resource has given it a wrong value."""
+    mark = {"annotations": {MADE_FROM: f"{resource['kind']}/{name_of(resource)}"}}
+    obj, wrong = apply_merge_patch(obj, {"metadata": {**mark, **namespace_field(resource)}}), list[str]()
+    well_formed(obj, wrong.append)
+    if wrong:
+        raise TranslationError(f"{wrong[0]} of the {obj['kind']} {name_of(obj)} that it makes has a wrong type")
+    return obj
+
+
+def _orphans(custom: Sequence[Manifest], resources: Sequence[Manifest]) -> Iterator[NotJudged]:
+    """Yield the parts, such as node pools, whose resource is not in the input."""
+    for operator in operators().values() if custom else ():
+        own = [m.obj for m in resources if _kind(m.obj) == (operator.group, operator.kind)]
+        for entry in (e for e in operator.related.values() if e.needs_resource):
+            for manifest in (m for m in custom if m.obj["kind"] == entry.kind):
+                if not any(_belongs_to(resource, operator, entry, manifest) for resource in own):
+                    reason = f"the {operator.kind} to which it belongs is not among these manifests"
+                    yield _not_judged(manifest, reason, f"name the file of its {operator.kind} too")
+
+
+def _belongs_to(resource: Obj, operator: Operator, entry: Related, part: Manifest) -> bool:
+    try:
+        return any(_related(operator, entry, {"resource": resource, "name": name_of(resource)}, [part]))
+    except (TranslationError, TemplateError):  # that is reported for the resource
+        return True
+
+
+def _not_judged(manifest: Manifest, reason: str, advice: str) -> NotJudged:
+    obj, namespace = manifest.obj, str(namespace_of(manifest.obj))
+    export = get("sts,pod,pvc,pdb,svc,cm", n=namespace, o="yaml") | quorate("audit").followed_by("-")
+    next_step = Fix(f"{advice}, or judge what its operator has made", (export,))
+    return NotJudged(f"{obj['kind']}/{namespace}/{name_of(obj)}", manifest.source, reason, next_step, "yes")
