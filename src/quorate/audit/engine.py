@@ -10,6 +10,7 @@ from typing import Any, Literal
 import orjson
 
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS, Check
+from quorate.checks.operators import OPERATOR_SETTING
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
@@ -47,6 +48,7 @@ from quorate.model.finding import (
 )
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
 from quorate.model.manifests import Manifest
+from quorate.model.operators.fixes import for_resource
 from quorate.model.workload import REHEARSED
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.simulator.cluster_copy import copy_cluster
@@ -379,7 +381,7 @@ def audit(
         tuple(dict.fromkeys(unknown)),
         tuple(c.id for c in checks if c.id not in skipped),
         skipped,
-        tuple(w.ref for s in scopes for w in s.workloads),
+        tuple(dict.fromkeys(w.written for s in scopes for w in s.workloads)),
         given.remarks,
     )
 
@@ -406,7 +408,7 @@ def _playable(finding: Finding, scope: Scope) -> Finding:
 def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
     """Give a finding the severity that its proof supports; None if it does no harm."""
     finding, scope = suspicion.finding, suspicion.scope
-    supported: Severity = "warning"
+    supported: Severity = "error" if finding.check == OPERATOR_SETTING else "warning"
     if isinstance(proof, Simulated):
         if proof.is_harmless and finding.if_refuted is None:
             return None
@@ -414,17 +416,20 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
     severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     given, workload = scope.evidence, scope.workload(finding.workload)
+    if workload is not None and workload.made_from:
+        finding = for_resource(finding, given.translations)
+        proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) and not finding.fix.edits else proof
     place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
     fix = _gated(fix, scope) if scope.is_live and not (workload and workload.operator) else fix
-    if workload is not None and workload.operator:
-        # What an operator does in a failure is not simulated, and it takes back what others write.
+    if workload is not None and workload.operator and workload.operator_entry is None:
+        # What an unknown operator does in a failure is not simulated.
         severity = mildest(severity, "warning")
-        if any(change.ref == workload.ref for change in finding.fix.edits):
-            risk = f"an operator writes this workload: make the change in {workload.operator}. {fix.risk}".rstrip()
-            fix = replace(fix, steps=fix.edits, risk=risk)
-            proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) else proof
+    if workload is not None and workload.operator and any(change.ref == workload.ref for change in finding.fix.edits):
+        risk = f"an operator writes this workload: make the change in {workload.operator}. {fix.risk}".rstrip()
+        fix = replace(fix, steps=fix.edits, risk=risk)
+        proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) else proof
     return replace(finding, proof=proof, simulation=None, severity=severity, fix=fix, place=place)
 
 

@@ -95,7 +95,11 @@ def other_tool(workload: AuditedWorkload) -> tuple[str, Fix] | None:
 
 def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
     scope = workload.scope
-    if workload.operator:
+    translation = workload.translation
+    if translation is not None and translation.backups is not None:
+        for text in translation.backups:
+            yield f"{workload.operator} has a backup of its operator: {text}", NO_FIX
+    elif workload.operator:
         yield (
             f"the operator of {workload.operator} may take backups",
             Fix("", (kubectl("api-resources") | grep("backup", i=True),)),

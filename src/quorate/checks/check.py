@@ -48,7 +48,11 @@ class Check:
 
     def detect(self, scope: Scope) -> Iterator[Finding]:
         """Yield its findings in a namespace, also the undecided ones. Nothing is simulated."""
-        return (replace(finding, check=self.id, title=self.title) for finding in self.function(scope))
+        for finding in self.function(scope):
+            workload = scope.workload(finding.workload or finding.subject)
+            entry = workload.operator_entry if workload is not None else None
+            if entry is None or self.id not in entry.behaviour.not_applicable:
+                yield replace(finding, check=self.id, title=self.title)
 
     def run(self, scope: Scope) -> Iterator[Finding]:
         """Like `detect`, but it is undecided if what it needs was not read, or if an object is malformed."""

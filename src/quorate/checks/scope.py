@@ -16,7 +16,9 @@ from quorate.model.evidence import Evidence, is_namespaced
 from quorate.model.external_owners import Owner, owner_of_object, spec_writes
 from quorate.model.finding import NOT_SIMULATED, Finding, Proof, Severity, undecided
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.operators.translation import Translation, is_made_by
 from quorate.model.workload import Workload
+from quorate.software.operator_entry import Operator, operator_of_pods
 
 # A stateful workload with what belongs to it: its application, pods, budgets, Services and configuration.
 
@@ -81,9 +83,27 @@ class AuditedWorkload(Workload):
     @cached_property
     def operator(self) -> str:
         """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if people write it."""
+        if self.made_from:
+            return self.made_from
         if self.owner is not None and self.owner.label:
             return self.owner.label
         return "its custom resource" if self.is_equivalent or _has_operator_as_manager(self.obj) else ""
+
+    @cached_property
+    def operator_entry(self) -> Operator | None:
+        """What is known of the operator that makes it, by the labels of its pods."""
+        return operator_of_pods(self.pod_labels) if self.operator else None
+
+    @cached_property
+    def translation(self) -> Translation | None:
+        """That of its custom resource, if the manifests have it."""
+        found = (t for t in self.scope.evidence.translations if is_made_by(t.operator, t.resource.obj, self.obj))
+        return next(found, None)
+
+    @property
+    def written(self) -> ObjectRef:
+        """The object that people write, under whose name it is reported."""
+        return self.translation.ref if self.made_from and self.translation is not None else self.ref
 
     @cached_property
     def owner(self) -> Owner | None:
@@ -197,7 +217,10 @@ class Scope:
 
     @cached_property
     def _by_ref(self) -> dict[ObjectRef | None, AuditedWorkload]:
-        return {w.ref: w for w in self.workloads}
+        """A custom resource stands for the first workload that is made of it."""
+        made: dict[ObjectRef | None, AuditedWorkload]
+        made = {w.translation.ref: w for w in reversed(self.workloads) if w.translation is not None}
+        return {**made, **{w.ref: w for w in self.workloads}}
 
     @cached_property
     def model(self) -> Namespace:

@@ -204,18 +204,22 @@ def software_option(function: Callable[..., Any]) -> Callable[..., Any]:
         "--software-dir",
         type=FOLDER,
         envvar="QUORATE_SOFTWARE_DIR",
-        help="Add the catalogue entries ID.yaml in this folder, or replace built-in ones (repeatable); by default "
-        "$QUORATE_SOFTWARE_DIR.",
+        help="Add the catalogue entries ID.yaml and operators/ID.yaml in this folder, or replace built-in ones "
+        "(repeatable); by default $QUORATE_SOFTWARE_DIR.",
     )
     @wraps(function)
     def call(software_dir: Sequence[Path], **given: Any) -> Any:
         if not software_dir:
             return function(**given)
-        from quorate.software import entry
-        from quorate.sources.software_dir import read
+        from quorate.software import entry, operator_entry
+        from quorate.sources.software_dir import read, read_operators
         from quorate.system.parallel import around_tasks
 
-        with entry.adding(read(software_dir)), around_tasks(partial(entry.call_with, entry.added())):
+        with (
+            entry.adding(read(software_dir)),
+            operator_entry.adding(read_operators(software_dir)),
+            around_tasks(partial(entry.call_with, entry.added())),
+        ):
             return function(**given)
 
     return call

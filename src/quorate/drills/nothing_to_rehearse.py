@@ -9,8 +9,9 @@ from quorate.kube import Obj
 from quorate.kube.objects import field_at, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
-from quorate.model.custom_resources import export, looks_stateful
+from quorate.model.custom_resources import looks_stateful
 from quorate.model.manifests import Manifest, name_of
+from quorate.model.operators.translation import export
 from quorate.model.workload import JUDGED_AS, namespace_of, title_of
 
 RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")

@@ -23,6 +23,7 @@ from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import name_of
 from quorate.model.manifests import Manifest, latest
 from quorate.model.operators.equivalent_sets import with_equivalent_sets
+from quorate.model.operators.translation import translate, with_made_objects
 from quorate.model.references import DRIVER, in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import is_rehearsed, shared_claim
@@ -150,7 +151,8 @@ def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLU
     """Do once what is the same for every seed. Raises RehearsalError."""
     successors, retired = read_as_successors([m for m in manifests if not m.skipped])
     latest_manifests, replaced = latest(successors)
-    with_sets, equivalent = with_equivalent_sets(latest_manifests)
+    translations = translate(latest_manifests)[0]
+    with_sets, equivalent = with_equivalent_sets(with_made_objects(latest_manifests, translations))
     given, left_out = to_manifests(with_sets)
     given, moved = in_common_namespace(given)
     running = frozenset(m.source for m in latest_manifests if m.obj["metadata"].get("uid"))
@@ -178,6 +180,7 @@ def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLU
         *read,
         *retired,
         *replaced,
+        *(text for translation in translations for text in translation.remarks),
         *equivalent,
         *left_out,
         *moved,

@@ -7,12 +7,11 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.objects import owners_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command, get, quorate
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, is_custom, name_of
+from quorate.model.manifests import is_custom, name_of
 from quorate.model.not_judged import NotJudged
-from quorate.model.operator_sets import OWN_SETS
+from quorate.model.operators.equivalent_sets import OWN_SETS
+from quorate.model.operators.translation import not_translated
 from quorate.model.workload import namespace_of
 from quorate.software.configuration import image_name, names_server
 from quorate.software.servers import images_where
@@ -57,21 +56,6 @@ def unknown_stateful(evidence: Evidence, translated: Container[tuple[str, str]] 
         and (sign := looks_stateful(manifest.obj))
         and (manifest.obj["kind"], namespace_of(manifest.obj), name_of(manifest.obj)) not in owners
     ]
-
-
-def not_translated(manifest: Manifest, reason: str) -> NotJudged:
-    """Return a custom resource as not judged, with the commands that judge what its operator made."""
-    obj = manifest.obj
-    namespace = str(obj["metadata"].get("namespace") or "")
-    steps = (quorate("audit", n=namespace), export(namespace) | quorate("audit").followed_by("-"))
-    title = "Audit what the operator made, in the cluster or in an export; or write a data file (docs/operators.md)"
-    name = "/".join(filter(None, (obj["kind"], namespace, name_of(obj))))
-    return NotJudged(name, manifest.source, reason, Fix(title, steps), "yes")
-
-
-def export(namespace: str) -> Command:
-    """Return the command that prints what operators have made in a namespace; "": in the current one."""
-    return get("sts,deploy,pod,pvc,pdb,svc,cm", n=namespace, o="yaml")
 
 
 def looks_stateful(obj: Obj) -> str:

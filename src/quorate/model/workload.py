@@ -130,6 +130,11 @@ class Workload:
         return self.kind == "StatefulSet" and not self.is_equivalent
 
     @property
+    def made_from(self) -> str:
+        """The custom resource whose translation it is, e.g. "Cluster/invoices"; "" if it is a real object."""
+        return str(annotations_of(self.obj).get(MADE_FROM) or "")
+
+    @property
     def pod_spec(self) -> Obj:
         return spec_of(self.obj["spec"]["template"])
 

@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
-from msgspec import Meta, field
+import msgspec
 
 from quorate.kube import Obj
 from quorate.kube.compiled import CompiledFolder
@@ -24,7 +24,7 @@ from quorate.software.templates import (
 
 Template = Any
 """A value that may contain expressions."""
-Pointer = Annotated[str, Meta(pattern=r"^/", description="a JSON pointer, such as /spec/replicas")]
+Pointer = Annotated[str, msgspec.Meta(pattern=r"^/", description="a JSON pointer, such as /spec/replicas")]
 GIVEN = ("resource", "name", "spec", "value")
 """The variables that no file declares. `value` is known in fixes only."""
 
@@ -32,9 +32,9 @@ GIVEN = ("resource", "name", "spec", "value")
 class Repeated(Section):
     """What may appear several times, or not at all."""
 
-    for_each: dict[str, Template] = {}
-    variables: dict[str, Template] = {}
-    condition: Template = field(name=IF, default=True)
+    for_each: dict[str, Template] = msgspec.field(default_factory=dict)
+    variables: dict[str, Template] = msgspec.field(default_factory=dict)
+    condition: Template = msgspec.field(name=IF, default=True)
 
     def instances(self, variables: Variables) -> Iterator[Variables]:
         """Yield the variables of each appearance. Raises TemplateError."""
@@ -49,10 +49,10 @@ class Related(Section):
     where: Template = True
     any_namespace: bool = False
     needs_resource: bool = False
-    defaults: Obj = {}
+    defaults: Obj = msgspec.field(default_factory=dict)
 
 
-class FieldFix(Repeated):
+class FieldFix(Repeated, kw_only=True):
     """Which fields of the resource (`set`) change a field of a made object (`of`), or make an object of the kind `of`."""
 
     of: Text
@@ -96,7 +96,7 @@ class Mistake(Repeated, kw_only=True):
     severity: Literal["error", "warning", "note"] = "warning"
     why: str = ""
     risk: str = ""
-    set: dict[Pointer, Template] = {}
+    set: dict[Pointer, Template] = msgspec.field(default_factory=dict)
     written_in: Template = None
 
 
@@ -116,7 +116,7 @@ class Behaviour(Section):
 
     switchover: bool = False
     updates: str = ""
-    not_applicable: dict[str, Text] = {}
+    not_applicable: dict[str, Text] = msgspec.field(default_factory=dict)
 
 
 class Operator(Section, kw_only=True):
@@ -129,10 +129,10 @@ class Operator(Section, kw_only=True):
     kind: Text
     versions: tuple[Text, ...]
     name_label: Text
-    labels: dict[str, str] = {}
-    defaults: Obj = {}
-    related: dict[str, Related] = {}
-    variables: dict[str, Template] = {}
+    labels: dict[str, str] = msgspec.field(default_factory=dict)
+    defaults: Obj = msgspec.field(default_factory=dict)
+    related: dict[str, Related] = msgspec.field(default_factory=dict)
+    variables: dict[str, Template] = msgspec.field(default_factory=dict)
     not_judged: tuple[Remark, ...] = ()
     assumed: tuple[Remark, ...] = ()
     sets: tuple[MadeSet, ...]

@@ -1,4 +1,4 @@
-"""Read the catalogue entries of a user: the files ID.yaml in the folders of --software-dir."""
+"""Read the catalogue entries of a user: the files ID.yaml and operators/ID.yaml in the folders of --software-dir."""
 
 import os
 import re
@@ -9,11 +9,13 @@ from typing import Any, get_args, get_origin
 from msgspec import Struct, structs
 
 from quorate.errors import ConfigError
-from quorate.kube.config import Field, document
+from quorate.kube.config import Field, document, documents
 from quorate.software import entry
 from quorate.software.entry import Entry, Software
+from quorate.software.operator_entry import Operator, check_expressions
 from quorate.software.recognition import SettingError, number_of
 
+OPERATORS = "operators"
 MAX_NUMBER = 10**9
 """Of seconds, settings and factors. More is a mistake, and overflows the simulated clock."""
 
@@ -25,10 +27,24 @@ def read(folders: Iterable[Path]) -> tuple[Software, ...]:
     return tuple(_software(file, ids) for file in files.values())
 
 
-def _files(folder: Path) -> list[Path]:
+def read_operators(folders: Iterable[Path]) -> tuple[Operator, ...]:
+    """Return the operators in their subfolders `operators`. Raises ConfigError, with file and line."""
+    files = (file for folder in folders for file in _yaml_files(folder / OPERATORS))
+    tops = [top for file in files for top in documents(_content(file), str(file))]
+    found = tuple(top.read(Operator) for top in tops)
+    for top in tops:
+        check_expressions(top)
+    return found
+
+
+def _yaml_files(folder: Path) -> list[Path]:
     # Hidden files are an editor's, or those by which Kubernetes mounts a ConfigMap.
-    files = sorted(file for pattern in ("[!.]*.yaml", "[!.]*.yml") for file in folder.glob(pattern))
-    if not files:
+    return sorted(file for pattern in ("[!.]*.yaml", "[!.]*.yml") for file in folder.glob(pattern))
+
+
+def _files(folder: Path) -> list[Path]:
+    files = _yaml_files(folder)
+    if not files and not _yaml_files(folder / OPERATORS):
         raise ConfigError(f"{folder}: {'has no file ID.yaml' if folder.is_dir() else 'no such folder'}")
     return files
 

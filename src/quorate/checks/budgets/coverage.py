@@ -54,7 +54,7 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
     misspelt = {peer.ref for _, workload in misdirected_budgets(scope) for peer in workload.peers}
     for first in scope.applications:
         application = first.application
-        if application is None or first.ref in misspelt or any(peer.operator for peer in first.peers):
+        if application is None or first.ref in misspelt or any(p.operator and not p.made_from for p in first.peers):
             continue
         # A Deployment beside the sets, such as a gateway with the image of the server, has no share in their quorum.
         peers = [p for p in first.peers if p.kind == "StatefulSet"] or first.peers

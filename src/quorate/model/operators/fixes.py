@@ -8,6 +8,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.selectors import matches
+from quorate.model.finding import Finding
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, one_for_each_object, value_at
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.operators.translation import Product, Translation, TranslationError, translated
@@ -44,7 +45,21 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
     return replace(fix, steps=one_for_each_object(edits), immutable="")
 
 
-def written_field(field: str, translation: Translation, product: Product) -> str:
+def for_resource(finding: Finding, translations: Sequence[Translation]) -> Finding:
+    """Return a finding about made objects as one about their resource: with its name, field and fix."""
+    if workload := origin_of(finding.workload, translations):
+        finding = replace(finding, workload=workload[0].ref, fix=as_resource_fix(finding.fix, translations))
+    if (origin := origin_of(finding.subject, translations)) is None:
+        return finding
+    translation, product = origin
+    written = translation.written_in(product.entry.written_in, product.variables)
+    field = _written_field(finding.field, product) or "spec"
+    siblings = [p for p in translation.products if p.obj["kind"] == product.obj["kind"]]
+    message = f"{name_of(product.obj)}: {finding.message}" if len(siblings) > 1 and finding.message else finding.message
+    return replace(finding, subject=ObjectRef.of(written.obj), field=field, message=message)
+
+
+def _written_field(field: str, product: Product) -> str:
     """Return the field of the resource that decides on a field of a made object, both with dots; "" if none is known."""
     for entry in product.entry.fixes:
         own = f"{entry.of.removeprefix('/').replace('/', '.')}."

@@ -10,7 +10,7 @@ from quorate.kube.objects import annotations_of, labels_of
 from quorate.kube.patch import apply_patch
 from quorate.kube.patch.json_patch import PatchError, apply_merge_patch
 from quorate.kube.well_formed import well_formed
-from quorate.model.command import get, quorate
+from quorate.model.command import Command, get, quorate
 from quorate.model.fix import Fix, ObjectRef, new_object
 from quorate.model.manifests import Manifest, is_custom, name_of
 from quorate.model.not_judged import NotJudged
@@ -40,6 +40,8 @@ class Translation:
     """What an operator makes of one resource.
 
     related      the other objects that it reads, such as node pools
+    assumed      what no manifest tells, a sentence each
+    backups      those that are configured; None if the operator's file does not describe them
     is_running   whether the input also has the workloads that it has really made. These are judged then
     """
 
@@ -48,6 +50,8 @@ class Translation:
     related: tuple[Manifest, ...]
     variables: Variables
     products: tuple[Product, ...]
+    assumed: tuple[str, ...]
+    backups: tuple[str, ...] | None
     is_running: bool = False
 
     @property
@@ -69,7 +73,7 @@ class Translation:
     @property
     def remarks(self) -> list[str]:
         """What is assumed about it."""
-        assumed = () if self.is_running else texts(self.operator.assumed, self.variables)
+        assumed = () if self.is_running else self.assumed
         return [f"{self.resource.source}: {self.ref.label}: assumed: {text}" for text in assumed]
 
 
@@ -86,7 +90,7 @@ def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[No
         except (TranslationError, TemplateError) as error:
             if not is_running:
                 reason = f"{error} (by the rules of {operator.name} {operator.version})"
-                not_judged.append(_not_judged(manifest, reason, "correct the resource"))
+                not_judged.append(not_translated(manifest, reason))
     return translations, [*not_judged, *_orphans(custom, [m for m, _ in known])]
 
 
@@ -116,18 +120,20 @@ def translated(operator: Operator, resource: Manifest, manifests: Sequence[Manif
         related += [manifest for manifest, _ in found]
     for name, template in operator.variables.items():
         variables[name] = render(template, variables)
-    for reason in texts(operator.not_judged, variables):
+    for reason in _texts(operator.not_judged, variables):
         raise TranslationError(reason)
     products = [Product(_stateful_set(operator, e, v), e, v) for e in operator.sets for v in e.instances(variables)]
     products += [Product(render(e.object, v), e, v) for e in operator.objects for v in e.instances(variables)]
     products += _governing_services(products)
     finished = tuple(replace(product, obj=_finished(product.obj, resource.obj)) for product in products)
-    return Translation(operator, resource, tuple(related), variables, finished)
+    backups = None if operator.backups is None else _texts(operator.backups, variables)
+    assumed = _texts(operator.assumed, variables)
+    return Translation(operator, resource, tuple(related), variables, finished, assumed, backups)
 
 
-def texts(remarks: Iterable[Remark], variables: Variables) -> list[str]:
+def _texts(remarks: Iterable[Remark], variables: Variables) -> tuple[str, ...]:
     """Return the sentences that apply. Raises TemplateError."""
-    return [str(render(remark.text, own)) for remark in remarks for own in remark.instances(variables)]
+    return tuple(str(render(remark.text, own)) for remark in remarks for own in remark.instances(variables))
 
 
 def _kind(obj: Obj) -> tuple[str, str]:
@@ -230,7 +236,7 @@ def _orphans(custom: Sequence[Manifest], resources: Sequence[Manifest]) -> Itera
             for manifest in (m for m in custom if m.obj["kind"] == entry.kind):
                 if not any(_belongs_to(resource, operator, entry, manifest) for resource in own):
                     reason = f"the {operator.kind} to which it belongs is not among these manifests"
-                    yield _not_judged(manifest, reason, f"name the file of its {operator.kind} too")
+                    yield not_translated(manifest, reason)
 
 
 def _belongs_to(resource: Obj, operator: Operator, entry: Related, part: Manifest) -> bool:
@@ -240,8 +246,16 @@ def _belongs_to(resource: Obj, operator: Operator, entry: Related, part: Manifes
         return True
 
 
-def _not_judged(manifest: Manifest, reason: str, advice: str) -> NotJudged:
-    obj, namespace = manifest.obj, str(namespace_of(manifest.obj))
-    export = get("sts,pod,pvc,pdb,svc,cm", n=namespace, o="yaml") | quorate("audit").followed_by("-")
-    next_step = Fix(f"{advice}, or judge what its operator has made", (export,))
-    return NotJudged(f"{obj['kind']}/{namespace}/{name_of(obj)}", manifest.source, reason, next_step, "yes")
+def not_translated(manifest: Manifest, reason: str) -> NotJudged:
+    """Return a custom resource as not judged, with the commands that judge what its operator made."""
+    obj = manifest.obj
+    namespace = str(obj["metadata"].get("namespace") or "")
+    steps = (quorate("audit", n=namespace), export(namespace) | quorate("audit").followed_by("-"))
+    title = "Audit what the operator made, in the cluster or in an export; or write a data file (docs/operators.md)"
+    name = "/".join(filter(None, (obj["kind"], namespace, name_of(obj))))
+    return NotJudged(name, manifest.source, reason, Fix(title, steps), "yes")
+
+
+def export(namespace: str) -> Command:
+    """Return the command that prints what operators have made in a namespace; "": in the current one."""
+    return get("sts,deploy,pod,pvc,pdb,svc,cm", n=namespace, o="yaml")

@@ -13,6 +13,7 @@ from quorate.kube.well_formed import well_formed
 from quorate.model.evidence import Evidence, is_namespaced
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Chart, Manifest, is_helm_test, latest, name_of
+from quorate.model.operators.translation import translate
 from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.sources.manifests.documents import ManifestError, manifests_in
@@ -35,7 +36,7 @@ def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str 
     left_out: list[list[str]] = [[] for _ in successors]
     served = [Manifest(m.source, well_formed(m.obj, own.append)) for m, own in zip(successors, left_out, strict=True)]
     moved, assumed = (served, ()) if namespace else in_common_namespace(served)
-    objects, places, implicit, mistyped = Indexer(), {}, set(), {}
+    objects, places, implicit, mistyped, indexed = Indexer(), {}, set(), {}, []
     for written, manifest, paths in zip(served, moved, left_out, strict=True):
         stored = resource_of(manifest.obj)
         own = manifest.obj["metadata"].get("namespace") or namespace or "default"
@@ -46,16 +47,25 @@ def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str 
         ref = ObjectRef.of(obj)
         objects.apply(stored, objects.get(stored, ref.namespace, ref.name), obj, 0)
         places[ref] = manifest.source
+        indexed.append(Manifest(manifest.source, obj))
         if not written.obj["metadata"].get("namespace"):
             implicit.add(ref)
         if paths:
             mistyped[ref] = paths[0]
+    translations, untranslated = translate(indexed)
+    for translation in translations:
+        for made in (m for m in translation.made if ObjectRef.of(m.obj) not in places):
+            objects.apply(resource_of(made.obj), None, made.obj, 0)
+            places[ObjectRef.of(made.obj)] = made.source
+            implicit.update([ObjectRef.of(made.obj)] if translation.ref in implicit else [])
     return Evidence(
         objects,
         0,
         kind="manifests",
         source=source,
-        remarks=(*_remarks(documents), *replaced, *assumed),
+        remarks=(*_remarks(documents), *replaced, *assumed, *(text for t in translations for text in t.remarks)),
+        not_judged=tuple(untranslated),
+        translations=tuple(translations),
         documents=tuple(documents),
         manifests=tuple(applied),
         places=places,

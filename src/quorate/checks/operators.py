@@ -1,0 +1,52 @@
+"""The mistakes that only one operator's resources can have. Their tests are in the files of software/operators."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from quorate.checks.check import check
+from quorate.checks.scope import Scope
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.operators.fixes import with_fields
+from quorate.model.operators.translation import Translation
+from quorate.software.operator_entry import Mistake
+from quorate.software.templates import Variables, render
+
+OPERATOR_SETTING = "operator-setting"
+
+
+@check(
+    OPERATOR_SETTING,
+    "A setting of an operator's resource does harm",
+    severity="error",
+    reads="the custom resource, and those that belong to it",
+    proof="the operator's source code, at the version that the finding names",
+    fix="the field of the resource",
+    silent="operators that have no file (docs/operators.md)",
+    needs=(),
+    only_manifests=True,
+)
+def operator_setting(scope: Scope) -> Iterator[Finding]:
+    """The operator accepts the resource, but makes something of it that its author hardly meant: storage that is lost
+    with the pod, a schedule that counts from seconds, a PodDisruptionBudget that blocks every drain.
+    """
+    for translation in (t for t in scope.evidence.translations if t.ref.namespace == scope.namespace):
+        for mistake in translation.operator.mistakes:
+            yield from (_finding(translation, mistake, own) for own in mistake.instances(translation.variables))
+
+
+def _finding(translation: Translation, mistake: Mistake, variables: Variables) -> Finding:
+    texts = (mistake.field, mistake.message, mistake.why, mistake.fix, mistake.risk)
+    field, message, why, title, risk = (str(render(text, variables)) for text in texts)
+    old, operator = translation.written_in(mistake.written_in, variables), translation.operator
+    new = with_fields(old, mistake.set, variables)
+    return Finding(
+        subject=ObjectRef.of(old.obj),
+        workload=translation.ref,
+        field=field,
+        severity=mistake.severity,
+        message=message,
+        evidence=(why,) if why else (),
+        proof=Observed(f"by the rules of {operator.name} {operator.version}"),
+        fix=Fix(title, (replace(Patch.between(old.obj, new.obj), place=old.source),) if new != old else (), risk),
+    )
