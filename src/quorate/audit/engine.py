@@ -367,11 +367,12 @@ def audit(
             else:
                 suspicions.setdefault(found.key, Suspicion(_playable(found, scope), scope))
     proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
-    findings = [f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None]
-    explained = {(check, f.workload) for f in findings if f.proof.kind == "played" for check in f.explains}
-    findings = [f for f in findings if (f.check, f.workload) not in explained]
+    judged = {key: f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None}
+    explained = {(check, f.workload) for f in judged.values() if f.proof.kind == "played" for check in f.explains}
+    judged = {key: f for key, f in judged.items() if (f.check, f.workload) not in explained}
+    findings = list(judged.values())
     unknown += unjudged(scopes, checks, findings)
-    unknown += [u for f in findings if (u := _unproven(suspicions[f.key], f.proof)) is not None]
+    unknown += [u for key, f in judged.items() if (u := _unproven(suspicions[key], f.proof))]
     silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in unknown}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
     return AuditResult(
