@@ -7,6 +7,7 @@ from quorate.audit.engine import AuditResult
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Create, Fix, ObjectRef
+from quorate.model.not_judged import Judged
 
 CHECK, OTHER = "budget-missing", "spread-missing"
 PLAYED = Simulated("a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)
@@ -62,4 +63,7 @@ def finding(name: str = "db", namespace: str = "prod", place: str = "k8s/db.yaml
 
 def result(*findings: Finding, **fields: Any) -> AuditResult:
     workloads = tuple(dict.fromkeys(f.workload or f.subject for f in findings or (finding(),)))
-    return replace(AuditResult("manifests", "k8s/", findings, checks=(CHECK, OTHER), workloads=workloads), **fields)
+    return replace(
+        AuditResult("manifests", "k8s/", findings, checks=(CHECK, OTHER), judged=tuple(map(Judged, workloads))),
+        **fields,
+    )

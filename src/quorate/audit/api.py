@@ -1,19 +1,31 @@
 """What other commands may use of `audit`: to run one, also of changed files only, and what it reads from a cluster."""
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable
+from collections.abc import Collection
+from collections.abc import Iterator
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-
-from quorate.audit.configuration import Configuration, configured, read_configuration
-from quorate.audit.engine import AuditResult, WorldSimulator, audit, combined, file_of, ignore_progress
+from quorate.audit.configuration import Configuration
+from quorate.audit.configuration import configured
+from quorate.audit.configuration import read_configuration
+from quorate.audit.engine import AuditResult
+from quorate.audit.engine import WorldSimulator
+from quorate.audit.engine import audit
+from quorate.audit.engine import combined
+from quorate.audit.engine import file_of
+from quorate.audit.engine import ignore_progress
 from quorate.audit.reading import read_cluster
 from quorate.checks.check import Check
 from quorate.checks.registry import load
 from quorate.checks.scope import Scope
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
+from quorate.model.fix import Fix
 from quorate.model.fix import ObjectRef
+from quorate.model.not_judged import NotJudged
+from quorate.model.not_judged import with_acceptances
 from quorate.sources.manifests.changed_files import ChangedFiles
 from quorate.sources.manifests.reader import evidence_of
 from quorate.system.repository import folders_up_to_root
@@ -23,17 +35,25 @@ __all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration",
 
 
 def run_audit(
-    given: Evidence,
+    given: Evidence | Sequence[Evidence],
     checks: Sequence[Check] | None = None,
     configuration: Configuration | None = None,
     *,
     jobs: int | None = None,
     on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:
-    """Run these checks, by default all. With a configuration, annotations that ignore findings count too. Raises WorkerError."""
-    with workers(jobs) as mapper:
-        result = audit(given, load() if checks is None else checks, WorldSimulator, mapper, on_progress)
-    return result if configuration is None else configured(result, given, configuration)
+    """Run these checks, by default all, on one environment or several. Raises WorkerError.
+
+    With a configuration, annotations that ignore findings count too.
+    """
+    environments, results = [given] if isinstance(given, Evidence) else given, []
+    with ParallelMap(jobs) as mapper:
+        for number, own in enumerate(environments, 1):
+            step = f"{own.environment} ({number} of {len(environments)}): " if own.environment else ""
+            tell = partial(lambda step, text: on_progress(step + text), step)
+            result = audit(own, load() if checks is None else checks, WorldSimulator, mapper, tell)
+            results.append(result if configuration is None else configured(result, own, configuration))
+    return combined(results, ", ".join(dict.fromkeys(own.source for own in environments)))
 
 
 # Audit what some changed files of a repository belong to, as a pre-commit hook needs it.
@@ -59,11 +79,14 @@ def audit_changed(
             narrowed = [replace(check, function=partial(_detect_near, check, near)) for check in checks]
             result = run_audit(given, narrowed, on_progress=on_progress)
             concerned = near | {f.workload for f in result.findings}
-            result = replace(result, workloads=tuple(w for w in result.workloads if w in concerned))
+            result = replace(result, judged=tuple(w for w in result.judged if w.ref in concerned))
         results.append(configured(result, given, configuration))
     source = ", ".join(dict.fromkeys(r.source for r in results)) or "the changed files"
-    result = combined(results, source, [text.replace("quorate rehearse ", "quorate audit ") for text in changed.unread])
-    return replace(result, warnings=(*changed.warnings, *result.warnings))
+    result, step = combined(results, source), Fix("correct the file, or exclude it from the hook")
+    problems = (text.replace("quorate rehearse ", "quorate audit ").partition(": ") for text in changed.unread)
+    unread = [NotJudged(file_of(place), place, reason, step) for place, _, reason in problems]
+    not_judged = (*result.not_judged, *with_acceptances(unread, configuration.acceptances))
+    return replace(result, warnings=(*changed.warnings, *result.warnings), not_judged=not_judged)
 
 
 def _detect_near(check: Check, near: Collection[ObjectRef], scope: Scope) -> Iterator[Finding]:

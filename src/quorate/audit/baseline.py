@@ -13,9 +13,11 @@ from msgspec import Meta
 from quorate.audit.engine import AuditResult
 from quorate.kube.config import document
 from quorate.model.finding import Finding, Severity, is_at_least
+from quorate.model.fix import ObjectRef
+from quorate.model.not_judged import merge_environments, split_environments
 
 Baseline = Mapping[str, Severity]
-"""The key of a finding -> its severity."""
+"""The key of a finding -> its severity. In a repository the key ends in "@ENVIRONMENT"; without that it holds for all."""
 API_VERSION, KIND = "quorate.dev/v1", "AuditBaseline"
 _Key = Annotated[str, Meta(pattern="^([^/]*/){4}", description="CHECK/KIND/NAMESPACE/NAME/FIELD")]
 
@@ -35,38 +37,54 @@ def baseline_text(baseline: Baseline) -> str:
     return json.dumps(data, indent=2) + "\n"
 
 
-def baseline_of(result: AuditResult, old: Baseline, namespaces: Collection[str] | None) -> Baseline:
+def baseline_of(
+    result: AuditResult, old: Baseline, namespaces: Collection[str] | None, is_partial: bool = False
+) -> Baseline:
     """Return the findings as a baseline. What this audit could not have found again stays from the old one.
 
-    `namespaces`: those that were audited; None: all.
+    `namespaces`: those that were audited; None: all. `is_partial`: only some applications were selected.
     """
-    kept = {key: severity for key, severity in old.items() if not _was_looked_for(key, result, namespaces)}
-    return kept | {f.key: f.severity for f in reversed(result.findings)}
+    kept = {key: severity for key, severity in old.items() if not _was_looked_for(key, result, namespaces, is_partial)}
+    return kept | {_key(f): f.severity for f in reversed(split_environments(result.findings))}
 
 
-def with_baseline(result: AuditResult, baseline: Baseline, namespaces: Collection[str] | None) -> AuditResult:
-    """Take the known findings out of the result. One that has become worse is new."""
-
-    def is_known(finding: Finding) -> bool:
-        return finding.key in baseline and is_at_least(baseline[finding.key], finding.severity)
-
-    new = tuple(f for f in result.findings if not is_known(f))
-    found = {f.key for f in (*result.findings, *(i.what for i in result.ignored)) if not f.is_undecided}
+def with_baseline(
+    result: AuditResult, baseline: Baseline, namespaces: Collection[str] | None, is_partial: bool = False
+) -> AuditResult:
+    """Take the known findings out of the result. One that has become worse, or is in another environment, is new."""
+    known, new, worsened = list[Finding](), list[Finding](), {}
+    for finding in split_environments(result.findings):
+        before = baseline.get(_key(finding)) or baseline.get(finding.key)
+        is_known = before is not None and is_at_least(before, finding.severity)
+        (known if is_known else new).append(finding)
+        if before is not None and not is_known:
+            worsened[finding.key] = before
+    present = split_environments((*result.findings, *(i.what for i in result.ignored)))
+    found = {key for f in present if not f.is_undecided for key in (f.key, _key(f))}
     return replace(
         result,
-        findings=new,
-        baselined=tuple(filter(is_known, result.findings)),
-        worsened={f.key: baseline[f.key] for f in new if f.key in baseline},
-        gone=tuple(key for key in baseline if key not in found and _was_looked_for(key, result, namespaces)),
+        findings=merge_environments(new),
+        baselined=merge_environments(known),
+        worsened=worsened,
+        gone=tuple(k for k in baseline if k not in found and _was_looked_for(k, result, namespaces, is_partial)),
     )
 
 
-def _was_looked_for(key: str, result: AuditResult, namespaces: Collection[str] | None) -> bool:
-    check, kind, namespace, name, _ = key.split("/", 4)
+def _key(finding: Finding) -> str:
+    return "@".join((finding.key, *finding.environments))
+
+
+def _was_looked_for(key: str, result: AuditResult, namespaces: Collection[str] | None, is_partial: bool) -> bool:
+    check, kind, namespace, name, field = key.split("/", 4)
+    environment = field.partition("@")[2]
     is_undecided = any(
         u.check == check
         and namespace in ("", u.subject.namespace)
         and (u.subject.kind, u.subject.name) in (("", ""), (kind, name))
         for u in result.undecided
     )
-    return check in result.checks and not is_undecided and (namespaces is None or namespace in namespaces)
+    # It may be in what was left out, unless its workload was judged.
+    is_seen = not (is_partial or any(n.stateful != "no" for n in result.not_judged)) or any(
+        w.ref == ObjectRef(kind, namespace, name) and environment in ("", *w.environments) for w in result.judged
+    )
+    return check in result.checks and is_seen and not is_undecided and (namespaces is None or namespace in namespaces)

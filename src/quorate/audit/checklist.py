@@ -35,8 +35,10 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import NO_FIX, Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
+from quorate.model.not_judged import NotJudged, blocking
 from quorate.model.pod_state import Stage
-from quorate.model.wording import plural
+from quorate.model.wording import plural, verb
+from quorate.report.coverage import not_judged_data, not_judged_sections
 from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span, code
 from quorate.report.formats import Formats
 from quorate.sources.cluster.client import ClusterClient
@@ -93,6 +95,7 @@ class Checklist:
     items: tuple[ChecklistItem, ...]
     workloads: tuple[ObjectRef, ...]
     has_problem: bool = False
+    not_judged: tuple[NotJudged, ...] = ()
 
     @property
     def exit_code(self) -> int:
@@ -141,12 +144,13 @@ def tick(name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditRes
     """`result`: that of the checks of these rules."""
     scopes = scopes_of(given)
     workloads = [w for scope in scopes for w in scope.applications]
-    unjudged = [ItemEntry("could not tell", w.problem, subject=w.ref) for s in scopes for w in s.workloads if w.problem]
+    count = len(blocking(result.not_judged))
+    unjudged = [could_not_tell(f"{count} {verb(count, 'is')} not judged, see below")] if count else []
     items = (
         ChecklistItem(rule.id, rule.title, in_order([*_entries(rule, workloads, given, result, simulator), *unjudged]))
         for rule in rules
     )
-    return Checklist(name, tuple(items), tuple(w.ref for w in workloads))
+    return Checklist(name, tuple(items), tuple(w.ref for w in workloads), not_judged=result.not_judged)
 
 
 def _entries(
@@ -715,6 +719,7 @@ def checklist_document(report: ChecklistReport) -> Document:
             Item(report.statement(item, entry), code(commands)) for entry, commands in report.with_commands(item)
         ]
         blocks += (Gap(), Item((Span(item.title, "strong"), f": {item.state}"), entries, f"{SIGNS[item.state]} "))
+    blocks += not_judged_sections(report.checklist.not_judged)
     return Document(report.title, [*blocks, Gap(), Paragraph(f"{report.checklist.summary}.")])
 
 
@@ -724,7 +729,13 @@ def checklist_data(report: ChecklistReport) -> dict[str, Any]:
         {"id": item.id, "title": item.title, "state": item.state, "entries": [_entry(e, report) for e in item.entries]}
         for item in checklist.items
     ]
-    return {"checklist": checklist.name, "source": report.subject, "exitCode": checklist.exit_code, "items": items}
+    return {
+        "checklist": checklist.name,
+        "source": report.subject,
+        "exitCode": checklist.exit_code,
+        "items": items,
+        "notJudged": not_judged_data(checklist.not_judged),
+    }
 
 
 def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:

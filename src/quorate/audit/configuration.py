@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -19,18 +18,17 @@ from quorate.kube.go_yaml import decode
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, by_severity, mildest
 from quorate.model.fix import ObjectRef, value_at
+from quorate.model.not_judged import ACCEPT, Acceptance, matches_any, with_acceptances
 
 # The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it.
-
-FILE_NAME = ".quorate.yaml"
 
 
 @dataclass(frozen=True, slots=True)
 class IgnoreRule:
     """It applies if all of its conditions hold; an empty one always holds.
 
-    place               its file and line
-    namespaces, names   patterns as in a shell: "dev-*"
+    place                             its file and line
+    namespaces, names, environments   patterns as in a shell: "dev-*"
     """
 
     reason: str
@@ -40,6 +38,7 @@ class IgnoreRule:
     namespaces: tuple[str, ...] = ()
     names: tuple[str, ...] = ()
     labels: Mapping[str, str] = field(default_factory=dict)
+    environments: tuple[str, ...] = ()
 
     def covers_namespace(self, check: str, namespace: str) -> bool:
         """Whether it applies to all objects of the namespace."""
@@ -49,8 +48,8 @@ class IgnoreRule:
         return (
             (not self.checks or check in self.checks)
             and (not self.kinds or ref.kind.lower() in map(str.lower, self.kinds))
-            and (not self.namespaces or any(fnmatchcase(ref.namespace, p) for p in self.namespaces))
-            and (not self.names or any(fnmatchcase(ref.name, p) for p in self.names))
+            and matches_any(ref.namespace, self.namespaces)
+            and matches_any(ref.name, self.names)
             and self.labels.items() <= labels.items()
         )
 
@@ -59,6 +58,13 @@ class IgnoreRule:
 class Configuration:
     rules: tuple[IgnoreRule, ...] = ()
     severities: Mapping[str, Severity] = field(default_factory=dict)
+    acceptances: tuple[Acceptance, ...] = ()
+
+
+class _Acceptance(Section):
+    name: Texts
+    reason: Annotated[str, Meta(pattern=r"\S", description="why this need not be judged")]
+    environment: Texts = ()
 
 
 class _Rule(Section):
@@ -67,13 +73,16 @@ class _Rule(Section):
     kind: Texts = ()
     namespace: Texts = ()
     name: Texts = ()
+    environment: Texts = ()
     labels: Annotated[dict[str, str], Meta(min_length=1, description='labels, e.g. {tier: cache, test: "true"}')] = (
         msgspec.field(default_factory=dict)
     )
 
     def __post_init__(self) -> None:
-        if not (self.check or self.kind or self.namespace or self.name or self.labels):
-            raise ValueError("this rule would ignore everything: add one of check, kind, namespace, name, labels")
+        if not (self.check or self.kind or self.namespace or self.name or self.labels or self.environment):
+            raise ValueError(
+                "this rule would ignore everything: add one of check, kind, namespace, name, labels, environment"
+            )
 
 
 def read_text(file: Path) -> str:
@@ -91,22 +100,38 @@ def read_configuration(file: Path) -> Configuration:
 
 def parse_configuration(text: str, source: str) -> Configuration:
     """`source`: the file, for errors. Raises ConfigError."""
-    audit = document(text, source).only("audit")["audit"].only("ignore", "severity")
+    file = document(text, source).only("audit", ACCEPT)
+    audit = file["audit"].only("ignore", "severity")
+    file[ACCEPT].read(list[_Acceptance] | None)
     audit["ignore"].read(list[_Rule] | None)
     severities = audit["severity"].read(dict[str, Severity] | None) or {}
     for id in severities:
         _check_id(id, audit["severity"][id])
-    return Configuration(tuple(map(_ignore_rule, audit["ignore"].each())), severities)
+    rules, acceptances = map(_ignore_rule, audit["ignore"].each()), map(_acceptance, file[ACCEPT].each())
+    return Configuration(tuple(rules), severities, tuple(acceptances))
+
+
+def _acceptance(entry: Field) -> Acceptance:
+    rule = entry.read(_Acceptance)
+    _check_not_empty(entry)
+    return Acceptance(listed(rule.name), f"{' '.join(rule.reason.split())} ({entry.place})", listed(rule.environment))
+
+
+def _check_not_empty(entry: Field) -> None:
+    """An empty condition would match everything."""
+    for key, value in entry.value.items():
+        if value in ([], "") or (isinstance(value, list) and "" in value):
+            raise entry[key].error("write a text or a list of texts, or remove the condition")
 
 
 def _ignore_rule(entry: Field) -> IgnoreRule:
     rule = entry.read(_Rule)
-    for key in (key for key, value in entry.value.items() if value == [] or "" in listed(getattr(rule, key))):
-        raise entry[key].error("write a text or a list of texts, or remove the condition")
+    _check_not_empty(entry)
     for check in entry["check"].each():
         _check_id(check.value, check)
     checks, kinds, namespaces, names = map(listed, (rule.check, rule.kind, rule.namespace, rule.name))
-    return IgnoreRule(" ".join(rule.reason.split()), entry.place, checks, kinds, namespaces, names, rule.labels)
+    reason = " ".join(rule.reason.split())
+    return IgnoreRule(reason, entry.place, checks, kinds, namespaces, names, rule.labels, listed(rule.environment))
 
 
 def _check_id(id: str, place: Field) -> None:
@@ -132,7 +157,7 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
     """Return the result with the user's severities, and without what the user ignores."""
     objects = objects_by_ref(given)
     findings = by_severity([_with_severity(f, configuration.severities) for f in result.findings])
-    rules = _Rules(objects, configuration.rules)
+    rules = _Rules(objects, [rule for rule in configuration.rules if matches_any(given.environment, rule.environments)])
     of_findings = [rules.about(f, f.subject, f.workload) for f in findings]
     of_undecided = [
         rules.about(u, u.subject) if u.subject.kind else rules.about_namespace(u, _workloads(u, result, given))
@@ -144,6 +169,7 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
         undecided=tuple(u for u, ignored in zip(result.undecided, of_undecided, strict=True) if ignored is None),
         ignored=tuple(i for i in (*of_findings, *of_undecided) if i is not None),
         warnings=(*result.warnings, *_faults_of_annotations(given, objects)),
+        not_judged=with_acceptances(result.not_judged, configuration.acceptances),
         severities=configuration.severities,
     )
 

@@ -1,58 +1,93 @@
 """The main path of an audit: detect, simulate, judge."""
 
-import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
+from dataclasses import dataclass
+from dataclasses import field
+from dataclasses import replace
 from hashlib import sha256
 from itertools import chain
-from typing import Any, Literal
-
-import orjson
-
-from quorate.checks.check import MALFORMED, MALFORMED_ERRORS, Check
+from quorate.checks.check import Check
+from quorate.checks.check import MALFORMED
+from quorate.checks.check import MALFORMED_ERRORS
 from quorate.checks.operators import OPERATOR_SETTING
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
-from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
-from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
-from quorate.drills.alerts.evaluation import judge_alerts, sort_rules
+from quorate.checks.scope import AuditedWorkload
+from quorate.checks.scope import Scope
+from quorate.checks.scope import scopes_of
+from quorate.checks.trial import Simulation
+from quorate.checks.trial import Simulator
+from quorate.checks.trial import Trial
+from quorate.checks.trial import trial_objects
+from quorate.drills.alerts.evaluation import judge_alerts
+from quorate.drills.alerts.evaluation import sort_rules
 from quorate.drills.alerts.report import Alert
-from quorate.drills.deploy import DeployedWorld, deploy
+from quorate.drills.deploy import DeployedWorld
+from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
-from quorate.drills.preparation import PreparedManifests, prepare
-from quorate.drills.trial import NO_RECORDING, Mapper, Recording, run_drill
-from quorate.drills.verdict import Outcome, without_counts
+from quorate.drills.preparation import PreparedManifests
+from quorate.drills.preparation import prepare
+from quorate.drills.trial import Mapper
+from quorate.drills.trial import NO_RECORDING
+from quorate.drills.trial import Recording
+from quorate.drills.trial import run_drill
+from quorate.drills.verdict import Outcome
+from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.names import dns1123_label_errors
-from quorate.kube.objects import name_of, spec_of
+from quorate.kube.objects import name_of
+from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
 from quorate.model.discovery import MOST_MEMBERS
-from quorate.model.disruption import gate, restarts_pods
+from quorate.model.discovery import judged_workload
+from quorate.model.discovery import not_judged_in
+from quorate.model.discovery import not_judged_workload
+from quorate.model.disruption import gate
+from quorate.model.disruption import restarts_pods
 from quorate.model.evidence import Evidence
-from quorate.model.finding import (
-    SEVERITIES,
-    Finding,
-    Proof,
-    Severity,
-    Simulated,
-    Unknown,
-    by_severity,
-    is_at_least,
-    mildest,
-    undecided,
-)
-from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
+from quorate.model.finding import Finding
+from quorate.model.finding import Proof
+from quorate.model.finding import SEVERITIES
+from quorate.model.finding import Severity
+from quorate.model.finding import Simulated
+from quorate.model.finding import Unknown
+from quorate.model.finding import is_at_least
+from quorate.model.finding import mildest
+from quorate.model.fix import Create
+from quorate.model.fix import Edit
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import apply_actions
 from quorate.model.manifests import Manifest
+from quorate.model.not_judged import Judged
+from quorate.model.not_judged import NOT_DEPLOYED
+from quorate.model.not_judged import NotJudged
+from quorate.model.not_judged import REPORT_IT
+from quorate.model.not_judged import blocking
+from quorate.model.not_judged import exit_code
+from quorate.model.not_judged import merge_environments
+from quorate.model.not_judged import unexpected
 from quorate.model.operators.fixes import for_resource
 from quorate.model.workload import REHEARSED
-from quorate.monitoring.promtool import Promtool, PromtoolError
+from quorate.monitoring.promtool import Promtool
+from quorate.monitoring.promtool import PromtoolError
 from quorate.simulator.cluster_copy import copy_cluster
-from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.simulator.world import World
+from quorate.simulator.world import WorldConfig
+from quorate.simulator.world import create_world
+from typing import Any
+from typing import Literal
+import orjson
+import re
 
 # The result of an audit, and the places of its findings.
 
@@ -78,9 +113,9 @@ class AuditResult:
     kind         "manifests", "cluster" or "dump"
     checks       the ids of those that ran
     skipped      id -> why it does not apply to this input, e.g. "needs a cluster"
-    workloads    the stateful workloads that were audited
+    judged       the stateful workloads that were audited
     warnings     what was left out or assumed
-    unread       why files could not be read; no check can tell anything about them
+    not_judged   what could not be read, rendered or simulated; no check can tell anything about it
     severities   id -> the severity that the configuration gives to a check
     ignored      what is neither in `findings` nor in `undecided`, as the user ignores it
     baselined    the findings that the baseline has; they are not in `findings`
@@ -94,21 +129,26 @@ class AuditResult:
     undecided: tuple[Finding, ...] = ()
     checks: tuple[str, ...] = ()
     skipped: Mapping[str, str] = field(default_factory=dict)
-    workloads: tuple[ObjectRef, ...] = ()
+    judged: tuple[Judged, ...] = ()
     warnings: tuple[str, ...] = ()
-    unread: tuple[str, ...] = ()
+    not_judged: tuple[NotJudged, ...] = ()
     severities: Mapping[str, Severity] = field(default_factory=dict)
     ignored: tuple[Ignored, ...] = ()
     baselined: tuple[Finding, ...] = ()
     worsened: Mapping[str, Severity] = field(default_factory=dict)
     gone: tuple[str, ...] = ()
 
+    @property
+    def workloads(self) -> tuple[ObjectRef, ...]:
+        """Those that were judged, each once."""
+        return tuple(dict.fromkeys(workload.ref for workload in self.judged))
+
     def status(self, check: str) -> Status:
         if any(f.check == check for f in (*self.findings, *self.baselined)):
             return "found"
         if check not in self.checks:
             return "skipped"
-        if self.unread or any(u.check == check for u in self.undecided):
+        if blocking(self.not_judged) or any(u.check == check for u in self.undecided):
             return "could not tell"
         return "ignored" if any(i.what.check == check for i in self.ignored) else "passed"
 
@@ -117,29 +157,31 @@ class AuditResult:
         return fail_on is not None and is_at_least(self.severities.get(check, check_named(check).severity), fail_on)
 
     def exit_code(self, fail_on: Severity | None) -> int:
-        """Return 1 for a finding of this severity or worse, else 2 if a check that can find one could not tell, else 0."""
+        """Return 1 for a finding of this severity or worse, 2 for what is unknown, else 0; see `not_judged.exit_code`."""
         if fail_on is None:
             return 0
-        if any(is_at_least(f.severity, fail_on) for f in self.findings):
-            return 1
-        return 2 if self.unread or any(self.could_fail(u.check, fail_on) for u in self.undecided) else 0
+        code = exit_code(any(is_at_least(f.severity, fail_on) for f in self.findings), self.not_judged)
+        return code or (2 if any(self.could_fail(u.check, fail_on) for u in self.undecided) else 0)
 
 
-def combined(results: Sequence[AuditResult], source: str, unread: Sequence[str] = ()) -> AuditResult:
-    """Return one result for several audits of manifests, to which no baseline has been applied yet."""
-    findings = {(f.key, f.place): f for r in results for f in r.findings}
+def combined(results: Sequence[AuditResult], source: str) -> AuditResult:
+    """Return one result for the audits of several environments, to which no baseline has been applied yet."""
+    checks = tuple(dict.fromkeys(c for r in results for c in r.checks))
+    ignored: dict[tuple[str, ObjectRef | str], list[Finding]] = {}
+    for one in chain.from_iterable(r.ignored for r in results):
+        ignored.setdefault((one.reason, one.by), []).append(one.what)
     return AuditResult(
-        "manifests",
+        results[0].kind if results else "manifests",
         source,
-        by_severity(list(findings.values())),
-        tuple(dict.fromkeys(u for r in results for u in r.undecided)),
-        tuple(dict.fromkeys(c for r in results for c in r.checks)),
-        {id: why for r in results for id, why in r.skipped.items()},
-        tuple(chain.from_iterable(r.workloads for r in results)),
+        tuple(sorted(merge_environments(f for r in results for f in r.findings), key=_worst_first)),
+        merge_environments(u for r in results for u in r.undecided),
+        checks,
+        {id: why for r in results for id, why in r.skipped.items() if id not in checks},
+        merge_environments(w for r in results for w in r.judged),
         tuple(dict.fromkeys(w for r in results for w in r.warnings)),
-        tuple(unread),
+        merge_environments(n for r in results for n in r.not_judged),
         {id: severity for r in results for id, severity in r.severities.items()},
-        tuple(chain.from_iterable(r.ignored for r in results)),
+        tuple(Ignored(what, *why) for why, findings in ignored.items() for what in merge_environments(findings)),
     )
 
 
@@ -298,17 +340,17 @@ def play_task(task: Task) -> list[Proof]:
 # Workloads that the checks cannot judge as they are written. Their silence about such a workload is no pass.
 
 CORRECT_IT = "correct the manifest, or audit it with its placeholders filled in"
+Obstacle = tuple[ObjectRef, str, str]
+"""(the workload, why it cannot be judged, what would help)."""
 
 
-def unjudged(scopes: Sequence[Scope], checks: Sequence[Check], findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Yield "could not tell" for each check of workloads, unless an error already says that the API server refuses the object."""
+def _unjudged(scopes: Sequence[Scope], findings: Sequence[Finding]) -> Iterator[Obstacle]:
+    """Leave out the objects of which an error already says that the API server refuses them."""
     refusals = {f.subject: f for f in findings if f.check == "schema" and f.proof.kind == "played"}
     unplayed = {f.workload for f in findings if f.proof.kind == "not played"}
     refused = {ref for ref in unplayed if ref is not None and (ref in refusals or _has_invalid_name(ref))}
     for scope in (s for s in scopes if s.namespace):
-        for ref, reason, advice in _obstacles(scope, refused):
-            if ref not in refusals or refusals[ref].severity != "error":
-                yield from (undecided(ref, reason, Fix(advice), check=c.id) for c in checks if SETS in c.needs)
+        yield from (o for o in _obstacles(scope, refused) if o[0] not in refusals or refusals[o[0]].severity != "error")
 
 
 def _has_invalid_name(ref: ObjectRef) -> bool:
@@ -316,12 +358,11 @@ def _has_invalid_name(ref: ObjectRef) -> bool:
     return bool(dns1123_label_errors(ref.namespace)) or ref.name.endswith("-")
 
 
-def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[tuple[ObjectRef, str, str]]:
-    """Yield (the workload, why it cannot be judged, what would help)."""
+def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[Obstacle]:
     for obj in scope.list(SETS):
         ref = ObjectRef.of(obj)
         if (spec_of(obj).get("replicas") or 0) > MOST_MEMBERS:
-            yield ref, f"it has more than {MOST_MEMBERS} members", ""
+            yield ref, f"it has more than {MOST_MEMBERS} members", "correct spec.replicas"
         elif scope.workload(ref) is None:
             yield ref, "it lacks a selector, containers or a part of a claim template", CORRECT_IT
     for workload in scope.workloads:
@@ -330,7 +371,7 @@ def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[tuple[ObjectRe
         elif path := scope.evidence.mistyped.get(workload.ref):
             yield workload.ref, f"{path} has a value of the wrong type", CORRECT_IT
         elif workload.ref in refused:
-            yield workload.ref, "the simulated API server refuses it, so nothing can be played", CORRECT_IT
+            yield workload.ref, "the simulated API server refuses it, so nothing can be simulated", CORRECT_IT
 
 
 # The main path of an audit: detect, play, judge.
@@ -356,46 +397,73 @@ def audit(
     skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}
     skipped |= {c.id: NEEDS_MANIFESTS for c in checks if c.only_manifests and given.is_live}
     checks = [c for c in checks if c.id not in skipped]
-    scopes = scopes_of(given)
+    scopes, obstacles = _readable_scopes(given)
     suspicions: dict[str, Suspicion] = {}
     unknown: list[Finding] = []
     for number, scope in enumerate(scopes):
         on_progress(f"{number} of {len(scopes) - 1} namespaces checked")
-        for found in (f for check in checks for f in check.run(scope)):
+        for found in _detected(scope, checks, obstacles):
             if found.is_undecided:
                 unknown.append(found)
             else:
                 suspicions.setdefault(found.key, Suspicion(_playable(found, scope), scope))
     proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
-    judged = {key: f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None}
-    explained = {(check, f.workload) for f in judged.values() if f.proof.kind == "played" for check in f.explains}
-    judged = {key: f for key, f in judged.items() if (f.check, f.workload) not in explained}
-    findings = list(judged.values())
-    unknown += unjudged(scopes, checks, findings)
-    unknown += [u for key, f in judged.items() if (u := _unproven(suspicions[key], f.proof))]
+    proven = {key: f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None}
+    explained = {(check, f.workload) for f in proven.values() if f.proof.kind == "played" for check in f.explains}
+    proven = {key: f for key, f in proven.items() if (f.check, f.workload) not in explained}
+    findings = list(proven.values())
+    obstacles += _unjudged(scopes, findings)
+    obstacles += filter(None, (_unproven(suspicions[key], f.proof) for key, f in proven.items()))
+    missing: dict[ObjectRef, NotJudged] = {}
+    for ref, reason, advice in obstacles:
+        missing.setdefault(ref, not_judged_workload(given, ref, reason, Fix(advice)))
+    judged = (judged_workload(given, w.ref) for s in scopes for w in s.workloads if w.ref not in missing)
     silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in unknown}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
     return AuditResult(
         given.kind,
         given.source,
-        tuple(sorted(findings, key=_worst_first)),
-        tuple(dict.fromkeys(unknown)),
+        tuple(replace(f, environments=given.environments) for f in sorted(findings, key=_worst_first)),
+        tuple(replace(u, environments=given.environments) for u in dict.fromkeys(unknown)),
         tuple(c.id for c in checks if c.id not in skipped),
         skipped,
-        tuple(dict.fromkeys(w.written for s in scopes for w in s.workloads)),
+        tuple(replace(workload, place=shown_place(workload.place)) for workload in judged),
         given.remarks,
+        tuple(replace(n, place=shown_place(n.place)) for n in (*missing.values(), *not_judged_in(given))),
     )
 
 
-def _unproven(suspicion: Suspicion, proof: Proof) -> Finding | None:
+def _readable_scopes(given: Evidence) -> tuple[list[Scope], list[Obstacle]]:
+    """Return the scopes, and the namespaces whose workloads cannot even be listed."""
+    scopes, obstacles = [], []
+    for scope in scopes_of(given):
+        try:
+            scope.workloads  # noqa: B018
+            scopes.append(scope)
+        except Exception as error:  # one namespace must not end the audit of all others
+            obstacles.append((ObjectRef("Namespace", "", scope.namespace), unexpected(error), REPORT_IT))
+    return scopes, obstacles
+
+
+def _detected(scope: Scope, checks: Sequence[Check], obstacles: list[Obstacle]) -> Iterator[Finding]:
+    """Yield what the checks find. If one fails, add the workloads that it may have missed to `obstacles`."""
+    for check in checks:
+        try:
+            yield from check.run(scope)
+        except Exception as error:  # one check must not end the audit
+            refs = [w.ref for w in scope.workloads] or [ObjectRef("Namespace", "", scope.namespace)]
+            obstacles += ((ref, f"the check {check.id} ended with {unexpected(error)}", REPORT_IT) for ref in refs)
+
+
+def _unproven(suspicion: Suspicion, proof: Proof) -> Obstacle | None:
     """A finding whose simulation has failed is no error, but it may well be one."""
     finding, workload = suspicion.finding, suspicion.scope.workload(suspicion.finding.workload)
     has_failed = isinstance(proof, Unknown) and finding.simulation is not None
     may_be_error = finding.severity == check_named(finding.check).severity == "error"
     if not has_failed or not may_be_error or (workload is not None and workload.operator):
         return None
-    reason = f"whether the finding in {finding.subject.argument} is an error, as it could not be played"
-    return undecided(finding.subject, reason, check=finding.check)
+    reason = f"its finding {finding.check} may be an error, but cannot be simulated: {proof.text}"
+    return finding.workload or finding.subject, reason, NOT_DEPLOYED
 
 
 def _playable(finding: Finding, scope: Scope) -> Finding:

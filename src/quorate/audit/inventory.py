@@ -16,8 +16,11 @@ from quorate.kube.objects import spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import TO_FILE, KubeconfigOptions, placeholder, quorate
+from quorate.model.discovery import not_judged_in
 from quorate.model.evidence import Evidence
+from quorate.model.not_judged import Acceptance, NotJudged, with_acceptances
 from quorate.model.wording import plural, some
+from quorate.report.coverage import not_judged_data, not_judged_sections
 from quorate.report.document import Document, Gap, Paragraph, Section, Span, code, optional, table
 from quorate.report.formats import Formats
 
@@ -54,15 +57,17 @@ class WorkloadInventory:
 
     entries: tuple[InventoryEntry, ...]
     gaps: tuple[str, ...]
+    not_judged: tuple[NotJudged, ...] = ()
 
 
-def inventory_of(given: Evidence) -> WorkloadInventory:
+def inventory_of(given: Evidence, acceptances: Sequence[Acceptance] = ()) -> WorkloadInventory:
     scopes = [scope for scope in scopes_of(given) if scope.namespace]
     workloads = sorted((w for s in scopes for w in s.workloads), key=lambda w: (w.namespace, w.name))
     gaps = (
         s.unread(resource).proof.text for s in scopes for resource in (SETS, DEPLOYMENTS) if not s.was_read(resource)
     )
-    return WorkloadInventory(tuple(map(_entry, workloads)), tuple(dict.fromkeys(gaps)))
+    not_judged = with_acceptances(not_judged_in(given), acceptances)
+    return WorkloadInventory(tuple(map(_entry, workloads)), tuple(dict.fromkeys(gaps)), not_judged)
 
 
 def _entry(workload: AuditedWorkload) -> InventoryEntry:
@@ -242,6 +247,7 @@ def inventory_document(report: InventoryReport, format: str = "table") -> Docume
     first = int(format == "table" and len({row[0] for row in report.rows}) == 1)
     workloads = table(HEADINGS[first:], (row[first:] for row in report.rows), keys=2 - first)
     blocks = [*optional(FIRST_DAY, [workloads] if report.rows else []), Gap(), *map(Paragraph, report.notes)]
+    blocks += not_judged_sections(report.inventory.not_judged)
     for day in report.days:
         title = (f"Day {day.number}: {day.title}", Span(f" ({day.note})" if day.note else "", "dim"))
         blocks.append(Section(title, code(day.commands, indent=4)))
@@ -252,7 +258,13 @@ def inventory_data(report: InventoryReport) -> dict[str, Any]:
     """null stands for what is not known."""
     days = [{"day": d.number, "title": d.title, "commands": list(d.commands), "note": d.note} for d in report.days]
     workloads = list(map(_entry_data, report.inventory.entries))
-    return {"source": report.subject, "workloads": workloads, "gaps": list(report.inventory.gaps), "plan": days}
+    return {
+        "source": report.subject,
+        "workloads": workloads,
+        "gaps": list(report.inventory.gaps),
+        "notJudged": not_judged_data(report.inventory.not_judged),
+        "plan": days,
+    }
 
 
 def _entry_data(entry: InventoryEntry) -> dict[str, Any]:

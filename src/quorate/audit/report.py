@@ -23,7 +23,21 @@ from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated, is_at_least
 from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
+from quorate.model.not_judged import blocking
 from quorate.model.wording import join_words, plural
+from quorate.report.coverage import (
+    NOT_JUDGED,
+    Mark,
+    count_of,
+    coverage_data,
+    in_environments,
+    not_judged_counts,
+    not_judged_sections,
+    not_judged_suites,
+    scope_text,
+    with_coverage,
+    workload_table,
+)
 from quorate.report.document import (
     Block,
     Code,
@@ -42,7 +56,7 @@ from quorate.report.document import (
 )
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
-from quorate.report.sarif import Result, Rule, Run
+from quorate.report.sarif import Notification, Result, Rule, Run
 
 # Who writes an object of a cluster, and would take back a change by kubectl.
 
@@ -135,7 +149,7 @@ class Report:
         result = self.result
         if result.findings:
             return result.findings[0].severity
-        if result.undecided or result.unread:
+        if result.undecided or blocking(result.not_judged):
             return "could not tell"
         return "passed" if result.workloads or result.baselined or result.ignored else "nothing to audit"
 
@@ -183,7 +197,7 @@ def gaps(report: Report) -> list[Uncertainty]:
     for undecided in report.result.undecided:
         like = undecided.proof.text if report.verbose else VARYING_IN_REASONS.sub(r"\1", undecided.proof.text)
         by_reason.setdefault(NOT_IN_DUMP if undecided.fix == DUMP_AGAIN else like, []).append(undecided)
-    found = [Uncertainty(reason, "no check has seen it") for reason in report.result.unread]
+    found = []
     for group in by_reason.values():
         first, *others = _distinct(u.proof.text for u in group)
         reason = f"{first} (and {len(others)} like it)" if others else first
@@ -257,16 +271,18 @@ def summary_line(report: Report) -> str:
     result = report.result
     severities = Counter(f.severity for f in result.findings)
     parts = [", ".join(plural(severities[s], s) for s in SEVERITIES if severities[s])]
-    if report.verdict == "nothing to audit":
+    if result.not_judged and not (result.judged or result.findings):
+        parts = ["Nothing was judged"]
+    elif report.verdict == "nothing to audit":
         parts = [f"No stateful workload ({STATEFUL}): nothing to audit"]
     elif not result.findings:
         parts = ["No new findings" if result.baselined else "No findings"]
     if result.workloads:
-        parts[0] += f" in {plural(len(result.workloads), 'stateful workload')}"
+        parts[0] += f" in {scope_text(result.judged)}"
+    parts += not_judged_counts(result.not_judged)
     if result.undecided:
         parts.append(f"{plural(len({u.check for u in result.undecided}), 'check')} could not tell")
     counts = (
-        (result.unread, "could not be read"),
         (result.ignored, "ignored"),
         (result.baselined, "in the baseline"),
         (result.gone, "of the baseline no longer found"),
@@ -411,68 +427,46 @@ def _sizes(spec: Obj) -> dict[str, object]:
     return {name_of(t): field_at(t["spec"], "resources", "requests").get("storage") for t in templates}
 
 
-# The rows of a table of findings. In a long one, warnings and notes that say the same of many objects share a row.
+# The findings whose details are shown.
 
 MAX_FIXES = 12
-"""With more findings than these, text shows one fix for each check, and findings may share a row."""
-MIN_ALIKE = 3
-MAX_NAMES = 20
-VARYING_IN_FINDINGS = lazy_regex(r" \(with [^)]*\)|\d[\d.hms]*(?: volumes?\b)?")
-"""Numbers, durations, and the names of other workloads."""
+"""With more findings than these, text shows the details of one for each check."""
 
 
 @dataclass(frozen=True, slots=True)
 class FindingRow:
-    """`alike`: the further findings for which it stands."""
+    """`alike`: the same finding of the same manifest, where environments put it into other namespaces."""
 
     number: int
     finding: Finding
     alike: tuple[Finding, ...] = ()
 
     @property
-    def others(self) -> str:
-        """Such as "likewise 3 more: db, logs in prod; db in test"; "" if there are none."""
-        names: dict[str, list[str]] = {}
-        for finding in self.alike[:MAX_NAMES]:
-            names.setdefault(finding.subject.namespace, []).append(finding.subject.name)
-        listed = "; ".join(
-            ", ".join(own) + (f" in {namespace}" if namespace else "") for namespace, own in names.items()
-        )
-        rest = "; -v shows all" if len(self.alike) > MAX_NAMES else ""
-        return f"likewise {len(self.alike)} more: {listed}{rest}" if self.alike else ""
+    def environments(self) -> str:
+        return in_environments(name for finding in (self.finding, *self.alike) for name in finding.environments)
 
 
 def rows_of(report: Report) -> list[FindingRow]:
-    findings = report.result.findings
     groups: dict[object, list[Finding]] = {}
-    likenesses = [_likeness(f, report) for f in findings]
-    counts = Counter(likenesses)
-    for position, (finding, likeness) in enumerate(zip(findings, likenesses, strict=True)):
-        groups.setdefault(likeness if likeness and counts[likeness] >= MIN_ALIKE else position, []).append(finding)
+    for position, finding in enumerate(report.result.findings):
+        key: object = position
+        if finding.environments and finding.place:
+            text = f"{finding.message} {as_text(finding, report)}".replace(finding.subject.namespace, "")
+            key = finding.check, finding.severity, finding.subject.label, finding.place, text
+        groups.setdefault(key, []).append(finding)
     return [FindingRow(number, first, tuple(alike)) for number, (first, *alike) in enumerate(groups.values(), 1)]
 
 
-def _likeness(finding: Finding, report: Report) -> tuple[str, ...]:
-    """Return what findings of one row have in common; () for one that needs its own, as each error and each line of a file does."""
-    if _shows_all(report) or finding.severity == "error" or finding.place or finding.key in report.result.worsened:
-        return ()
-    return finding.check, finding.severity, VARYING_IN_FINDINGS.sub("", f"{finding.message}; {finding.proof_line}")
-
-
-def _shows_all(report: Report) -> bool:
-    return report.verbose or len(report.result.findings) <= MAX_FIXES
-
-
-def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[int, Finding, int]]:
-    """Return (the number of its row, finding, how many further findings of its check it stands for)."""
-    if _shows_all(report):
-        return [(row.number, row.finding, 0) for row in rows]
-    counts = Counter(f.check for f in report.result.findings)
-    return [(r.number, r.finding, counts.pop(r.finding.check) - 1) for r in rows if r.finding.check in counts]
+def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[FindingRow, int]]:
+    """Return (row, how many further findings of its check it stands for)."""
+    if report.verbose or len(rows) <= MAX_FIXES:
+        return [(row, 0) for row in rows]
+    counts = Counter(row.finding.check for row in rows)
+    return [(row, counts.pop(row.finding.check) - 1) for row in rows if row.finding.check in counts]
 
 
 def more_fixes(finding: Finding, more: int) -> str:
-    return f"{plural(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"
+    return f"{plural(more, 'more finding')} of this check; to see them add: --check {finding.check} -v"
 
 
 # What the audit says about its checks: their list, and the explanation of one.
@@ -518,12 +512,13 @@ def check_formats(check: Check) -> Formats:
     return Formats(lambda: check_data(check), lambda _: document)
 
 
-# An audit as a document: a row for each finding, the worst first; how to fix them; what could not be told; the counts.
+# An audit as a document: a row for each finding or workload, the worst first; the fixes; what is unknown; the counts.
 
 HEADINGS = ("#", "Severity", "Check", "Object", "What is wrong, and the proof")
 MIN_TEXT_WIDTH = 70
 """If fewer columns remain beside the names, what is wrong is printed below them."""
 MAX_GAPS = 15
+VERDICTS = ("error", NOT_JUDGED, "warning", "unknown", "note", "passed")
 
 
 def audit_document(report: Report, format: str = "table") -> Document:
@@ -531,13 +526,16 @@ def audit_document(report: Report, format: str = "table") -> Document:
     result, is_page = report.result, format in ("markdown", "html")
     report = replace(report, verbose=True) if format == "html" else report
     rows = rows_of(report)
-    named = list(zip(rows, _names(report, rows), strict=True))
+    has_overview = count_of(result.judged) > 1 or len(rows) > MAX_FIXES
     counts = Paragraph(summary_line(report), "strong" if is_page else status(report.verdict).style)
     not_counted = [Item(f"{check}, {where}: {why}") for check, where, why in accepted(result) if report.show_ignored]
     blocks = [
         Gap(),
-        Table(HEADINGS, [_row(row, name, report, is_page) for row, name in named], right=(0,), prose=MIN_TEXT_WIDTH),
-        *optional("How to fix them" if len(result.findings) > 1 else "How to fix it", _fixes(report, named, format)),
+        workload_table(result.judged, _marks(report, rows), result.not_judged, VERDICTS)
+        if has_overview
+        else Table(HEADINGS, [_row(row, report, is_page) for row in rows], right=(0,), prose=MIN_TEXT_WIDTH),
+        *optional("How to fix them" if len(rows) > 1 else "How to fix it", _fixes(report, rows, format, has_overview)),
+        *not_judged_sections(result.not_judged, report.verbose),
         *optional("Could not tell", _gaps(report, None if report.verbose or is_page else MAX_GAPS)),
         *optional("Not counted", not_counted, fold="closed"),
         Gap(),
@@ -553,37 +551,53 @@ def audit_document(report: Report, format: str = "table") -> Document:
     return Document(f"Audit of {report.subject}", [counts, *blocks] if is_page else [*blocks, counts], report.verdict)
 
 
-def _names(report: Report, rows: Sequence[FindingRow]) -> list[str]:
-    """Name the object of each row: with its namespace if there are several, with its file if another has its name."""
-    findings = report.result.findings
-    several = len({ref.namespace for ref in (*report.result.workloads, *(f.subject for f in findings))} - {""}) > 1
-    files = Counter(ref for ref, _ in {(f.subject, file_of(f.place)) for f in findings})
-    return [
-        (object_name(f.subject) if several else f.subject.argument)
-        + (f" ({file_of(f.place)})" if files[f.subject] > 1 else "")
-        for f in (row.finding for row in rows)
-    ]
+def _marks(report: Report, rows: Sequence[FindingRow]) -> Iterator[Mark]:
+    shown = [row for row, _ in fixes_to_show(report, rows)]
+    numbers, examples = {row.number for row in shown}, {row.finding.check: row.number for row in shown}
+    for row in rows:
+        link = f"finding-{row.number if row.number in numbers else examples[row.finding.check]}"
+        for f in (row.finding, *row.alike):
+            yield Mark(f.workload or f.subject, f.severity, f.check, f.environments, shown_place(f.place), link)
+    for workload in report.result.judged:
+        about = (workload.ref, ObjectRef("", workload.ref.namespace, ""), ObjectRef("", "", ""))
+        for undecided in (u for u in report.result.undecided if u.subject in about):
+            here = tuple(name for name in undecided.environments if name in workload.environments)
+            if here or not workload.environments:
+                yield Mark(workload.ref, "unknown", "could not tell", here)
 
 
-def _row(row: FindingRow, name: str, report: Report, is_page: bool) -> Row:
+def _name_of(row: FindingRow, report: Report, with_namespace: bool) -> str:
+    """Name its object as the user knows it: what an operator makes by its custom resource."""
     finding = row.finding
-    check, name = Span(finding.check, link=f"finding-{row.number}"), object_name(finding.subject) if is_page else name
-    notes = (shown_place(finding.place) if is_page else "", row.others)
+    made = next((w for w in report.result.judged if w.resource and w.ref == finding.subject), None)
+    name = made.title if made else finding.subject.argument
+    if finding.environments:
+        return name + row.environments
+    return f"{name} in {finding.subject.namespace}" if with_namespace and finding.subject.namespace else name
+
+
+def _row(row: FindingRow, report: Report, is_page: bool) -> Row:
+    finding = row.finding
+    check, name = Span(finding.check, link=f"finding-{row.number}"), _name_of(row, report, is_page)
     cells = (str(row.number), status(finding.severity), check, name, statement(finding, report.result))
-    return Row(cells, [Span(note, "dim") for note in notes if note])
+    return Row(cells, [Span(shown_place(finding.place), "dim")] if is_page and finding.place else [])
 
 
-def _fixes(report: Report, named: Sequence[tuple[FindingRow, str]], format: str) -> Iterator[Block]:
-    for number, finding, more in fixes_to_show(report, [row for row, _ in named]):
+def _fixes(report: Report, rows: Sequence[FindingRow], format: str, has_overview: bool) -> Iterator[Block]:
+    several = len({ref.namespace for ref in (*report.result.workloads, *(r.finding.subject for r in rows))} - {""}) > 1
+    for number, (row, more) in enumerate(fixes_to_show(report, rows), 1):
+        finding = row.finding
         blocks = [*_fix(finding, report, format), Paragraph(more_fixes(finding, more) if more else "", "dim")]
+        if has_overview or format == "html":
+            what = (status(finding.severity), f" {finding.check}: {statement(finding, report.result)}")
+            blocks.insert(0, Paragraph(what))
         is_open = format == "html" and finding.severity == "error" and number <= MAX_FIXES
-        title = f"{named[number - 1][1]}: {fix_title(finding)}"
-        yield Section(title, blocks, "open" if is_open else "closed", f"finding-{number}", f"{number}. ")
+        title = f"{_name_of(row, report, several)}: {fix_title(finding)}"
+        yield Section(title, blocks, "open" if is_open else "closed", f"finding-{row.number}", f"{number}. ")
 
 
 def _fix(finding: Finding, report: Report, format: str) -> Iterator[Block]:
     if format == "html":
-        yield Paragraph((status(finding.severity), f" {finding.check}: {statement(finding, report.result)}"))
         yield Paragraph(description(check_named(finding.check)), "dim")
     if not finding.fix.edits and (place := shown_place(finding.place)):
         yield Paragraph(f"In {place}", "dim")
@@ -619,19 +633,21 @@ def report_data(report: Report) -> Data:
         "exitCode": result.exit_code(report.fail_on),
         "counts": {
             **{severity: sum(f.severity == severity for f in result.findings) for severity in SEVERITIES},
-            "couldNotTell": len(result.undecided) + len(result.unread),
+            "couldNotTell": len(result.undecided),
+            "notJudged": len(blocking(result.not_judged)),
             "ignored": len(result.ignored),
             "inBaseline": len(result.baselined),
             "goneFromBaseline": len(result.gone),
         },
         "findings": [_finding(f, report) for f in result.findings],
         "couldNotTell": [_undecided(u) for u in result.undecided],
-        "unread": list(result.unread),
+        "unread": [f"{n.place or n.name}: {n.reason}" for n in blocking(result.not_judged)],
         "ignored": [_ignored(i, report) for i in result.ignored],
         "inBaseline": [_finding(f, report) for f in result.baselined],
         "goneFromBaseline": list(result.gone),
         "checks": {id: result.status(id) for id in sorted((*result.checks, *result.skipped))},
         "workloads": [ref_data(w) for w in result.workloads],
+        **coverage_data(result.judged, result.not_judged),
         "warnings": list(result.warnings),
     }
 
@@ -657,6 +673,7 @@ def _finding(finding: Finding, report: Report) -> Data:
         "workload": ref_data(finding.workload),
         "field": finding.field,
         "place": shown_place(finding.place),
+        "environments": list(finding.environments),
         "message": finding.message,
         "evidence": list(finding.evidence),
         "proof": {
@@ -699,6 +716,7 @@ def _undecided(undecided: Finding) -> Data:
         "check": undecided.check,
         "namespace": undecided.subject.namespace,
         "object": ref_data(undecided.subject),
+        "environments": list(undecided.environments),
         "reason": undecided.proof.text,
         "advice": advice_text(undecided.fix),
     }
@@ -726,11 +744,15 @@ def _suites(report: Report) -> Suites:
     """Return a suite for each check, with a case for each finding."""
     result = report.result
     suites = [Suite(id, list(_cases(id, report))) for id in sorted((*result.checks, *result.skipped))]
-    unread = [
-        Case("input", why.partition(": ")[0], "error" if report.fail_on else "skipped", f"could not tell: {why}")
-        for why in result.unread
-    ]
-    return Suites("quorate audit", [*suites, Suite("input", unread)] if unread else suites)
+    concerned = {f.workload or f.subject for f in (*result.findings, *result.baselined, *result.undecided)}
+    sound = (w for w in result.judged if w.ref not in concerned)
+    cases = [Case("judged", f"{w.title} in {w.ref.namespace}{_in_brackets(w.environments)}") for w in sound]
+    suites += [Suite("judged", cases)] if cases else []
+    return Suites("quorate audit", [*suites, *not_judged_suites(result.not_judged, report.fail_on is not None)])
+
+
+def _in_brackets(environments: Sequence[str]) -> str:
+    return f" ({', '.join(environments)})" if environments else ""
 
 
 def _cases(check: str, report: Report) -> Iterator[Case]:
@@ -750,13 +772,12 @@ def _cases(check: str, report: Report) -> Iterator[Case]:
     if status == "skipped":
         yield Case(check, ALL, "skipped", result.skipped[check])
     elif status == "passed":
-        yield Case(check, ALL) if result.workloads else Case(check, ALL, "skipped", "there is no stateful workload")
+        yield Case(check, ALL) if result.workloads else Case(check, ALL, "skipped", "no workload was judged")
 
 
 def _name(what: Finding) -> str:
-    return (
-        f"{object_name(what.subject)}: {what.field}".rstrip(": ") if not what.is_undecided else place_of_undecided(what)
-    )
+    name = place_of_undecided(what) if what.is_undecided else f"{object_name(what.subject)}: {what.field}".rstrip(": ")
+    return name + _in_brackets(what.environments)
 
 
 def _run(report: Report, folder: PurePath, root: PurePath) -> Run:
@@ -774,14 +795,16 @@ def _run(report: Report, folder: PurePath, root: PurePath) -> Run:
         ),
         *(_result(finding, report, "in the baseline") for finding in result.baselined),
     ]
-    notifications: list[tuple[Severity, str]] = [
-        ("warning", f"Could not tell: {gap.reason}: {gap.concerns}. {gap.advice}") for gap in gaps(report)
+    notifications = [
+        *(Notification("warning", f"Could not tell: {g.reason}: {g.concerns}. {g.advice}") for g in gaps(report)),
+        *(Notification("note", warning) for warning in result.warnings),
     ]
-    notifications += [("note", warning) for warning in result.warnings]
-    return Run("audit", rules, results, folder, root, notifications, result.exit_code(report.fail_on) != 2)
+    run = Run("audit", rules, results, folder, root, notifications, result.exit_code(report.fail_on) != 2)
+    return with_coverage(run, result.judged, result.not_judged)
 
 
 def _result(finding: Finding, report: Report, accepted: str = "", is_annotated: bool = False) -> Result:
     caveat = f" Mind: {finding.fix.risk}" if finding.fix.risk else ""
-    text = f"{object_name(finding.subject)}: {statement(finding, report.result)}. Fix: {fix_title(finding)}.{caveat}"
-    return Result(finding, text, shown_place(finding.place), finding.key, accepted, is_annotated)
+    name = object_name(finding.subject) + _in_brackets(finding.environments)
+    text = f"{name}: {statement(finding, report.result)}. Fix: {fix_title(finding)}.{caveat}"
+    return Result(finding, text, shown_place(finding.place), finding.key, accepted, is_annotated, finding.environments)

@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.checks.resources import SETS
 from quorate.checks.scope import Scope
-from quorate.model.finding import Finding, Severity, undecided
+from quorate.model.finding import Finding, Severity
 
 Detect = Callable[[Scope], Iterable[Finding]]
 
@@ -55,15 +55,12 @@ class Check:
                 yield replace(finding, check=self.id, title=self.title)
 
     def run(self, scope: Scope) -> Iterator[Finding]:
-        """Like `detect`, but it is undecided if what it needs was not read, or if an object is malformed."""
+        """Like `detect`, but it is undecided if what it needs was not read."""
         if scope.is_live and (unread := [r for r in self.needs if not scope.was_read(r)]):
             if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
                 yield replace(scope.unread(unread[0]), check=self.id)
             return
-        try:
-            yield from self.detect(scope)
-        except MALFORMED_ERRORS as error:
-            yield undecided(scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})", check=self.id)
+        yield from self.detect(scope)
 
 
 def check(id: str, title: str, **declaration: Any) -> Callable[[Detect], Check]:

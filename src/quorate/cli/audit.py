@@ -244,9 +244,10 @@ def _chosen_checks(only: Sequence[str], skip: Sequence[str]) -> list[Check]:
 def read_configuration(file: Path | None) -> Configuration:
     """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
     from quorate.audit import configuration
+    from quorate.model.not_judged import CONFIGURATION
     from quorate.system.repository import find_upwards
 
-    file = file or find_upwards(configuration.FILE_NAME)
+    file = file or find_upwards(CONFIGURATION)
     return configuration.Configuration() if file is None else configuration.read_configuration(file)
 
 

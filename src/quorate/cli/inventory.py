@@ -1,5 +1,8 @@
 """quorate inventory: every stateful workload on one page, and the commands for the rest of a seven-day plan."""
 
+from pathlib import Path
+
+from quorate.cli.audit import config_option, read_configuration
 from quorate.cli.inputs import Source, source_options
 from quorate.cli.options import all_namespaces, output_option, software_option
 from quorate.cli.parsing import command
@@ -20,17 +23,18 @@ Exit code: 0 the inventory is complete, 2 workloads could not be read.
 @command(EPILOG)
 @source_options
 @all_namespaces
+@config_option
 @output_option("table", "json", "yaml", "markdown", "html")
 @software_option
-def inventory(source: Source, output: str) -> int:
+def inventory(source: Source, config: Path | None, output: str) -> int:
     """List every stateful workload with software, volumes, budget, spread and newest backup, and what to do next."""
     from quorate.audit.inventory import InventoryReport, further_days, inventory_formats, inventory_of
     from quorate.audit.report import subject_of
 
     with progress() as tell:
         given = source.read(tell)
-        found = inventory_of(given)
+        found = inventory_of(given, read_configuration(config).acceptances)
     warn(*given.remarks)
     days = further_days(found.entries, source.kubeconfig_options)
     inventory_formats(InventoryReport(found, days, subject_of(given.source, given.namespaces))).print(output, UNLIMITED)
-    return 2 if found.gaps else 0
+    return 2 if found.gaps or any(entry.is_blocking for entry in found.not_judged) else 0

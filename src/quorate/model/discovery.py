@@ -1,22 +1,49 @@
 """Finds the applications in evidence: in manifests, a dump or a cluster."""
 
-import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
-from typing import TypeVar
-
 from quorate.kube import Obj
-from quorate.kube.budgets import BUDGETS, is_healthy, refusal
-from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
+from quorate.kube.budgets import BUDGETS
+from quorate.kube.budgets import is_healthy
+from quorate.kube.budgets import refusal
+from quorate.kube.objects import controller_of
+from quorate.kube.objects import labels_of
+from quorate.kube.objects import metadata_of
+from quorate.kube.objects import name_of
+from quorate.kube.objects import spec_of
 from quorate.kube.pod import config_references
-from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, selector
-from quorate.model.application import Application, Decision, applications_of
+from quorate.kube.selectors import Selector
+from quorate.kube.selectors import SelectorIndex
+from quorate.kube.selectors import matches
+from quorate.kube.selectors import of_labels
+from quorate.kube.selectors import selector
+from quorate.model.application import Application
+from quorate.model.application import Decision
+from quorate.model.application import applications_of
 from quorate.model.evidence import Evidence
-from quorate.model.leaders import leaders_of, lock_holders
-from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS, equivalent_sets
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.leaders import leaders_of
+from quorate.model.leaders import lock_holders
+from quorate.model.manifests import Manifest
+from quorate.model.not_judged import Judged
+from quorate.model.not_judged import NotJudged
+from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS
+from quorate.model.operators.equivalent_sets import equivalent_sets
 from quorate.model.pod_owner import owner_of
-from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
+from quorate.model.workload import RESOURCES
+from quorate.model.workload import Workload
+from quorate.model.workload import claims_of
+from quorate.model.workload import namespace_of
+from quorate.model.workload import with_template
+from typing import Literal
+from typing import TypeVar
+import re
 
 W = TypeVar("W", bound=Workload)
 
@@ -50,6 +77,40 @@ def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, bu
         decisions.append(Decision(not reason, reason))
     refused = next((decision for decision in decisions if not decision), None)
     return Decision(True, "; ".join(d.reason for d in decisions if d.reason)) if refused is None else refused
+
+
+def judged_workload(evidence: Evidence, ref: ObjectRef) -> Judged:
+    """Return a workload of the evidence as reports name it."""
+    manifest = manifest_of(evidence, ref)
+    chart = manifest.chart if manifest else None
+    place = (chart and chart.place) or evidence.places.get(ref, "")
+    return Judged(ref, place, None, chart.release if chart else "", evidence.environments)
+
+
+def not_judged_workload(evidence: Evidence, ref: ObjectRef, reason: str, next_step: Fix) -> NotJudged:
+    """Return that a workload of the evidence, or a whole Namespace, cannot be judged."""
+    workload = judged_workload(evidence, ref)
+    name = "/".join(filter(None, workload.shown.data.values()))
+    stateful: Literal["yes", "maybe"] = "maybe" if ref.kind == "Namespace" else "yes"
+    return NotJudged(name, workload.place, " ".join(reason.split()), next_step, stateful, evidence.environments)
+
+
+def not_judged_in(evidence: Evidence) -> list[NotJudged]:
+    """Return what no command can judge, as it was not read or is not understood."""
+    return [replace(entry, environments=evidence.environments) for entry in evidence.not_judged]
+
+
+def manifest_of(evidence: Evidence, ref: ObjectRef) -> Manifest | None:
+    """Return the manifest of an object as it was written."""
+    if "manifests" not in evidence.cache:
+        evidence.cache["manifests"] = {
+            (m.obj["kind"], m.obj["metadata"].get("name"), str(m.obj["metadata"].get("namespace") or ""), m.source): m
+            for m in evidence.manifests
+        }
+    found = (
+        evidence.cache["manifests"].get((ref.kind, ref.name, n, evidence.places.get(ref))) for n in (ref.namespace, "")
+    )
+    return next(filter(None, found), None)
 
 
 def namespace_in(evidence: Evidence, name: str) -> "Namespace":

@@ -155,6 +155,11 @@ class Evidence:
         """Whether the objects come from a cluster, with their status, pods and nodes."""
         return self.kind != "manifests"
 
+    @property
+    def environments(self) -> tuple[str, ...]:
+        """Its environment as results have it: none for a simple input."""
+        return (self.environment,) if self.environment else ()
+
     @cached_property
     def helm_output(self) -> frozenset[str]:
         """The places of documents that helm has rendered elsewhere, for a cluster that is not known."""

@@ -91,6 +91,7 @@ class Finding:
     workload     the workload that suffers; None for objects that belong to none
     title        the kind of mistake or fault in a few words
     place        where the subject is written, "k8s/db.yaml:12"; "" for objects of a cluster
+    environments those of a repository in which it is found
     since        when it began; None if that is not known
     related      the titles of further findings about the same subject
     simulation   what can prove it: it takes a `quorate.checks.trial.Trial`, and must be picklable. None once it has run
@@ -110,6 +111,7 @@ class Finding:
     workload: ObjectRef | None = None
     title: str = ""
     place: str = ""
+    environments: tuple[str, ...] = ()
     since: Instant | None = None
     related: tuple[str, ...] = ()
     simulation: Callable[[Any], Proof] | None = None

@@ -1,9 +1,44 @@
-"""What the input has, but no command could judge. It is named in every report, and is no pass."""
+"""What a command has judged, and what the input has beyond that. The latter is named in every report, and is no pass."""
 
-from dataclasses import dataclass
-from typing import Literal
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from typing import Any, Literal, TypeVar
 
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, ObjectRef
+
+CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
+"""The file, and its key under which users accept what is not judged."""
+NOT_DEPLOYED = "correct what keeps it from starting; if it does start in your cluster, report this as a bug of Quorate"
+REPORT_IT = "check that the manifests are valid; if they are, report this as a bug of Quorate"
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Judged:
+    """A stateful workload that was judged.
+
+    place      where the user edits it; "" in a cluster
+    resource   the custom resource from which an operator makes it
+    release    the Helm release that installs it
+    """
+
+    ref: ObjectRef
+    place: str = ""
+    resource: ObjectRef | None = None
+    release: str = ""
+    environments: tuple[str, ...] = ()
+
+    @property
+    def shown(self) -> ObjectRef:
+        """The object that the user knows."""
+        return self.resource or self.ref
+
+    @property
+    def title(self) -> str:
+        """Such as "statefulset/db", "statefulset/db (release shop)" or "Cluster/invoices"."""
+        name = self.resource.label if self.resource else self.ref.argument if self.ref.kind else self.ref.name
+        return f"{name} (release {self.release})" if self.release else name
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,6 +51,7 @@ class NotJudged:
     next_step   what would let it be judged: a title, and commands to paste
     stateful    "yes": a stateful workload; "maybe": it may hide one, as a chart that was not rendered does;
                 "no": it cannot, as an encrypted Secret
+    accepted    why the configuration accepts that, and where; "" if it does not
     """
 
     name: str
@@ -23,3 +59,71 @@ class NotJudged:
     reason: str
     next_step: Fix
     stateful: Literal["yes", "maybe", "no"] = "maybe"
+    environments: tuple[str, ...] = ()
+    accepted: str = ""
+
+    @property
+    def is_blocking(self) -> bool:
+        """Whether it keeps a run from passing."""
+        return self.stateful != "no" and not self.accepted
+
+    @property
+    def ref(self) -> ObjectRef:
+        """The object that its name stands for; for a path, one without a kind."""
+        kind, *rest = self.name.split("/")
+        is_object = kind[:1].isupper() and len(rest) in (1, 2) and not self.place.startswith(self.name)
+        return ObjectRef(kind, "".join(rest[:-1]), rest[-1]) if is_object else ObjectRef("", "", self.name)
+
+
+def unexpected(error: Exception) -> str:
+    """Return an exception that nothing should have raised as a reason."""
+    return f"an unexpected error ({type(error).__name__}: {error})"
+
+
+def blocking(not_judged: Iterable[NotJudged]) -> list[NotJudged]:
+    return [entry for entry in not_judged if entry.is_blocking]
+
+
+def exit_code(has_failed: bool, not_judged: Iterable[NotJudged]) -> int:
+    """Return 2 if a stateful workload was not judged, else 1 for a failure, else 2 if one may be hidden, else 0."""
+    kinds = {entry.stateful for entry in blocking(not_judged)}
+    return 2 if "yes" in kinds else 1 if has_failed else 2 if kinds else 0
+
+
+@dataclass(frozen=True, slots=True)
+class Acceptance:
+    """An entry of the configuration. `names` and `environments` are patterns as in a shell; without environments, all."""
+
+    names: tuple[str, ...]
+    reason: str
+    environments: tuple[str, ...] = ()
+
+
+def matches_any(name: str, patterns: Sequence[str]) -> bool:
+    """Whether one of these patterns of a shell matches, or there is none."""
+    return not patterns or any(fnmatchcase(name, pattern) for pattern in patterns)
+
+
+def with_acceptances(not_judged: Iterable[NotJudged], acceptances: Sequence[Acceptance]) -> tuple[NotJudged, ...]:
+    """Give each the reason of the first entry that accepts it, environment by environment."""
+
+    def reason(entry: NotJudged) -> str:
+        here = (a for a in acceptances if matches_any("".join(entry.environments), a.environments))
+        return next((a.reason for a in here if matches_any(entry.name, a.names)), "")
+
+    return merge_environments(replace(entry, accepted=reason(entry)) for entry in split_environments(not_judged))
+
+
+def merge_environments(items: Iterable[T]) -> tuple[T, ...]:
+    """Return one item for all that differ only in their field `environments`."""
+    merged: dict[Any, dict[str, None]] = {}
+    item: Any
+    for item in items:
+        merged.setdefault(replace(item, environments=()), {}).update(dict.fromkeys(item.environments))
+    return tuple(replace(item, environments=tuple(names)) for item, names in merged.items())
+
+
+def split_environments(items: Iterable[T]) -> list[T]:
+    """Undo `merge_environments`."""
+    given: Iterable[Any] = items
+    return [replace(item, environments=own) for item in given for own in [(n,) for n in item.environments] or [()]]

@@ -5,10 +5,12 @@ Most of it is found by the checks of the audit, which a rehearsal runs without t
 
 import json
 from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
 from quorate.checks.budgets.coverage import budget_selects_nothing, budgets_overlap
 from quorate.checks.budgets.selection import selects_any
+from quorate.checks.check import MALFORMED_ERRORS
 from quorate.checks.network.services import bootstrap_deadlock, headless_service_missing, service_not_headless
 from quorate.checks.placement.spread import spread_selects_nothing
 from quorate.checks.resources import BUDGETS, SERVICES, VOLUMES
@@ -37,7 +39,10 @@ def cautions(manifests: Sequence[Manifest], applications: Sequence[Application])
     evidence = evidence_of(manifests)
     found = [*_folders_of_nodes(evidence), *_one_volume_for_all(applications)]
     for scope in scopes_of(evidence):
-        checked = [f for check in CHECKS for f in check.run(scope) if _is_worth_a_warning(f, scope)]
+        checked: list[Finding] = []
+        for check in CHECKS:
+            with suppress(*MALFORMED_ERRORS):  # an audit names such objects
+                checked += (f for f in check.run(scope) if _is_worth_a_warning(f, scope))
         found += [*checked, *_idle_budgets(scope, {f.subject for f in checked})]
     return tuple(replace(f, severity="warning", simulation=None, place=evidence.places[f.subject]) for f in found)
 

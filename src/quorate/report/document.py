@@ -15,7 +15,7 @@ Fold = Literal["", "open", "closed"]
 
 STATUS_STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("pass", "passed", "healthy", "done", "correlated"), "good"),
-    **dict.fromkeys(("degraded", "warning", "unknown", "could not tell", "no evidence"), "warning"),
+    **dict.fromkeys(("degraded", "warning", "unknown", "could not tell", "not judged", "no evidence"), "warning"),
     **dict.fromkeys(("fail", "failed", "error", "found", "problem", "down", "not done"), "bad"),
     **dict.fromkeys(("note", "progressing", "changing"), "info"),
 }
@@ -82,6 +82,7 @@ class Table:
     right    the columns that are aligned to the right
     prose    the last column is wrapped if it has at least this many columns beside the others, and else moves below them
     keys     columns that do not fit go to a further table, which repeats this many first columns
+    spare    with prose, the column that is left out if the others leave it too little room
     """
 
     headings: Sequence[str]
@@ -89,6 +90,7 @@ class Table:
     right: Sequence[int] = ()
     prose: int = 0
     keys: int = 0
+    spare: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,8 +2,9 @@
 
 import hashlib
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from os.path import normpath
 from pathlib import PurePath
 from urllib.parse import quote
@@ -46,6 +47,16 @@ class Result:
     key: str
     accepted: str = ""
     is_annotated: bool = False
+    environments: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Notification:
+    """What the tool says about its own run. `place`: as of a Result."""
+
+    level: Severity
+    text: str
+    place: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,18 +68,25 @@ class Run:
     results: Sequence[Result]
     folder: PurePath
     root: PurePath
-    notifications: Sequence[tuple[Severity, str]] = ()
+    notifications: Sequence[Notification] = ()
     is_successful: bool = True
+    properties: Obj = field(default_factory=dict)
 
 
 def log(run: Run) -> Obj:
     """Return the log as plain data, for `data.json_text`."""
-    notifications = [{"level": level, "message": _message(text)} for level, text in run.notifications]
+    notifications = [
+        {"level": n.level, "message": _message(n.text)}
+        | ({"locations": [{"physicalLocation": _location(n.place, run)}]} if n.place else {})
+        for n in run.notifications
+    ]
+    keys = Counter(result.key for result in run.results)
     described = {
         "tool": {"driver": {"name": "quorate", "semanticVersion": __version__, "rules": list(map(_rule, run.rules))}},
         "automationDetails": {"id": f"quorate/{run.command}/"},
         "invocations": [{"executionSuccessful": run.is_successful, "toolExecutionNotifications": notifications}],
-        "results": [_result(result, run) for result in run.results],
+        "results": [_result(result, run, keys[result.key] > 1) for result in run.results],
+        "properties": run.properties,
         "columnKind": "unicodeCodePoints",
     }
     return {"$schema": SCHEMA, "version": "2.1.0", "runs": [described]}
@@ -90,17 +108,17 @@ def _rule(rule: Rule) -> Obj:
     }
 
 
-def _result(result: Result, run: Run) -> Obj:
+def _result(result: Result, run: Run, shares_key: bool) -> Obj:
     finding, subject = result.finding, result.finding.subject
+    key = "@".join((result.key, *result.environments[:1])) if shares_key else result.key
     # GitHub refuses a result without a file. An object of a cluster or a pipe has its name in that place.
     name = "/".join(filter(None, (subject.namespace, subject.kind, subject.name)))
-    place = redact(result.place)  # as an address it would not be recognised
     location = {
-        "physicalLocation": _location(normpath(run.folder / place) if place else redact(name), run.root),
+        "physicalLocation": _location(result.place, run) if result.place else _address(redact(name), run.root),
         "logicalLocations": [{"name": subject.name, "fullyQualifiedName": name, "kind": "resource"}],
     }
     kind = "inSource" if result.is_annotated else "external"
-    digest = hashlib.sha256(result.key.encode(errors="replace")).hexdigest()[:16]
+    digest = hashlib.sha256(key.encode(errors="replace")).hexdigest()[:16]
     return {
         "ruleId": finding.check,
         "ruleIndex": [rule.id for rule in run.rules].index(finding.check),
@@ -108,13 +126,18 @@ def _result(result: Result, run: Run) -> Obj:
         "message": _message(result.text),
         "locations": [location],
         # GitHub reads only primaryLocationLineHash.
-        "partialFingerprints": {"quorateFindingKey/v1": result.key, "primaryLocationLineHash": f"{digest}:1"},
+        "partialFingerprints": {"quorateFindingKey/v1": key, "primaryLocationLineHash": f"{digest}:1"},
+        "properties": {"environments": list(result.environments)},
         "suppressions": [{"kind": kind, "status": "accepted", "justification": result.accepted}]
         * bool(result.accepted),
     }
 
 
-def _location(place: str, root: PurePath) -> Obj:
+def _location(place: str, run: Run) -> Obj:
+    return _address(normpath(run.folder / redact(place)), run.root)  # in an address a secret would not be recognised
+
+
+def _address(place: str, root: PurePath) -> Obj:
     match = re.fullmatch(r"(.+):(\d+)", place)
     file, line = match.groups() if match else (place, "1")
     path = PurePath(file)

@@ -134,6 +134,9 @@ def _table(table: Table, width: int) -> Iterator[Line]:
     cells = [[spans(cell) for cell in row.cells] for row in rows]
     limit = MAX_COLUMN if table.prose else UNLIMITED
     widths = [max((n for n in map(_length, column) if n <= limit), default=0) for column in zip(*cells, strict=True)]
+    if table.spare is not None and sum(n + len(GAP) for n in widths[:-1]) + 2 * table.prose > width:
+        for columns_of_row in (widths, *cells):
+            del columns_of_row[table.spare : table.spare + 1]
     if table.prose and rows:
         yield from _prose_table(table, rows, cells, widths[:-1], width)
         return

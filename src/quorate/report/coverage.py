@@ -1,0 +1,300 @@
+"""What a run has judged and what not, in every format. All commands that read repositories say it in this way."""
+
+import glob
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from os.path import commonprefix
+from typing import Any
+
+from quorate.kube import go_yaml
+from quorate.model.finding import Finding, Severity
+from quorate.model.fix import ObjectRef
+from quorate.model.kubectl import commands_for
+from quorate.model.not_judged import ACCEPT, CONFIGURATION, Judged, NotJudged, blocking
+from quorate.model.wording import plural, some
+from quorate.report import junit, sarif
+from quorate.report.document import Block, Code, Item, Paragraph, Row, Span, Table, code, optional, status
+
+NOT_JUDGED = "not judged"
+MAX_LISTED = 8
+"""With more names, a paragraph leaves out their places, unless it is verbose. Further commands are left out, too."""
+MAX_DETAIL = 50
+"""Characters in which reasons may differ and still share a paragraph: the name and version of a chart."""
+WHAT = {
+    "yes": ("stateful workload", "stateful workloads"),
+    "maybe": ("that may be stateful", "that may be stateful"),
+    "no": ("that is not stateful", "that are not stateful"),
+}
+
+
+def in_environments(environments: Iterable[str]) -> str:
+    """Return " in prod, staging"; "" for none."""
+    names = list(dict.fromkeys(environments))
+    return f" in {some(names, 4)}" if names else ""
+
+
+# A line for each workload.
+
+
+@dataclass(frozen=True, slots=True)
+class Mark:
+    """What was found about an object. `label`: the check or the drill. `link`: the id of the Section with the details."""
+
+    ref: ObjectRef
+    verdict: str
+    label: str = ""
+    environments: tuple[str, ...] = ()
+    place: str = ""
+    link: str = ""
+
+
+@dataclass(slots=True)
+class _Line:
+    workloads: list[Judged] = field(default_factory=list)
+    marks: list[Mark] = field(default_factory=list)
+
+
+def workload_table(
+    judged: Sequence[Judged], marks: Iterable[Mark], not_judged: Sequence[NotJudged], verdicts: Sequence[str]
+) -> Table:
+    """Return a row for each workload. `verdicts`: the worst first, NOT_JUDGED among them; the last is that without marks."""
+    missing = (n for n in blocking(not_judged) if n.stateful == "yes")
+    lines = _lines(judged, [*marks, *(Mark(n.ref, NOT_JUDGED, "", n.environments, n.place) for n in missing)])
+    namespaces = {w.ref.namespace for line in lines for w in line.workloads} - {""}
+    has_places = any(w.place for line in lines for w in line.workloads)
+    headings = ("Result", "Namespace" * (len(namespaces) > 1), "Workload", "File" * has_places, "Findings")
+    rows = []
+    for line in lines:
+        line.marks.sort(key=lambda mark: verdicts.index(mark.verdict))
+        first, verdict = line.workloads[0], line.marks[0].verdict if line.marks else verdicts[-1]
+        cells = (
+            status(verdict),
+            _first_of(w.ref.namespace for w in line.workloads),
+            first.title,
+            Span(_first_of(w.place for w in line.workloads), "dim"),
+            list(_findings(line)),
+        )
+        row = Row([cell for cell, heading in zip(cells, headings, strict=True) if heading])
+        rows.append(((verdicts.index(verdict), first.ref.namespace, first.shown.name), row))
+    shown = list(filter(None, headings))
+    spare = shown.index("File") if has_places else None
+    return Table(shown, [row for _, row in sorted(rows, key=lambda pair: pair[0])], prose=20, spare=spare)
+
+
+def _lines(judged: Sequence[Judged], marks: Sequence[Mark]) -> list[_Line]:
+    """Workloads share a line if they are one resource, or one manifest that environments put into different namespaces."""
+    lines: list[_Line] = []
+    by_key: dict[object, _Line] = {}
+    for workload in judged:
+        origin = workload.title, workload.place
+        line = by_key.get(workload.shown)
+        if line is None and workload.place and workload.environments and origin in by_key:
+            taken = {name for other in by_key[origin].workloads for name in other.environments}
+            line = by_key[origin] if taken.isdisjoint(workload.environments) else None
+        if line is None:
+            lines.append(line := _Line())
+        line.workloads.append(workload)
+        by_key |= dict.fromkeys((workload.ref, workload.shown, origin), line)
+    for mark in marks:
+        # Objects that belong to no workload, such as released volumes, may be hundreds.
+        key = mark.ref if mark.ref in by_key or not mark.label else (mark.ref.kind, mark.label, mark.place)
+        if key not in by_key:
+            by_key[key] = _Line([Judged(mark.ref, mark.place, environments=mark.environments)])
+            lines.append(by_key[key])
+        by_key[key].marks.append(mark)
+    return lines
+
+
+def _first_of(texts: Iterable[str]) -> str:
+    first, *others = dict.fromkeys(filter(None, texts)) or [""]
+    return f"{first} +{len(others)}" if others else first
+
+
+def _findings(line: _Line) -> Iterator[Span]:
+    """Yield the parts of "budget-missing, spread-missing in prod; passes in test"."""
+    labels: dict[str, list[Mark]] = {}
+    for mark in line.marks:
+        labels.setdefault(mark.label, []).append(mark)
+    by_environments: dict[str, list[Span]] = {}
+    for label, marks in labels.items():
+        count = len({mark.ref for mark in marks if not mark.environments})
+        text = (label or "see below") + (f" ({count} objects)" if count > 1 else "")
+        where = in_environments(name for mark in marks for name in mark.environments)
+        by_environments.setdefault(where, []).append(Span(text, link=marks[0].link))
+    marked = {name for mark in line.marks for name in mark.environments}
+    if rest := in_environments(name for w in line.workloads for name in w.environments if name not in marked):
+        by_environments[rest] = [Span("none", "dim")]
+    for number, (where, parts) in enumerate(by_environments.items()):
+        for position, part in enumerate(parts):
+            yield from (Span(", " if position else "; " if number else ""), part)
+        yield Span(where, "dim")
+
+
+def scope_text(judged: Sequence[Judged]) -> str:
+    """Return "3 stateful workloads" or "3 stateful workloads of 2 environments"."""
+    environments = {name for workload in judged for name in workload.environments}
+    within = f" of {len(environments)} environments" if len(environments) > 1 else ""
+    return plural(count_of(judged), "stateful workload") + within
+
+
+def count_of(judged: Sequence[Judged]) -> int:
+    """Return how many lines these workloads take."""
+    return len(_lines(judged, ()))
+
+
+# What was not judged.
+
+
+def not_judged_counts(not_judged: Sequence[NotJudged]) -> list[str]:
+    """Return the parts of a summary: ["not judged: 1 stateful workload, 80 that may be stateful"]."""
+    counts = {stateful: sum(n.stateful == stateful and not n.accepted for n in not_judged) for stateful in WHAT}
+    kinds = ", ".join(plural(count, *WHAT[stateful]) for stateful, count in counts.items() if count)
+    accepted = sum(bool(n.accepted) for n in not_judged)
+    return [f"{NOT_JUDGED}: {kinds}"] * bool(kinds) + [f"{accepted} accepted as {NOT_JUDGED}"] * bool(accepted)
+
+
+def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) -> list[Block]:
+    """Return all names, by reason, known stateful ones first; what to paste to accept them; those that are accepted."""
+    groups: dict[object, list[NotJudged]] = {}
+    accepted: dict[str, list[str]] = {}
+    for entry in sorted(not_judged, key=lambda entry: list(WHAT).index(entry.stateful)):
+        if entry.accepted:
+            accepted.setdefault(entry.accepted, []).append(entry.name)
+        else:
+            words = entry.reason.split()
+            groups.setdefault((entry.stateful, entry.next_step.title, *words[:1], *words[-2:]), []).append(entry)
+    reasons = (item for group in groups.values() for item in _items(group, verbose))
+    briefly = (Item(f"{', '.join(dict.fromkeys(names))}: {why}") for why, names in accepted.items())
+    return [
+        *optional("Not judged", [*reasons, *_how_to_accept(blocking(not_judged), verbose)]),
+        *optional("Accepted as not judged", briefly),
+    ]
+
+
+def _items(group: Sequence[NotJudged], verbose: bool) -> Iterator[Item]:
+    reason, details = _shared_reason([entry.reason for entry in group])
+    if any(len(detail) > MAX_DETAIL for detail in details):
+        for own in dict.fromkeys(entry.reason for entry in group):
+            yield from _items([entry for entry in group if entry.reason == own], verbose)
+        return
+    names = [entry.name + (f" ({detail})" if detail else "") for entry, detail in zip(group, details, strict=True)]
+    blocks: list[Block] = [Paragraph(", ".join(dict.fromkeys(names)))]
+    if verbose or len(group) <= MAX_LISTED:
+        blocks = [Paragraph((name, Span(_where(e), "dim")), hang=2) for name, e in zip(names, group, strict=True)]
+    commands = list(dict.fromkeys(command for entry in group for command in _commands(entry)))
+    shown = commands if verbose else commands[:MAX_LISTED]
+    blocks += [Paragraph(f"Next: {group[0].next_step.title}" if group[0].next_step.title else ""), *code(shown)]
+    blocks += [Paragraph(f"and {len(commands) - len(shown)} more: add -v", "dim")] if shown != commands else []
+    heading = Span(reason, "dim" if group[0].stateful == "no" else "warning")
+    yield Item((heading, Span(f" ({plural(len(group), *WHAT[group[0].stateful])})", "dim")), blocks)
+
+
+def _shared_reason(reasons: Sequence[str]) -> tuple[str, list[str]]:
+    """Return ("the chart ... is not in the cache", what each reason has in place of the dots)."""
+    if len(set(reasons)) == 1:
+        return reasons[0], [""] * len(reasons)
+    words = [reason.split() for reason in reasons]
+    start = list(commonprefix(words))
+    end = list(commonprefix([own[len(start) :][::-1] for own in words]))[::-1]
+    return " ".join((*start, "...", *end)), [" ".join(own[len(start) : len(own) - len(end)]) for own in words]
+
+
+def _where(entry: NotJudged) -> str:
+    return (f" at {entry.place}" if entry.place not in ("", entry.name) else "") + in_environments(entry.environments)
+
+
+def _commands(entry: NotJudged) -> list[str]:
+    return list(map(str, commands_for(entry.next_step.steps)))
+
+
+def _how_to_accept(entries: Sequence[NotJudged], verbose: bool) -> Iterator[Block]:
+    names = list(dict.fromkeys(glob.escape(entry.name) for entry in entries))
+    shown = names if verbose else names[:MAX_LISTED]
+    if names:
+        more = f" (-v prints all {len(names)} names; patterns such as * work, too)" if shown != names else ""
+        yield Paragraph(f"To let the run pass without judging them, add this to {CONFIGURATION}{more}:", "dim")
+        rule = {"name": shown if shown[1:] else shown[0], "reason": "TODO say why"}
+        yield Code(go_yaml.dump({ACCEPT: [rule]}), "yaml")
+
+
+def sentence(entry: NotJudged) -> str:
+    """Return all that is known about it, on one line."""
+    step = ": ".join(filter(None, (entry.next_step.title, "; ".join(_commands(entry)))))
+    return f"{entry.name}{_where(entry)} is {NOT_JUDGED}: {entry.reason}." + (f" Next: {step}" if step else "")
+
+
+def coverage_data(judged: Sequence[Judged], not_judged: Sequence[NotJudged]) -> dict[str, Any]:
+    """Return the fields that JSON reports share. docs/audit-ci.md describes them."""
+    return {
+        "environments": sorted(set().union(*(w.environments for w in judged), *(n.environments for n in not_judged))),
+        "judged": [
+            {
+                **workload.ref.data,
+                "resource": workload.resource.data if workload.resource else None,
+                "release": workload.release or None,
+                "place": workload.place,
+                "environments": list(workload.environments),
+            }
+            for workload in judged
+        ],
+        "notJudged": not_judged_data(not_judged),
+    }
+
+
+def not_judged_data(not_judged: Sequence[NotJudged]) -> list[dict[str, Any]]:
+    return [
+        {
+            "name": entry.name,
+            "place": entry.place,
+            "environments": list(entry.environments),
+            "stateful": entry.stateful,
+            "reason": entry.reason,
+            "nextStep": {"title": entry.next_step.title, "commands": _commands(entry)},
+            "accepted": entry.accepted or None,
+        }
+        for entry in not_judged
+    ]
+
+
+def not_judged_suites(not_judged: Sequence[NotJudged], may_fail: bool) -> list[junit.Suite]:
+    """What can make the exit code 2 is an error; the rest is skipped."""
+    cases = [
+        junit.Case(
+            NOT_JUDGED,
+            entry.name + in_environments(entry.environments),
+            "error" if may_fail and entry.is_blocking else "skipped",
+            f"accepted: {entry.accepted}" if entry.accepted else f"{NOT_JUDGED}: {entry.reason}",
+            [sentence(entry)],
+        )
+        for entry in not_judged
+    ]
+    return [junit.Suite(NOT_JUDGED, cases)] if cases else []
+
+
+RULE = sarif.Rule(
+    "not-judged",
+    "Not judged",
+    "Quorate could not read, render or simulate this, so it knows nothing about the stateful workloads in it.",
+    {"Fix": f"Take the next step that the message names, or accept it under {ACCEPT} in {CONFIGURATION}."},
+)
+LEVELS: dict[str, Severity] = {"yes": "error", "maybe": "warning", "no": "note"}
+
+
+def with_coverage(run: sarif.Run, judged: Sequence[Judged], not_judged: Sequence[NotJudged]) -> sarif.Run:
+    """Add a result for all that can make the exit code 2, as code scanning shows only results; for the rest a notification."""
+    results, notifications = list(run.results), list(run.notifications)
+    for entry in not_judged:
+        if entry.is_blocking:
+            finding = Finding(check=RULE.id, subject=entry.ref, severity=LEVELS[entry.stateful], message=entry.reason)
+            key = f"{RULE.id}/{entry.name}"
+            results.append(sarif.Result(finding, sentence(entry), entry.place, key, environments=entry.environments))
+        else:
+            why = f" Accepted: {entry.accepted}" if entry.accepted else ""
+            notifications.append(sarif.Notification("note", sentence(entry) + why, entry.place))
+    return replace(
+        run,
+        rules=[*run.rules, *[RULE] * bool(blocking(not_judged))],
+        results=results,
+        notifications=notifications,
+        properties={"judged": coverage_data(judged, ())["judged"]},
+    )
