@@ -62,7 +62,8 @@ def finding(name: str = "db", namespace: str = "prod", place: str = "k8s/db.yaml
 
 
 def result(*findings: Finding, **fields: Any) -> AuditResult:
-    workloads = tuple(dict.fromkeys(f.workload or f.subject for f in findings or (finding(),)))
+    found = tuple(dict.fromkeys(f.workload or f.subject for f in findings or (finding(),)))
+    workloads = fields.pop("workloads", found)
     return replace(
         AuditResult("manifests", "k8s/", findings, checks=(CHECK, OTHER), judged=tuple(map(Judged, workloads))),
         **fields,

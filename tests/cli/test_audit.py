@@ -126,7 +126,7 @@ def test_the_hook_finds_a_budget_elsewhere_and_reports_only_near_the_change(audi
     assert code == 0 and "left out: other/template.yaml" in err
     assert audit(f"{changed} ci.yaml")[0] == 0
     code, out, _ = audit(f"{changed} k8s/db.yaml other/template.yaml")
-    assert code == 2 and "Could not tell" in out
+    assert code == 2 and "Not judged" in out
 
 
 def test_the_hook_keeps_environments_apart(audit: Audit) -> None:

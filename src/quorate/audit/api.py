@@ -20,6 +20,7 @@ from quorate.audit.reading import read_cluster
 from quorate.checks.check import Check
 from quorate.checks.registry import load
 from quorate.checks.scope import Scope
+from quorate.drills.trial import Mapper
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix
@@ -46,14 +47,31 @@ def run_audit(
 
     With a configuration, annotations that ignore findings count too.
     """
-    environments, results = [given] if isinstance(given, Evidence) else given, []
+    environments = [given] if isinstance(given, Evidence) else given
     with ParallelMap(jobs) as mapper:
-        for number, own in enumerate(environments, 1):
-            step = f"{own.environment} ({number} of {len(environments)}): " if own.environment else ""
-            tell = partial(lambda step, text: on_progress(step + text), step)
-            result = audit(own, load() if checks is None else checks, WorldSimulator, mapper, tell)
-            results.append(result if configuration is None else configured(result, own, configuration))
-    return combined(results, ", ".join(dict.fromkeys(own.source for own in environments)))
+        return combined(
+            audit_each(environments, load() if checks is None else checks, configuration, mapper, on_progress)
+        )
+
+
+def audit_each(
+    environments: Sequence[Evidence],
+    checks: Sequence[Check],
+    configuration: Configuration | None,
+    mapper: Mapper,
+    on_progress: Callable[[str], None],
+) -> list[AuditResult]:
+    """Return a result for each environment. They share the workers, and through the cache their simulations."""
+    results, step = [], ""
+
+    def tell(text: str) -> None:
+        on_progress(step + text)
+
+    for number, given in enumerate(environments, 1):
+        step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
+        result = audit(given, checks, WorldSimulator, mapper, tell)
+        results.append(result if configuration is None else configured(result, given, configuration))
+    return results
 
 
 # Audit what some changed files of a repository belong to, as a pre-commit hook needs it.

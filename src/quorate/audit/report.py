@@ -430,7 +430,7 @@ def _sizes(spec: Obj) -> dict[str, object]:
 # The findings whose details are shown.
 
 MAX_FIXES = 12
-"""With more findings than these, text shows the details of one for each check."""
+"""With more findings than these, text shows the details of one for each check, and of so many errors."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -461,8 +461,12 @@ def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[Find
     """Return (row, how many further findings of its check it stands for)."""
     if report.verbose or len(rows) <= MAX_FIXES:
         return [(row, 0) for row in rows]
-    counts = Counter(row.finding.check for row in rows)
-    return [(row, counts.pop(row.finding.check) - 1) for row in rows if row.finding.check in counts]
+    errors = [row for row in rows[:MAX_FIXES] if row.finding.severity == "error"]
+    first = {row.finding.check: row for row in reversed(rows)}
+    shown = sorted({row.number: row for row in (*errors, *first.values())}.values(), key=lambda row: row.number)
+    more = Counter(row.finding.check for row in rows) - Counter(row.finding.check for row in shown)
+    last = {row.finding.check: row for row in shown}
+    return [(row, more[row.finding.check] if last[row.finding.check] is row else 0) for row in shown]
 
 
 def more_fixes(finding: Finding, more: int) -> str:

@@ -25,6 +25,7 @@ from quorate.kube.selectors import selector
 from quorate.model.application import Application
 from quorate.model.application import Decision
 from quorate.model.application import applications_of
+from quorate.model.custom_resources import unknown_stateful
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.fix import ObjectRef
@@ -97,7 +98,10 @@ def not_judged_workload(evidence: Evidence, ref: ObjectRef, reason: str, next_st
 
 def not_judged_in(evidence: Evidence) -> list[NotJudged]:
     """Return what no command can judge, as it was not read or is not understood."""
-    return [replace(entry, environments=evidence.environments) for entry in evidence.not_judged]
+    return [
+        replace(entry, environments=evidence.environments)
+        for entry in (*evidence.not_judged, *unknown_stateful(evidence))
+    ]
 
 
 def manifest_of(evidence: Evidence, ref: ObjectRef) -> Manifest | None:

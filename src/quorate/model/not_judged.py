@@ -126,4 +126,4 @@ def merge_environments(items: Iterable[T]) -> tuple[T, ...]:
 def split_environments(items: Iterable[T]) -> list[T]:
     """Undo `merge_environments`."""
     given: Iterable[Any] = items
-    return [replace(item, environments=own) for item in given for own in [(n,) for n in item.environments] or [()]]
+    return [one for item in given for one in [replace(item, environments=(n,)) for n in item.environments] or [item]]

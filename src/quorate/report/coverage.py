@@ -3,7 +3,7 @@
 import glob
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from os.path import commonprefix
+from itertools import takewhile
 from typing import Any
 
 from quorate.kube import go_yaml
@@ -13,7 +13,7 @@ from quorate.model.kubectl import commands_for
 from quorate.model.not_judged import ACCEPT, CONFIGURATION, Judged, NotJudged, blocking
 from quorate.model.wording import plural, some
 from quorate.report import junit, sarif
-from quorate.report.document import Block, Code, Item, Paragraph, Row, Span, Table, code, optional, status
+from quorate.report.document import Block, Code, Item, Paragraph, Row, Span, Table, Text, code, optional, status
 
 NOT_JUDGED = "not judged"
 MAX_LISTED = 8
@@ -67,7 +67,7 @@ def workload_table(
     for line in lines:
         line.marks.sort(key=lambda mark: verdicts.index(mark.verdict))
         first, verdict = line.workloads[0], line.marks[0].verdict if line.marks else verdicts[-1]
-        cells = (
+        cells: Sequence[Text] = (
             status(verdict),
             _first_of(w.ref.namespace for w in line.workloads),
             first.title,
@@ -194,9 +194,13 @@ def _shared_reason(reasons: Sequence[str]) -> tuple[str, list[str]]:
     if len(set(reasons)) == 1:
         return reasons[0], [""] * len(reasons)
     words = [reason.split() for reason in reasons]
-    start = list(commonprefix(words))
-    end = list(commonprefix([own[len(start) :][::-1] for own in words]))[::-1]
+    start = _common_start(words)
+    end = _common_start([own[len(start) :][::-1] for own in words])[::-1]
     return " ".join((*start, "...", *end)), [" ".join(own[len(start) : len(own) - len(end)]) for own in words]
+
+
+def _common_start(sentences: Sequence[Sequence[str]]) -> list[str]:
+    return [words[0] for words in takewhile(lambda words: len(set(words)) == 1, zip(*sentences, strict=False))]
 
 
 def _where(entry: NotJudged) -> str:

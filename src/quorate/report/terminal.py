@@ -135,8 +135,9 @@ def _table(table: Table, width: int) -> Iterator[Line]:
     limit = MAX_COLUMN if table.prose else UNLIMITED
     widths = [max((n for n in map(_length, column) if n <= limit), default=0) for column in zip(*cells, strict=True)]
     if table.spare is not None and sum(n + len(GAP) for n in widths[:-1]) + 2 * table.prose > width:
-        for columns_of_row in (widths, *cells):
-            del columns_of_row[table.spare : table.spare + 1]
+        del widths[table.spare]
+        for own in cells:
+            del own[table.spare]
     if table.prose and rows:
         yield from _prose_table(table, rows, cells, widths[:-1], width)
         return

@@ -13,7 +13,8 @@ from quorate.audit.engine import Ignored
 from quorate.audit.report import Report, audit_formats, report_data
 from quorate.model.command import kubectl
 from quorate.model.finding import Severity, undecided
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.not_judged import NotJudged
 
 UNDECIDED = tuple(
     undecided(n, "nodes: forbidden", Fix("", (kubectl("auth", "can-i", "list", "nodes"),)), check=OTHER)
@@ -51,7 +52,9 @@ def sarif(report: Report, folder: PurePosixPath, root: PurePosixPath) -> Any:
 
 
 def test_the_table() -> None:
-    assert terminal_text(Report(replace(MIXED, findings=(finding(),)), show_ignored=True), None) == (
+    assert terminal_text(
+        Report(replace(MIXED, findings=(finding(),), judged=MIXED.judged[:1]), show_ignored=True), None
+    ) == (
         """\
 Audit of k8s/
 
@@ -80,15 +83,15 @@ Not counted
 - budget-missing, statefulset/old in prod: no budget covers it; in the baseline
 - budget-missing, statefulset/fixed in prod: in the baseline, and no longer found
 
-1 error in 2 stateful workloads; 1 check could not tell; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
+1 error in 1 stateful workload; 1 check could not tell; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
     )
 
 
 def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
     report = Report(result(*(finding(f"db-{i}", f"team-{i % 100}", check=(CHECK, OTHER)[i % 2]) for i in range(300))))
     wide, narrow = (terminal_text(report, width) for width in (None, 80))
-    assert len(wide.splitlines()) < 340 and wide.count("149 more findings of this check") == 2
-    assert max(map(len, narrow.splitlines())) <= 80 and "statefulset/db-299 in team-99" in narrow
+    assert len(wide.splitlines()) < 480 and wide.count("144 more findings of this check") == 2
+    assert max(map(len, narrow.splitlines())) <= 80 and "team-99    statefulset/db-299" in narrow
     few = replace(report.result, findings=report.result.findings[:20])
     assert terminal_text(Report(few, verbose=True), 80).count("maxUnavailable") == 20
 
@@ -113,7 +116,7 @@ def test_junit_fails_only_what_fails_the_command(fail_on: Severity | None, failu
 
 
 def test_a_file_that_was_not_read_is_a_pass_nowhere() -> None:
-    report = Report(result(unread=("k8s/db.yaml:3: not YAML",)))
+    report = Report(result(workloads=(), not_judged=(NotJudged("k8s/db.yaml", "k8s/db.yaml:3", "not YAML", Fix("")),)))
     assert report_data(report)["exitCode"] == 2 and "passed" not in report_data(report)["checks"].values()
     assert [case[0].tag for case in fromstring(junit(report)).iter("testcase")] == ["error"]
     assert not sarif(report, ROOT, ROOT)["runs"][0]["invocations"][0]["executionSuccessful"]
@@ -163,20 +166,13 @@ def test_text_of_manifests_becomes_no_markup() -> None:
     assert "\x1b" not in terminal_text(report, 80) and fromstring(junit(report)).get("failures") == "1"
 
 
-def test_warnings_that_say_the_same_of_a_cluster_share_a_row() -> None:
-    alike = [
-        finding(f"db-{i}", f"team-{i // 7}", "", check=OTHER, severity="warning", message=f"Delete on {i} volumes")
-        for i in range(14)
-    ]
-    errors = [finding(name, place="") for name in "abc"]
-    report = Report(result(*errors, *alike, finding("last", place="", check="budget-blocks", severity="note")))
+def test_objects_of_a_cluster_that_belong_to_no_workload_share_a_line() -> None:
+    volumes = [ObjectRef("PersistentVolume", "", f"pv-{i}") for i in range(14)]
+    alike = [finding(place="", subject=v, workload=None, severity="warning", message="released") for v in volumes]
+    report = Report(result(finding(place="", check=OTHER), *alike, workloads=[finding().subject]))
     for text in (terminal_text(report, None), markdown(report)):
-        assert (
-            text.count("Delete on") == 1
-            and "likewise 13 more: db-1, db-2, db-3, db-4, db-5, db-6 in team-0; db-7" in text
-        )
-        assert text.count("no budget covers it") == 4 and "5. statefulset/last" in text
-    assert terminal_text(replace(report, verbose=True), None).count("Delete on") == 14
+        assert text.count("released") == 1 and f"{CHECK} (14 objects)" in text
+    assert terminal_text(replace(report, verbose=True), None).count("released") == 14
 
 
 def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> None:
