@@ -1,21 +1,12 @@
 """What other commands may use of `audit`: to run one, also of changed files only, and what it reads from a cluster."""
 
-from collections.abc import Callable
-from collections.abc import Collection
-from collections.abc import Iterator
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from quorate.audit.configuration import Configuration
-from quorate.audit.configuration import configured
-from quorate.audit.configuration import read_configuration
-from quorate.audit.engine import AuditResult
-from quorate.audit.engine import WorldSimulator
-from quorate.audit.engine import audit
-from quorate.audit.engine import combined
-from quorate.audit.engine import file_of
-from quorate.audit.engine import ignore_progress
+
+from quorate.audit.configuration import Configuration, configured, read_configuration
+from quorate.audit.engine import AuditResult, WorldSimulator, audit, combined, file_of, ignore_progress
 from quorate.audit.reading import read_cluster
 from quorate.checks.check import Check
 from quorate.checks.registry import load
@@ -23,10 +14,8 @@ from quorate.checks.scope import Scope
 from quorate.drills.trial import Mapper
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.not_judged import NotJudged
-from quorate.model.not_judged import with_acceptances
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.not_judged import NotJudged, with_acceptances
 from quorate.sources.manifests.changed_files import ChangedFiles
 from quorate.sources.manifests.reader import evidence_of
 from quorate.system.repository import folders_up_to_root
@@ -48,7 +37,7 @@ def run_audit(
     With a configuration, annotations that ignore findings count too.
     """
     environments = [given] if isinstance(given, Evidence) else given
-    with ParallelMap(jobs) as mapper:
+    with workers(jobs) as mapper:
         return combined(
             audit_each(environments, load() if checks is None else checks, configuration, mapper, on_progress)
         )

@@ -1,93 +1,57 @@
 """The main path of an audit: detect, simulate, judge."""
 
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import field
-from dataclasses import replace
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from itertools import chain
-from quorate.checks.check import Check
-from quorate.checks.check import MALFORMED
-from quorate.checks.check import MALFORMED_ERRORS
+from typing import Any, Literal
+
+import orjson
+
+from quorate.checks.check import MALFORMED, MALFORMED_ERRORS, Check
 from quorate.checks.operators import OPERATOR_SETTING
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.checks.scope import scopes_of
-from quorate.checks.trial import Simulation
-from quorate.checks.trial import Simulator
-from quorate.checks.trial import Trial
-from quorate.checks.trial import trial_objects
-from quorate.drills.alerts.evaluation import judge_alerts
-from quorate.drills.alerts.evaluation import sort_rules
+from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
+from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
+from quorate.drills.alerts.evaluation import judge_alerts, sort_rules
 from quorate.drills.alerts.report import Alert
-from quorate.drills.deploy import DeployedWorld
-from quorate.drills.deploy import deploy
+from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
-from quorate.drills.preparation import PreparedManifests
-from quorate.drills.preparation import prepare
-from quorate.drills.trial import Mapper
-from quorate.drills.trial import NO_RECORDING
-from quorate.drills.trial import Recording
-from quorate.drills.trial import run_drill
-from quorate.drills.verdict import Outcome
-from quorate.drills.verdict import without_counts
+from quorate.drills.preparation import PreparedManifests, prepare
+from quorate.drills.trial import NO_RECORDING, Mapper, Recording, run_drill
+from quorate.drills.verdict import Outcome, without_counts
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.names import dns1123_label_errors
-from quorate.kube.objects import name_of
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import name_of, spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
-from quorate.model.discovery import MOST_MEMBERS
-from quorate.model.discovery import judged_workload
-from quorate.model.discovery import not_judged_in
-from quorate.model.discovery import not_judged_workload
-from quorate.model.disruption import gate
-from quorate.model.disruption import restarts_pods
+from quorate.model.discovery import MOST_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
+from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import Evidence
-from quorate.model.finding import Finding
-from quorate.model.finding import Proof
-from quorate.model.finding import SEVERITIES
-from quorate.model.finding import Severity
-from quorate.model.finding import Simulated
-from quorate.model.finding import Unknown
-from quorate.model.finding import is_at_least
-from quorate.model.finding import mildest
-from quorate.model.fix import Create
-from quorate.model.fix import Edit
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import apply_actions
+from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, is_at_least, mildest
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
 from quorate.model.manifests import Manifest
-from quorate.model.not_judged import Judged
-from quorate.model.not_judged import NOT_DEPLOYED
-from quorate.model.not_judged import NotJudged
-from quorate.model.not_judged import REPORT_IT
-from quorate.model.not_judged import blocking
-from quorate.model.not_judged import exit_code
-from quorate.model.not_judged import merge_environments
-from quorate.model.not_judged import unexpected
+from quorate.model.not_judged import (
+    NOT_DEPLOYED,
+    REPORT_IT,
+    Judged,
+    NotJudged,
+    blocking,
+    exit_code,
+    merge_environments,
+    unexpected,
+)
 from quorate.model.operators.fixes import for_resource
 from quorate.model.workload import REHEARSED
-from quorate.monitoring.promtool import Promtool
-from quorate.monitoring.promtool import PromtoolError
+from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.simulator.cluster_copy import copy_cluster
-from quorate.simulator.world import World
-from quorate.simulator.world import WorldConfig
-from quorate.simulator.world import create_world
-from typing import Any
-from typing import Literal
-import orjson
-import re
+from quorate.simulator.world import World, WorldConfig, create_world
 
 # The result of an audit, and the places of its findings.
 
@@ -416,15 +380,21 @@ def audit(
     obstacles += filter(None, (_unproven(suspicions[key], f.proof) for key, f in proven.items()))
     missing: dict[ObjectRef, NotJudged] = {}
     for ref, reason, advice in obstacles:
-        missing.setdefault(ref, not_judged_workload(given, ref, reason, Fix(advice)))
-    judged = (judged_workload(given, w.ref) for s in scopes for w in s.workloads if w.ref not in missing)
+        missing.setdefault(written_ref(given, ref), not_judged_workload(given, ref, reason, Fix(advice)))
+    judged = dict.fromkeys(
+        judged_workload(given, w.ref) for s in scopes for w in s.workloads if w.written not in missing
+    )
     silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in unknown}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
     return AuditResult(
         given.kind,
         given.source,
         tuple(replace(f, environments=given.environments) for f in sorted(findings, key=_worst_first)),
-        tuple(replace(u, environments=given.environments) for u in dict.fromkeys(unknown)),
+        tuple(
+            dict.fromkeys(
+                replace(u, subject=written_ref(given, u.subject), environments=given.environments) for u in unknown
+            )
+        ),
         tuple(c.id for c in checks if c.id not in skipped),
         skipped,
         tuple(replace(workload, place=shown_place(workload.place)) for workload in judged),

@@ -23,7 +23,7 @@ from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated, is_at_least
 from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
-from quorate.model.not_judged import blocking
+from quorate.model.not_judged import blocking, shown_name
 from quorate.model.wording import join_words, plural
 from quorate.report.coverage import (
     NOT_JUDGED,
@@ -570,11 +570,8 @@ def _marks(report: Report, rows: Sequence[FindingRow]) -> Iterator[Mark]:
                 yield Mark(workload.ref, "unknown", "could not tell", here)
 
 
-def _name_of(row: FindingRow, report: Report, with_namespace: bool) -> str:
-    """Name its object as the user knows it: what an operator makes by its custom resource."""
-    finding = row.finding
-    made = next((w for w in report.result.judged if w.resource and w.ref == finding.subject), None)
-    name = made.title if made else finding.subject.argument
+def _name_of(row: FindingRow, with_namespace: bool) -> str:
+    finding, name = row.finding, shown_name(row.finding.subject)
     if finding.environments:
         return name + row.environments
     return f"{name} in {finding.subject.namespace}" if with_namespace and finding.subject.namespace else name
@@ -582,7 +579,7 @@ def _name_of(row: FindingRow, report: Report, with_namespace: bool) -> str:
 
 def _row(row: FindingRow, report: Report, is_page: bool) -> Row:
     finding = row.finding
-    check, name = Span(finding.check, link=f"finding-{row.number}"), _name_of(row, report, is_page)
+    check, name = Span(finding.check, link=f"finding-{row.number}"), _name_of(row, is_page)
     cells = (str(row.number), status(finding.severity), check, name, statement(finding, report.result))
     return Row(cells, [Span(shown_place(finding.place), "dim")] if is_page and finding.place else [])
 
@@ -596,7 +593,7 @@ def _fixes(report: Report, rows: Sequence[FindingRow], format: str, has_overview
             what = (status(finding.severity), f" {finding.check}: {statement(finding, report.result)}")
             blocks.insert(0, Paragraph(what))
         is_open = format == "html" and finding.severity == "error" and number <= MAX_FIXES
-        title = f"{_name_of(row, report, several)}: {fix_title(finding)}"
+        title = f"{_name_of(row, several)}: {fix_title(finding)}"
         yield Section(title, blocks, "open" if is_open else "closed", f"finding-{row.number}", f"{number}. ")
 
 

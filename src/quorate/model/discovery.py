@@ -1,50 +1,28 @@
 """Finds the applications in evidence: in manifests, a dump or a cluster."""
 
-from collections.abc import Callable
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Sequence
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
+from typing import Literal, TypeVar
+
 from quorate.kube import Obj
-from quorate.kube.budgets import BUDGETS
-from quorate.kube.budgets import is_healthy
-from quorate.kube.budgets import refusal
-from quorate.kube.objects import controller_of
-from quorate.kube.objects import labels_of
-from quorate.kube.objects import metadata_of
-from quorate.kube.objects import name_of
-from quorate.kube.objects import spec_of
+from quorate.kube.budgets import BUDGETS, is_healthy, refusal
+from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import config_references
-from quorate.kube.selectors import Selector
-from quorate.kube.selectors import SelectorIndex
-from quorate.kube.selectors import matches
-from quorate.kube.selectors import of_labels
-from quorate.kube.selectors import selector
-from quorate.model.application import Application
-from quorate.model.application import Decision
-from quorate.model.application import applications_of
+from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, selector
+from quorate.model.application import Application, Decision, applications_of
 from quorate.model.custom_resources import unknown_stateful
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.leaders import leaders_of
-from quorate.model.leaders import lock_holders
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.leaders import leaders_of, lock_holders
 from quorate.model.manifests import Manifest
-from quorate.model.not_judged import Judged
-from quorate.model.not_judged import NotJudged
-from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS
-from quorate.model.operators.equivalent_sets import equivalent_sets
+from quorate.model.not_judged import Judged, NotJudged
+from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS, equivalent_sets
+from quorate.model.operators.fixes import origin_of
 from quorate.model.pod_owner import owner_of
-from quorate.model.workload import RESOURCES
-from quorate.model.workload import Workload
-from quorate.model.workload import claims_of
-from quorate.model.workload import namespace_of
-from quorate.model.workload import with_template
-from typing import Literal
-from typing import TypeVar
-import re
+from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
 
 W = TypeVar("W", bound=Workload)
 
@@ -80,18 +58,25 @@ def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, bu
     return Decision(True, "; ".join(d.reason for d in decisions if d.reason)) if refused is None else refused
 
 
+def written_ref(evidence: Evidence, ref: ObjectRef) -> ObjectRef:
+    """Return the custom resource of which an operator makes this object; else the object."""
+    origin = origin_of(ref, evidence.translations)
+    return origin[0].ref if origin else ref
+
+
 def judged_workload(evidence: Evidence, ref: ObjectRef) -> Judged:
     """Return a workload of the evidence as reports name it."""
+    ref = written_ref(evidence, ref)
     manifest = manifest_of(evidence, ref)
     chart = manifest.chart if manifest else None
     place = (chart and chart.place) or evidence.places.get(ref, "")
-    return Judged(ref, place, None, chart.release if chart else "", evidence.environments)
+    return Judged(ref, place, chart.release if chart else "", evidence.environments)
 
 
 def not_judged_workload(evidence: Evidence, ref: ObjectRef, reason: str, next_step: Fix) -> NotJudged:
     """Return that a workload of the evidence, or a whole Namespace, cannot be judged."""
     workload = judged_workload(evidence, ref)
-    name = "/".join(filter(None, workload.shown.data.values()))
+    name = "/".join(filter(None, workload.ref.data.values()))
     stateful: Literal["yes", "maybe"] = "maybe" if ref.kind == "Namespace" else "yes"
     return NotJudged(name, workload.place, " ".join(reason.split()), next_step, stateful, evidence.environments)
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from typing import Any, Literal, TypeVar
 
+from quorate.kube.api_resources import by_resource
 from quorate.model.fix import Fix, ObjectRef
 
 CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
@@ -18,27 +19,25 @@ T = TypeVar("T")
 class Judged:
     """A stateful workload that was judged.
 
-    place      where the user edits it; "" in a cluster
-    resource   the custom resource from which an operator makes it
-    release    the Helm release that installs it
+    ref       the object that people write: of what an operator makes, its custom resource
+    place     where the user edits it; "" in a cluster
+    release   the Helm release that installs it
     """
 
     ref: ObjectRef
     place: str = ""
-    resource: ObjectRef | None = None
     release: str = ""
     environments: tuple[str, ...] = ()
 
     @property
-    def shown(self) -> ObjectRef:
-        """The object that the user knows."""
-        return self.resource or self.ref
-
-    @property
     def title(self) -> str:
         """Such as "statefulset/db", "statefulset/db (release shop)" or "Cluster/invoices"."""
-        name = self.resource.label if self.resource else self.ref.argument if self.ref.kind else self.ref.name
-        return f"{name} (release {self.release})" if self.release else name
+        return f"{shown_name(self.ref)} (release {self.release})" if self.release else shown_name(self.ref)
+
+
+def shown_name(ref: ObjectRef) -> str:
+    """Return "statefulset/db", but "Cluster/invoices": kubectl's name for a custom resource is too long for a table."""
+    return ref.argument if by_resource(ref.resource) else ref.label.removeprefix("/")
 
 
 @dataclass(frozen=True, slots=True)

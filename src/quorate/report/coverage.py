@@ -75,7 +75,7 @@ def workload_table(
             list(_findings(line)),
         )
         row = Row([cell for cell, heading in zip(cells, headings, strict=True) if heading])
-        rows.append(((verdicts.index(verdict), first.ref.namespace, first.shown.name), row))
+        rows.append(((verdicts.index(verdict), first.ref.namespace, first.ref.name), row))
     shown = list(filter(None, headings))
     spare = shown.index("File") if has_places else None
     return Table(shown, [row for _, row in sorted(rows, key=lambda pair: pair[0])], prose=20, spare=spare)
@@ -87,14 +87,14 @@ def _lines(judged: Sequence[Judged], marks: Sequence[Mark]) -> list[_Line]:
     by_key: dict[object, _Line] = {}
     for workload in judged:
         origin = workload.title, workload.place
-        line = by_key.get(workload.shown)
+        line = by_key.get(workload.ref)
         if line is None and workload.place and workload.environments and origin in by_key:
             taken = {name for other in by_key[origin].workloads for name in other.environments}
             line = by_key[origin] if taken.isdisjoint(workload.environments) else None
         if line is None:
             lines.append(line := _Line())
         line.workloads.append(workload)
-        by_key |= dict.fromkeys((workload.ref, workload.shown, origin), line)
+        by_key |= dict.fromkeys((workload.ref, origin), line)
     for mark in marks:
         # Objects that belong to no workload, such as released volumes, may be hundreds.
         key = mark.ref if mark.ref in by_key or not mark.label else (mark.ref.kind, mark.label, mark.place)
@@ -234,7 +234,6 @@ def coverage_data(judged: Sequence[Judged], not_judged: Sequence[NotJudged]) -> 
         "judged": [
             {
                 **workload.ref.data,
-                "resource": workload.resource.data if workload.resource else None,
                 "release": workload.release or None,
                 "place": workload.place,
                 "environments": list(workload.environments),
