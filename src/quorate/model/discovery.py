@@ -23,6 +23,7 @@ from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS, equivalen
 from quorate.model.operators.fixes import origin_of
 from quorate.model.pod_owner import owner_of
 from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
+from quorate.software.operator_entry import described_kinds
 
 W = TypeVar("W", bound=Workload)
 
@@ -85,7 +86,7 @@ def not_judged_in(evidence: Evidence) -> list[NotJudged]:
     """Return what no command can judge, as it was not read or is not understood."""
     return [
         replace(entry, environments=evidence.environments)
-        for entry in (*evidence.not_judged, *unknown_stateful(evidence))
+        for entry in (*evidence.not_judged, *unknown_stateful(evidence, described_kinds()))
     ]
 
 

@@ -163,7 +163,7 @@ def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) 
         else:
             words = entry.reason.split()
             groups.setdefault((entry.stateful, entry.next_step.title, *words[:1], *words[-2:]), []).append(entry)
-    reasons = (item for group in groups.values() for item in _items(group, verbose))
+    reasons = (_item(group, verbose) for group in groups.values())
     briefly = (Item(f"{', '.join(dict.fromkeys(names))}: {why}") for why, names in accepted.items())
     return [
         *optional("Not judged", [*reasons, *_how_to_accept(blocking(not_judged), verbose)]),
@@ -171,22 +171,23 @@ def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) 
     ]
 
 
-def _items(group: Sequence[NotJudged], verbose: bool) -> Iterator[Item]:
+def _item(group: Sequence[NotJudged], verbose: bool) -> Item:
     reason, details = _shared_reason([entry.reason for entry in group])
-    if any(len(detail) > MAX_DETAIL for detail in details):
-        for own in dict.fromkeys(entry.reason for entry in group):
-            yield from _items([entry for entry in group if entry.reason == own], verbose)
-        return
-    names = [entry.name + (f" ({detail})" if detail else "") for entry, detail in zip(group, details, strict=True)]
-    blocks: list[Block] = [Paragraph(", ".join(dict.fromkeys(names)))]
-    if verbose or len(group) <= MAX_LISTED:
-        blocks = [Paragraph((name, Span(_where(e), "dim")), hang=2) for name, e in zip(names, group, strict=True)]
+    is_listed = verbose or len(group) <= MAX_LISTED or max(map(len, details)) > MAX_DETAIL
+    blocks: list[Block]
+    if is_listed:
+        own = [f": {entry.reason}" if any(details) else "" for entry in group]
+        blocks = [Paragraph((e.name, Span(_where(e), "dim"), why), hang=2) for e, why in zip(group, own, strict=True)]
+        reason = "" if any(details) else reason
+    else:
+        names = (entry.name + (f" ({detail})" if detail else "") for entry, detail in zip(group, details, strict=True))
+        blocks = [Paragraph(", ".join(dict.fromkeys(names)))]
     commands = list(dict.fromkeys(command for entry in group for command in _commands(entry)))
     shown = commands if verbose else commands[:MAX_LISTED]
     blocks += [Paragraph(f"Next: {group[0].next_step.title}" if group[0].next_step.title else ""), *code(shown)]
     blocks += [Paragraph(f"and {len(commands) - len(shown)} more: add -v", "dim")] if shown != commands else []
-    heading = Span(reason, "dim" if group[0].stateful == "no" else "warning")
-    yield Item((heading, Span(f" ({plural(len(group), *WHAT[group[0].stateful])})", "dim")), blocks)
+    heading = plural(len(group), *WHAT[group[0].stateful]) + (f": {reason}" if reason else "")
+    return Item(Span(heading, "dim" if group[0].stateful == "no" else "warning"), blocks)
 
 
 def _shared_reason(reasons: Sequence[str]) -> tuple[str, list[str]]:
