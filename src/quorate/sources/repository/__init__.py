@@ -1,0 +1,1 @@
+"""Find the applications and environments of a repository, and render them."""

@@ -1,0 +1,141 @@
+"""Sort what was rendered into environments. Entry points that define the same workload cannot be in one cluster."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import PurePath
+
+from quorate.kube import Obj
+from quorate.kube.selectors import matches
+from quorate.model.custom_resources import looks_stateful
+from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
+from quorate.sources.repository.walk import Visit
+
+UNREFERENCED = "unreferenced"
+"""The environment of what no cluster, application or kustomization of the repository refers to."""
+MAX_SHARING = 8
+"""With more environments than this, the folder is a collection of examples, and a workload beside them is judged once."""
+WORKLOADS = ("StatefulSet", "Deployment")
+OF_PODS = ("PodDisruptionBudget", "Service")
+
+
+@dataclass(eq=False)
+class _Entry:
+    """An entry point with all that it declares. `keys` identify its workloads, by name and by where they are written."""
+
+    visits: list[Visit] = field(default_factory=list)
+    keys: set[tuple[str, ...]] = field(default_factory=set)
+
+    @property
+    def parts(self) -> list[str]:
+        """Its path, with "prod" for values-prod.yaml."""
+        parts = PurePath(self.visits[0].lineage[0].unit.name).parts
+        return [name for part in parts if (name := re.sub(r"[-_.]?values[-_.]?(?!ya?ml)|\.?ya?ml$", "", part))]
+
+
+def is_workload(obj: Obj) -> bool:
+    return obj["kind"] in WORKLOADS or (is_custom(obj) and bool(looks_stateful(obj)))
+
+
+def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
+    """Return the visits by the name of their environment. Those that several share are in each."""
+    environments: dict[str, list[Visit]] = {}
+    entries: dict[Visit, _Entry] = {}
+    for visit in visits:
+        if visit.environment is not None:
+            environments.setdefault(visit.environment, []).append(visit)
+            continue
+        entry = entries.setdefault(visit.lineage[0], _Entry())
+        entry.visits.append(visit)
+        for manifest in (m for m in visit.manifests if not m.skipped and is_workload(m.obj)):
+            entry.keys.add((manifest.obj["kind"], str(identity_namespace(manifest.obj)), name_of(manifest.obj)))
+            if visit.parent is None:  # releases of one chart are different applications
+                entry.keys.add((manifest.source,))
+    strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
+    environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
+    for name, group in _split(strays).items():
+        if any(v.not_judged or any(not m.skipped and is_workload(m.obj) for m in v.manifests) for v in group):
+            environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
+    return environments
+
+
+def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
+    names = _names_of_rivals(entries)
+    known = set(names.values())
+    groups: dict[str, list[_Entry]] = {}
+    taken: dict[str, set[tuple[str, ...]]] = {}
+    shared = []
+    for entry in entries:
+        name = names.get(entry) or next((part for part in reversed(entry.parts) if part in known), "")
+        is_plain = entry.visits[0].unit.origin != "rendered"
+        if known and not name and (not entry.keys or (is_plain and len(known) <= MAX_SHARING)):
+            shared.append(entry)
+            continue
+        if not entry.keys.isdisjoint(taken.get(name, ())):
+            name = entry.visits[0].unit.name
+        groups.setdefault(name, []).append(entry)
+        taken.setdefault(name, set()).update(entry.keys)
+    return {name: [v for entry in (*shared, *group) for v in entry.visits] for name, group in sorted(groups.items())}
+
+
+def _names_of_rivals(entries: Sequence[_Entry]) -> dict[_Entry, str]:
+    """Name those that define the same workload by where their paths part: db/overlays/dev is "dev" beside db/overlays/prod."""
+    by_key: dict[tuple[str, ...], list[_Entry]] = {}
+    for entry in entries:
+        for key in sorted(entry.keys):
+            by_key.setdefault(key, []).append(entry)
+    names: dict[_Entry, str] = {}
+    for rivals in dict.fromkeys(tuple(rivals) for rivals in by_key.values() if len(rivals) > 1):
+        paths = [entry.parts for entry in rivals]
+        start = next((i for i, parts in enumerate(zip(*paths, strict=False)) if len(set(parts)) > 1), None)
+        start = min(map(len, paths)) if start is None else start
+        for entry, path in zip(rivals, paths, strict=True):
+            ends = range(start + 1, len(path))
+            end = next((e for e in ends if sum(other[:e] == path[:e] for other in paths) == 1), len(path))
+            own = "/".join(part for part in path[start:end] if part != "overlays") or "default"
+            names[entry] = max(names.get(entry, ""), own, key=len)
+    return names
+
+
+def with_context(selected: Sequence[Manifest], everything: Sequence[Manifest]) -> list[Manifest]:
+    """Return the selected objects, and what is needed to judge them, so that a part has the findings that the whole has.
+
+    A PodDisruptionBudget or Service comes with the workloads that it selects, and they with it.
+    """
+    chosen = set(map(id, selected))
+    workloads = [m for m in everything if is_workload(m.obj)]
+    pairs = list(_selecting([m for m in everything if m.obj["kind"] in OF_PODS], workloads))
+    size = 0
+    while size < len(chosen):
+        size = len(chosen)
+        chosen.update(id(m) for pair in pairs if not chosen.isdisjoint(map(id, pair)) for m in pair)
+    namespaces = {"", *(str(identity_namespace(m.obj)) for m in everything if id(m) in chosen)}
+    others = {id(m) for m in workloads} | {id(m) for m in everything if m.obj["kind"] in OF_PODS}
+    return [
+        m
+        for m in everything
+        if id(m) in chosen or (id(m) not in others and str(identity_namespace(m.obj)) in namespaces)
+    ]
+
+
+def _selecting(selectors: Sequence[Manifest], workloads: Sequence[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
+    """The labels of an operator's pods are not known yet, so its resource goes with what names it."""
+    for manifest in selectors:
+        selector = _at(manifest.obj, "spec", "selector")
+        selector = {"matchLabels": selector} if manifest.obj["kind"] == "Service" else selector
+        for workload in workloads if _at(selector, "matchLabels") or selector.get("matchExpressions") else ():
+            namespaces = [m.obj["metadata"].get("namespace") for m in (manifest, workload)]
+            if all(namespaces) and namespaces[0] != namespaces[1]:
+                continue
+            labels = _at(workload.obj, "spec", "template", "metadata", "labels")
+            try:
+                if name_of(workload.obj) in str(selector) if is_custom(workload.obj) else matches(selector, labels):
+                    yield manifest, workload
+            except (ValueError, TypeError, KeyError, AttributeError):  # the API server reports what is wrong
+                continue
+
+
+def _at(obj: Obj, *keys: str) -> Obj:
+    for key in keys:
+        obj = value if isinstance(value := obj.get(key), dict) else {}
+    return obj

@@ -1,0 +1,112 @@
+"""Files of manifests that are applied as they are."""
+
+import re
+from collections.abc import Iterable, Iterator
+from functools import partial
+from pathlib import Path
+
+from quorate.model.fix import Fix
+from quorate.model.manifests import Manifest, name_of
+from quorate.model.not_judged import NotJudged
+from quorate.sources.manifests.reader import ManifestError, check_complete
+from quorate.sources.repository import unread
+from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository, group_and_kind
+from quorate.sources.repository.units import Rendered, Unit
+
+TEMPLATES = (".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".gotmpl", ".template", ".erb", ".envsubst", ".in")
+READ = (*SUFFIXES, *TEMPLATES, *(suffix for suffixes, *_ in unread.OTHER_TOOLS for suffix in suffixes.split()))
+
+
+def folders(repository: Repository) -> Iterator[Unit]:
+    """Yield each folder with files that nothing has read, except those of charts."""
+    files = repository.files
+    charts = {file.parent for file in files if file.name == CHART}
+    built = {file.parent for file in files if file.name in KUSTOMIZATIONS}
+    by_folder: dict[Path, list[Path]] = {}
+    for file in repository.unclaimed():
+        is_linked_folder = "." not in file.name and file.is_symlink()
+        if (file.name.lower().endswith(READ) or is_linked_folder) and file.name not in KUSTOMIZATIONS:
+            by_folder.setdefault(file.parent, []).append(file)
+    for folder, own in by_folder.items():
+        above, name = (folder, *folder.parents), repository.shown(folder)
+        if charts.isdisjoint(above):
+            is_stray = not built.isdisjoint(above)
+            read = partial(_without_patches if is_stray else read_files, repository, own)
+            yield Unit(name, name, read, frozenset(own), origin="stray" if is_stray else "plain")
+
+
+def read_files(repository: Repository, files: Iterable[Path]) -> list[Manifest | NotJudged]:
+    """Return the objects of these files, and those files that cannot be read but are meant for Kubernetes."""
+    return [found for file in files for found in _read(repository, file)]
+
+
+def _read(repository: Repository, file: Path) -> Rendered:
+    name = repository.shown(file)
+    try:
+        if repository.resolve(file).is_dir():  # a link within the repository
+            return []
+        text = repository.text(file)
+    except FileError as error:
+        return [unread.absent(name, name, error.reason, error.next_step)] if _may_be_manifest(file) else []
+    if found := unread.of_another_tool(name, text) or (_may_be_manifest(file) and unread.opaque(name, text)):
+        return [found]
+    if "kind" not in text and "apiVersion" not in text:
+        return []
+    if name.endswith(SUFFIXES):
+        return _objects(repository, file, text)
+    if not _is_meant(text) or not name.lower().endswith((*SUFFIXES, *TEMPLATES)):
+        return []
+    if name.endswith(TEMPLATES):
+        return [NotJudged(name, name, "it is a template", unread.render_elsewhere(), unread.stateful_in(text))]
+    reason = "its suffix is not in lower case, so kubectl skips it"
+    return [NotJudged(name, name, reason, Fix("Rename the file"), unread.stateful_in(text))]
+
+
+def _objects(repository: Repository, file: Path, text: str) -> Rendered:
+    name = repository.shown(file)
+    try:
+        documents = repository.documents(file)
+        check_complete(documents)
+    except ManifestError as error:
+        if not _is_meant(text):
+            return []
+        line, problem = re.findall(r"(?s)^(:\d+)?: (.*)", str(error).removeprefix(name))[0]
+        if unread.TEMPLATE.search(text):
+            return [
+                NotJudged(name, name + line, "it is a template", unread.render_elsewhere(), unread.stateful_in(text))
+            ]
+        stateful = "yes" if unread.stateful_in(text) == "yes" else "maybe"  # kubectl would fail, too
+        return [NotJudged(name, name + line, problem, Fix("Repair the manifest"), stateful)]
+    objects = [document for document in documents if not document.skipped]
+    is_wrapper = all(manifest.obj["kind"] == "Template" for manifest in objects)
+    if is_wrapper and unread.STATEFUL_SET.search(text):
+        inside = "an OpenShift Template" if objects else "a document that is no Kubernetes object"
+        return [NotJudged(name, name, f"it has a StatefulSet inside {inside}", unread.render_elsewhere(), "yes")]
+    return objects
+
+
+def _may_be_manifest(file: Path) -> bool:
+    return file.suffix in (*SUFFIXES, "")
+
+
+def _is_meant(text: str) -> bool:
+    """Whether a text is meant for Kubernetes. Talos, Ansible and kind have a kind, but no metadata or spec beside it."""
+    keys = set(re.findall(r"""^(?:\{? *["'])?(apiVersion|kind|metadata|spec)["']?:""", text, re.MULTILINE))
+    return bool(keys & {"apiVersion", "kind"} and keys & {"metadata", "spec"})
+
+
+def _without_patches(repository: Repository, files: Iterable[Path]) -> Rendered:
+    """Beside a kustomization, an object that is incomplete or has the name of another is a patch that is not in use."""
+    return [found for found in read_files(repository, files) if not _is_patch(repository, found)]
+
+
+def _is_patch(repository: Repository, found: Manifest | NotJudged) -> bool:
+    if isinstance(found, NotJudged):
+        return "patch" in found.name
+    spec = found.obj.get("spec")
+    if found.obj["kind"] in ("StatefulSet", "Deployment"):
+        return not (isinstance(spec, dict) and spec.keys() >= {"selector", "template"})
+    others = (
+        m for m in repository.objects(*group_and_kind(found)) if repository.file_of(m) != repository.file_of(found)
+    )
+    return "patch" in found.source or (spec is not None and any(name_of(m.obj) == name_of(found.obj) for m in others))

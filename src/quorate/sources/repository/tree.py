@@ -1,0 +1,241 @@
+"""The files of a repository, and which of them an application has read. Nothing outside it can be read from here."""
+
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from quorate.kube import Obj
+from quorate.kube.go_yaml import YamlError, decode, load
+from quorate.kube.regexes import lazy_regex
+from quorate.model.fix import Fix
+from quorate.model.manifests import Manifest, name_of
+from quorate.sources.manifests.reader import ManifestError, manifests_in
+from quorate.sources.manifests.rendering import RenderError, RenderOptions
+
+if TYPE_CHECKING:
+    from pathspec import GitIgnoreSpec
+
+SUFFIXES = (".yaml", ".yml", ".json")
+KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+CHART = "Chart.yaml"
+FOREIGN = (".git", "node_modules", "vendor")
+"""Folders that are only read where something refers to them."""
+MAX_FILE = 32 << 20
+"""Bytes. The largest bundles of CustomResourceDefinitions have about 10 MB."""
+KIND = lazy_regex(r"""kind["']? *[:=] *["']?(\w+)""")
+
+Ignores = tuple[tuple[str, "GitIgnoreSpec"], ...]
+"""Patterns, each with the folder to which they are relative; the outermost first."""
+
+
+class FileError(RenderError):
+    """A file is missing, too large, or no regular file."""
+
+
+class OutsideError(FileError):
+    """A path or a symbolic link leads out of the repository."""
+
+
+class Repository:
+    """A folder tree, of which the user has asked for the parts `scope`. All paths are absolute, and links are resolved.
+
+    namespace   that of the objects that name none
+    absolute    whether messages show absolute paths, because the user has given such
+    """
+
+    def __init__(
+        self, root: Path, scope: Sequence[Path], options: RenderOptions, namespace: str = "", *, absolute: bool = False
+    ) -> None:
+        self.root, self.scope, self.options, self.namespace = root, scope, options, namespace
+        self.claimed: set[Path] = set()
+        self._start = "" if absolute else os.getcwd()
+        self._resolved: dict[tuple[Path, str], Path] = {}
+        self._kinds: dict[Path, frozenset[str]] = {}
+        self._manifests: dict[Path, list[Manifest]] = {}
+        self._mappings: dict[Path, Obj] = {}
+
+    @cached_property
+    def files(self) -> list[Path]:
+        """Those in the scope, except what is hidden or ignored by Git."""
+        return list(dict.fromkeys(file for folder in self.scope for file in self.below(folder)))
+
+    @cached_property
+    def all_files(self) -> list[Path]:
+        """Those of the whole repository. Without Git its extent is a guess, so these are the files in the scope."""
+        return self.below(self.root) if (self.root / ".git").exists() else self.files
+
+    def is_claimed(self, file: Path) -> bool:
+        return file in self.claimed
+
+    def unclaimed(self) -> list[Path]:
+        """Return the files in the scope that no application has read so far."""
+        return [file for file in self.files if file not in self.claimed]
+
+    def shown(self, path: Path) -> str:
+        """Return the path as the user would write it."""
+        text = str(path)
+        if self._start and text.startswith(self._start + os.sep):  # relpath is slow
+            return text[len(self._start) + 1 :]
+        return os.path.relpath(text, self._start) if self._start else text
+
+    def file_of(self, manifest: Manifest) -> Path:
+        """Return the file in which the object is written."""
+        return path_of(manifest.source)
+
+    def resolve(self, folder: Path, name: str = ".") -> Path:
+        """Return what a name in the folder refers to, whether it exists or not. Raises OutsideError."""
+        if (folder, name) not in self._resolved:
+            path = os.path.realpath(os.path.join(folder, name.replace("\0", "")))
+            root = os.path.join(self.root, "")
+            if not (path + os.sep).startswith(root) or ".git" in path[len(root) :].split(os.sep):
+                shown = self.shown(Path(os.path.normpath(folder / name)))
+                raise OutsideError(f"{shown} leads out of the repository", Fix("Move it into the repository"))
+            self._resolved[folder, name] = Path(path)
+        return self._resolved[folder, name]
+
+    def read(self, file: Path) -> bytes:
+        """Raises FileError."""
+        path, step = self.resolve(file), Fix("Restore the file, or remove what refers to it")
+        try:
+            if path.stat().st_size > MAX_FILE:
+                raise FileError(f"{self.shown(file)} is larger than {MAX_FILE >> 20} MB", Fix("Split the file"))
+            if not path.is_file():
+                raise FileError(f"{self.shown(file)} is no regular file", step)
+            return path.read_bytes()
+        except OSError as error:
+            raise FileError(f"{self.shown(file)}: {error.strerror}", step) from None
+
+    def text(self, file: Path) -> str:
+        """Raises FileError."""
+        return decode(self.read(file))
+
+    def kinds(self, file: Path) -> frozenset[str]:
+        """Return every word that follows a key `kind` in the file. It is not parsed, so this is cheap."""
+        if file not in self._kinds:
+            try:
+                self._kinds[file] = frozenset(KIND.findall(self.text(file)))
+            except FileError:
+                self._kinds[file] = frozenset()
+        return self._kinds[file]
+
+    def mentions(self, files: Iterable[Path], words: Sequence[str]) -> bool:
+        """Whether one of the files has one of the words."""
+        for file in files if words else ():
+            with suppress(FileError):
+                if any(map(self.text(file).__contains__, words)):
+                    return True
+        return False
+
+    def may_define(self, kind: str, name: str) -> bool:
+        """Whether a file in the scope has an object of this kind and name."""
+        files = (file for file in self.files if file.name.endswith(SUFFIXES) and kind in self.kinds(file))
+        return any(m.obj["kind"] == kind and name_of(m.obj) == name for file in files for m in self.manifests(file))
+
+    def mapping(self, file: Path) -> Obj:
+        """Return the first document of a file; {} if it is no mapping. Never change it. Raises FileError."""
+        if file not in self._mappings:
+            try:
+                value = load(self.text(file))
+            except YamlError as error:
+                raise FileError(f"{self.shown(file)}:{error.line}: {error}", Fix("Repair the YAML")) from None
+            self._mappings[file] = value if isinstance(value, dict) else {}
+        return self._mappings[file]
+
+    def documents(self, file: Path) -> list[Manifest]:
+        """Return all documents of a file, also those that are no objects. Raises FileError, ManifestError."""
+        if file not in self._manifests:
+            self._manifests[file] = manifests_in(self.text(file), self.shown(file), strict=False)
+        return self._manifests[file]
+
+    def manifests(self, file: Path) -> list[Manifest]:
+        """Return the objects of a file as they are written; none if it cannot be read."""
+        try:
+            return [manifest for manifest in self.documents(file) if not manifest.skipped]
+        except (FileError, ManifestError):
+            return []
+
+    def objects(self, group: str, kind: str, *, everywhere: bool = False) -> list[Manifest]:
+        """Return the objects of a kind as they are written in the scope, or in the whole repository."""
+        files = (f for f in (self.all_files if everywhere else self.files) if f.name.endswith(SUFFIXES))
+        found = (manifest for file in files if kind in self.kinds(file) for manifest in self.manifests(file))
+        return [manifest for manifest in found if group_and_kind(manifest) == (group, kind)]
+
+    def below(self, folder: Path, *, hidden: bool = False, ignore: str = ".gitignore") -> list[Path]:
+        """Return the files in a folder and below it, sorted. Links are listed, but not followed.
+
+        ignore   the name of the files whose patterns say what to leave out; "" for none
+        """
+        above = [str(f) for f in reversed(folder.parents) if f.is_relative_to(self.root)]
+        ignores = tuple(found for parent in above for found in self._patterns(parent, ignore))
+        if self._is_ignored(str(folder) + "/", ignores):  # it was asked for all the same
+            ignores = ()
+        return [Path(file) for file in self._walk(str(folder), hidden, ignore, ignores)]
+
+    def _walk(self, folder: str, hidden: bool, ignore: str, ignores: Ignores) -> Iterator[str]:
+        entries: list[os.DirEntry[str]] = []
+        with suppress(OSError):
+            entries = sorted(os.scandir(folder), key=lambda entry: entry.name)
+        if any(entry.name == ignore for entry in entries):
+            ignores += self._patterns(folder, ignore)
+        for entry in entries:
+            is_folder = entry.is_dir(follow_symlinks=False)
+            path = entry.path + "/" * is_folder
+            if entry.name in FOREIGN or (entry.name.startswith(".") and not hidden):
+                continue
+            if self._is_ignored(path, ignores) and not (ignore == ".gitignore" and self._is_tracked(path)):
+                continue
+            yield from self._walk(entry.path, hidden, ignore, ignores) if is_folder else (entry.path,)
+
+    def _patterns(self, folder: str, name: str) -> Ignores:
+        if not os.path.isfile(os.path.join(folder, name)):
+            return ()
+        from pathspec import GitIgnoreSpec
+
+        try:
+            return ((folder, GitIgnoreSpec.from_lines(self.text(Path(folder, name)).splitlines())),)
+        except (FileError, ValueError):
+            return ()
+
+    @staticmethod
+    def _is_ignored(path: str, ignores: Ignores) -> bool:
+        verdicts = (spec.check_file(path[len(folder) + 1 :]).include for folder, spec in reversed(ignores))
+        return next((verdict for verdict in verdicts if verdict is not None), False)
+
+    def _is_tracked(self, path: str) -> bool:
+        """A file that was committed is deployed, whatever .gitignore says. Git's index has each path as plain text."""
+        name = os.fsencode(os.path.relpath(path, self.root))
+        return name + (b"/" if path.endswith("/") else b"\0") in self._index
+
+    @cached_property
+    def _index(self) -> bytes:
+        try:
+            return (self.root / ".git" / "index").read_bytes()
+        except OSError:
+            return b""
+
+
+def path_of(place: str) -> Path:
+    """Return the absolute path of a place such as "apps/db.yaml:12"."""
+    file, _, line = place.rpartition(":")
+    return Path(os.path.abspath(file if line.isdigit() else place))
+
+
+def group_and_kind(manifest: Manifest) -> tuple[str, str]:
+    return manifest.obj["apiVersion"].rpartition("/")[0], manifest.obj["kind"]
+
+
+def mappings_in(value: object) -> list[Obj]:
+    """Return the mappings of what should be a list of them."""
+    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
+
+
+def root_of(paths: Iterable[Path]) -> Path:
+    """Return the root of the Git repository that has these paths. Without one it is the folder that has them all, or
+    the working directory if they are in it.
+    """
+    common = Path(os.path.commonpath([path if path.is_dir() else path.parent for path in paths]))
+    otherwise = Path.cwd() if common.is_relative_to(Path.cwd()) else common
+    return next((folder for folder in (common, *common.parents) if (folder / ".git").exists()), otherwise)

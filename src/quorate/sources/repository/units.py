@@ -1,0 +1,79 @@
+"""What a tool such as Flux tells the walk through a repository: where to start, and what an object declares."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Literal, Protocol
+
+from quorate.model.manifests import Manifest
+from quorate.model.not_judged import NotJudged
+from quorate.sources.repository.tree import KUSTOMIZATIONS, Repository
+
+PARENT_KINDS = frozenset(("Kustomization", "Application", "ApplicationSet"))
+"""Objects of these kinds may stand for any folder of the repository."""
+
+Rendered = Iterable[Manifest | NotJudged]
+
+
+@dataclass(frozen=True, slots=True)
+class Unit:
+    """Objects that are rendered together: an application, a release, an overlay or a folder.
+
+    name         "KIND/NAMESPACE/NAME", or a path. It is unique in its environment
+    place        where it is declared, "apps/db.yaml:3", or its path
+    render       is called in another thread, and only if the objects are needed. It may raise RenderError
+    reads        the files of the repository that it is made from. They are not judged by themselves
+    environment  None: that of the object that declares it. Entry points without one are sorted into environments
+                 by what they define
+    origin       of an entry point: "plain" files are cheap to read, and may be applied beside anything;
+                 "stray" files lie beside a kustomization that does not list them
+    """
+
+    name: str
+    place: str
+    render: Callable[[], Rendered]
+    reads: frozenset[Path] = frozenset()
+    environment: str | None = None
+    origin: Literal["rendered", "plain", "stray"] = "rendered"
+
+
+class Context(Protocol):
+    """The surroundings of an object that declares more."""
+
+    @property
+    def repository(self) -> Repository: ...
+
+    @property
+    def environment(self) -> str:
+        """Its name; "" also if it is not known yet."""
+
+    def get(self, kind: str, namespace: str, name: str) -> Manifest | None:
+        """Return an object of the environment; one that names no namespace is in each. None if there is none.
+
+        If it may still be rendered, the caller is interrupted by an exception, and called again later.
+        """
+
+    def all(self, kind: str) -> list[Manifest]:
+        """Return the objects of this kind that the environment has so far."""
+
+
+Declared = Iterable[Unit | NotJudged]
+Declare = Callable[[Manifest, Context], Declared]
+
+
+@dataclass(frozen=True, slots=True)
+class Tool:
+    """A way to deliver manifests.
+
+    find       returns entry points. It is called again after each walk, until it returns none that is new
+    declares   by (group, kind): what such an object stands for, whoever has rendered it. It may raise RenderError.
+               If objects wait for others that are missing, the kinds that come first go on first
+    """
+
+    find: Callable[[Repository], Declared]
+    declares: Mapping[tuple[str, str], Declare] = field(default_factory=dict)
+
+
+def kinds_in(repository: Repository, unit: Unit) -> set[str]:
+    """Return the kinds that the files of a unit name. It is not rendered, so this is cheap."""
+    return {kind for file in unit.reads if file.name not in KUSTOMIZATIONS for kind in repository.kinds(file)}

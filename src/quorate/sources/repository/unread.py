@@ -1,0 +1,76 @@
+"""Why a file cannot be read as manifests, and whether it may hide a stateful workload."""
+
+import re
+from typing import Literal
+
+from quorate.kube.regexes import lazy_regex
+from quorate.model.command import Command, quorate
+from quorate.model.fix import Fix
+from quorate.model.not_judged import NotJudged
+from quorate.sources.repository.tree import KIND
+from quorate.sources.repository.units import PARENT_KINDS
+
+SOPS = lazy_regex(r"ENC\[AES256_GCM,")
+TEMPLATE = lazy_regex(r"\{\{|\{%|<%|^\s*\$\{|^%\{", re.MULTILINE)
+HARMLESS_NAME = lazy_regex(r"secret|credential|password|token|crds?\b|dashboard|\.env\b|talos", re.IGNORECASE)
+"""Of a file whose content is unknown."""
+STORAGE = lazy_regex(r"\b(claimName|instances|storage|volumeClaimTemplates?)\b")
+STATEFUL_SET = lazy_regex(r"""kind["']? *[:=] *["']?StatefulSet\b(?s:.*)\b(containers|volumeClaimTemplates)\b""")
+
+OTHER_TOOLS = (
+    (".tf", r'^resource +"kubernetes_stateful_set', "Terraform", "yes"),
+    (".tf", r'^resource +"(helm_release|kubernetes_manifest|kubectl_manifest)"', "Terraform", "maybe"),
+    (".cue", r'"StatefulSet"|#StatefulSet', "CUE", "yes"),
+    (".k", r"\bStatefulSet\b", "KCL", "yes"),
+    (".ts .js .py .go .java", r"""\A(?=(?s:.*?)^\s*(import|from|")\W.*(cdk8s|pulumi))(?s:.*)StatefulSet\(""", "cdk8s or Pulumi", "yes"),
+    (".yaml .yml", r"\A(?=(?s:.*?)#@[ a-z])(?s:.*)^kind: StatefulSet", "ytt", "yes"),
+)  # fmt: skip
+"""(suffixes, what such a file has, the tool, whether it is a stateful workload)"""
+
+
+def render_elsewhere() -> Fix:
+    return Fix("Render it, and give the output on standard input", (quorate("audit").followed_by("-"),))
+
+
+def stateful_in(text: str) -> Literal["yes", "maybe", "no"]:
+    """Return whether the text of manifests that cannot be parsed has a stateful workload."""
+    kinds = set(KIND.findall(text))
+    if "StatefulSet" in kinds and "scaleTargetRef" not in text:
+        return "yes"
+    is_data = kinds and kinds <= {"Secret", "ConfigMap", "PersistentVolumeClaim", "PersistentVolume", "StorageClass"}
+    is_kustomization = "kustomize.config.k8s.io" in text
+    declares = kinds & {*PARENT_KINDS, "HelmRelease", "PodDisruptionBudget"} and not is_kustomization
+    return "maybe" if declares or (STORAGE.search(text) and not is_data) else "no"
+
+
+def absent(name: str, place: str, reason: str, next_step: Fix) -> NotJudged:
+    """Return a file or URL of which only the name is known."""
+    is_harmless = HARMLESS_NAME.search("/".join(name.split("/")[-3:]))
+    return NotJudged(name, place, reason, next_step, "no" if is_harmless else "maybe")
+
+
+def opaque(name: str, text: str) -> NotJudged | None:
+    """Return a file that is encrypted as a whole, or only stands for its content; else None."""
+    if text.startswith("\0GITCRYPT"):
+        unlock = Fix("Unlock the repository", (Command(("git-crypt", "unlock")),))
+        return absent(name, name, "it is encrypted with git-crypt", unlock)
+    if text.startswith("version https://git-lfs"):
+        return absent(name, name, "it is a pointer of Git LFS", Fix("Fetch it", (Command(("git", "lfs", "pull")),)))
+    if text.startswith("$ANSIBLE_VAULT"):
+        return NotJudged(name, name, "it is encrypted with Ansible Vault", render_elsewhere(), "no")
+    if re.search(r"""^\s{0,4}"?kind"?: "?ENC\[""", text, re.MULTILINE):
+        return absent(name, name, "it is encrypted with SOPS", decrypt())
+    return None
+
+
+def decrypt() -> Fix:
+    return Fix("Decrypt it with sops, if it has more than secrets")
+
+
+def of_another_tool(name: str, text: str) -> NotJudged | None:
+    """Return a file from which a tool that we do not run makes a workload; else None."""
+    for suffixes, pattern, tool, stateful in OTHER_TOOLS:
+        if name.endswith(tuple(suffixes.split())) and re.search(pattern, text, re.MULTILINE):
+            reason = f"it is written for {tool}, which is not run"
+            return NotJudged(name, name, reason, render_elsewhere(), "yes" if stateful == "yes" else "maybe")
+    return None
