@@ -8,7 +8,8 @@ from pathlib import Path
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.not_judged import NotJudged
-from quorate.sources.manifests.reader import ManifestError, check_complete
+from quorate.sources.manifests.documents import ManifestError
+from quorate.sources.manifests.reader import check_complete
 from quorate.sources.repository import unread
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository, group_and_kind
 from quorate.sources.repository.units import Rendered, Unit

@@ -11,9 +11,9 @@ from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, decode, load
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, name_of
-from quorate.sources.manifests.reader import ManifestError, manifests_in
-from quorate.sources.manifests.rendering import RenderError, RenderOptions
+from quorate.model.manifests import Manifest, RenderOptions, name_of
+from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.programs import RenderError
 
 if TYPE_CHECKING:
     from pathspec import GitIgnoreSpec

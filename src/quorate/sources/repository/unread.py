@@ -1,12 +1,12 @@
 """Why a file cannot be read as manifests, and whether it may hide a stateful workload."""
 
 import re
-from typing import Literal
 
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Fix
 from quorate.model.not_judged import NotJudged
+from quorate.sources.manifests.programs import RenderError, Stateful
 from quorate.sources.repository.tree import KIND
 from quorate.sources.repository.units import PARENT_KINDS
 
@@ -32,7 +32,7 @@ def render_elsewhere() -> Fix:
     return Fix("Render it, and give the output on standard input", (quorate("audit").followed_by("-"),))
 
 
-def stateful_in(text: str) -> Literal["yes", "maybe", "no"]:
+def stateful_in(text: str) -> Stateful:
     """Return whether the text of manifests that cannot be parsed has a stateful workload."""
     kinds = set(KIND.findall(text))
     if "StatefulSet" in kinds and "scaleTargetRef" not in text:
@@ -43,10 +43,14 @@ def stateful_in(text: str) -> Literal["yes", "maybe", "no"]:
     return "maybe" if declares or (STORAGE.search(text) and not is_data) else "no"
 
 
-def absent(name: str, place: str, reason: str, next_step: Fix) -> NotJudged:
-    """Return a file or URL of which only the name is known."""
-    is_harmless = HARMLESS_NAME.search("/".join(name.split("/")[-3:]))
-    return NotJudged(name, place, reason, next_step, "no" if is_harmless else "maybe")
+def stateful_by_name(name: str) -> Stateful:
+    """Return whether a file or URL of which only the name is known may have a stateful workload."""
+    return "no" if HARMLESS_NAME.search(name.rstrip("/").rpartition("/")[2]) else "maybe"
+
+
+def absent(name: str, place: str, reason: str, next_step: Fix | None) -> NotJudged:
+    """Return a file or URL whose content is unknown."""
+    return RenderError(reason, next_step, stateful_by_name(name)).not_judged(name, place)
 
 
 def opaque(name: str, text: str) -> NotJudged | None:

@@ -1,19 +1,20 @@
 """The walk through a repository: render the entry points, then what their objects declare, until nothing is left."""
 
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import Executor
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
+from threading import Lock
 
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.not_judged import NotJudged
-from quorate.sources.manifests.reader import ManifestError
-from quorate.sources.manifests.rendering import RenderError
+from quorate.sources.manifests.documents import ManifestError
+from quorate.sources.manifests.programs import RenderError, side_by_side
 from quorate.sources.repository.selection import Selection
 from quorate.sources.repository.tree import Repository, group_and_kind
 from quorate.sources.repository.units import Declared, Tool, Unit, kinds_in
+from quorate.system.parallel import cores
 
 MAX_DEPTH = 20
 MAX_UNITS = 20_000
@@ -95,16 +96,11 @@ class Walk:
     """`visits` has each unit that was found. Those that the selection does not need are not rendered."""
 
     def __init__(
-        self,
-        repository: Repository,
-        tools: Sequence[Tool],
-        selection: Selection,
-        threads: Executor,
-        on_progress: Callable[[str], None],
+        self, repository: Repository, tools: Sequence[Tool], selection: Selection, on_progress: Callable[[str], None]
     ) -> None:
         self.repository, self.visits = repository, list[Visit]()
         self.absent: set[tuple[str | None, Key]] = set()
-        self._tools, self._selection, self._threads, self._on_progress = tools, selection, threads, on_progress
+        self._tools, self._selection, self._on_progress = tools, selection, on_progress
         self._declares = {kind: declare for tool in tools for kind, declare in tool.declares.items()}
         self._index: dict[tuple[str | None, str], dict[str, list[tuple[Visit, Manifest]]]] = {}
         self._seen: set[tuple[object, ...]] = set()
@@ -112,7 +108,8 @@ class Walk:
         self._due: list[Visit] = []
         self._skipped: list[Visit] = []
         self._waiting: list[_Declaration] = []
-        self._objects = self._done = 0
+        self._objects = self._done = self._total = 0
+        self._progress = Lock()
 
     def run(self, named: Sequence[Unit] = ()) -> None:
         """Walk from the units that the user has named, and then from the entry points of each tool."""
@@ -159,10 +156,12 @@ class Walk:
 
     def _render_due(self) -> None:
         due, self._due = self._due, []
-        total = self._done + len(due)
-        for visit, rendered in zip(due, self._threads.map(self._render, (v.unit for v in due)), strict=True):
-            self._done += 1
-            self._on_progress(f"reading {self._done} of {total}: {visit.unit.name}")
+        self._total += len(due)
+        plain = {visit: self._render(visit) for visit in due if visit.unit.origin != "rendered"}
+        others = [visit for visit in due if visit not in plain]
+        results = plain | dict(zip(others, side_by_side(self._render, others, cores() + 1), strict=True))
+        for visit in due:
+            rendered = results[visit]
             names = tuple(v.unit.name for v in visit.lineage if v.unit.origin == "rendered")
             visit.not_judged += [item for item in rendered if isinstance(item, NotJudged)]
             visit.manifests = [replace(m, applications=names) for m in rendered if isinstance(m, Manifest)]
@@ -176,7 +175,11 @@ class Walk:
                 if group_and_kind(manifest) in self._declares:
                     self._waiting.append(_Declaration(self, visit, manifest))
 
-    def _render(self, unit: Unit) -> list[Manifest | NotJudged]:
+    def _render(self, visit: Visit) -> list[Manifest | NotJudged]:
+        unit = visit.unit
+        with self._progress:
+            self._done += 1
+            self._on_progress(f"reading {self._done} of {self._total}: {unit.name}")
         try:
             if self._objects > MAX_OBJECTS:
                 raise RenderError(f"there are more than {MAX_OBJECTS} objects", Fix("Select a part with --only"))

@@ -1,0 +1,65 @@
+"""Read files, folders and whole repositories: one Evidence for each environment."""
+
+import os
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from quorate.errors import UsageError
+from quorate.model.evidence import Evidence
+from quorate.model.manifests import Chart, RenderOptions
+from quorate.sources.manifests.documents import ManifestError
+from quorate.sources.manifests.reader import evidence_of, read_manifests
+
+DECLARING = (".fluxcd.io/", "argoproj.io/")
+"""Of the API groups whose objects stand for others. A file without them is read without the walk, which is slow to load."""
+
+
+def read_environments(
+    paths: Sequence[str],
+    kustomizations: Sequence[str] = (),
+    chart: Chart | None = None,
+    namespace: str = "",
+    options: RenderOptions = RenderOptions(),  # noqa: B008 - it is frozen
+    on_progress: Callable[[str], None] = lambda _: None,
+    *,
+    only: Sequence[str] = (),
+) -> list[Evidence]:
+    """Return the environments of files and folders ("-": standard input), kustomizations and a chart; at least one.
+
+    What cannot be read in a folder is in `not_judged`. Files and the chart belong to each environment.
+    Raises ManifestError if one of them or a kustomization is broken, and UsageError if a pattern of `only` matches nothing.
+    """
+    folders = [path for path in paths if path != "-" and os.path.isdir(path)]
+    files = [path for path in paths if path not in folders]
+    named = read_manifests(files, chart=chart and replace(chart, options=options))
+    source = " ".join((*paths, *kustomizations, *([chart.path] if chart else [])))
+    if not (folders or kustomizations or only or any(g in m.obj["apiVersion"] for m in named for g in DECLARING)):
+        return [evidence_of(named, source, namespace)]
+    from quorate.sources.repository.reading import Reading
+
+    reading = Reading([*paths, *kustomizations], folders, source, namespace, options, on_progress)
+    return reading.environments(named, kustomizations, only)
+
+
+def read_changed(
+    paths: Sequence[str], namespace: str, options: RenderOptions, on_progress: Callable[[str], None]
+) -> list[Evidence]:
+    """Return of each environment of the repository the part that these files have a share in. Raises ManifestError."""
+    from quorate.sources.repository.reading import Reading
+    from quorate.system.repository import folders_up_to_root
+
+    if missing := [path for path in paths if not os.path.isfile(path)]:
+        raise ManifestError(f"{missing[0]}: no such file")
+    root = os.path.relpath(folders_up_to_root()[-1])
+    return Reading([root], [root], "the changed files", namespace, options, on_progress).environments(changed=paths)
+
+
+def the_only(environments: Sequence[Evidence]) -> Evidence:
+    """Return the environment for a command that takes one. Raises UsageError if there are several."""
+    if len(environments) > 1:
+        names = [given.environment for given in environments if given.environment]
+        listed = ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
+        raise UsageError(
+            f"{environments[0].source} has {len(environments)} environments: select one with --only ({listed})"
+        )
+    return environments[0]
