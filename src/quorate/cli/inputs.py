@@ -19,6 +19,7 @@ from quorate.model.command import Command, KubeconfigOptions
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
+    from quorate.model.manifests import RenderOptions
 
 
 @dataclass(frozen=True)
@@ -29,13 +30,26 @@ class ManifestOptions(KubeOptions):
     values: tuple[str, ...] = ()
     set_values: tuple[str, ...] = ()
     release: str | None = None
+    only: tuple[str, ...] = ()
+    offline: bool = False
+    charts_dir: tuple[str, ...] = ()
+    allow_exec: bool = False
+    kubernetes_version: str = ""
 
     @property
     def has_manifests(self) -> bool:
         return bool(self.paths or self.kustomize or self.chart)
 
+    @property
+    def render_options(self) -> RenderOptions:
+        from quorate.model.manifests import RenderOptions
+
+        folders = tuple(str(Path(folder).resolve()) for folder in self.charts_dir)
+        return RenderOptions(self.offline, folders, self.allow_exec, self.kubernetes_version.removeprefix("v"))
+
     def check_chart(self) -> None:
         """Raises UsageError."""
+        refuse_if(self.only and not self.has_manifests, "--only selects a part of manifests: give a folder, too")
         refuse_if(
             self.values and not self.has_manifests,
             f"-f is for the values of a chart. Give manifests without it: {_this_command().followed_by(*self.values)}",
@@ -46,16 +60,17 @@ class ManifestOptions(KubeOptions):
             f"--values, --set-values and --release belong to --chart{example}",
         )
 
-    def read_manifests(self) -> Evidence:
-        """Raises ManifestError."""
+    def read_manifests(self, on_progress: Callable[[str], None]) -> list[Evidence]:
+        """Return each environment. Raises ManifestError, UsageError."""
         from quorate.model.manifests import Chart
-        from quorate.sources.manifests.reader import read
+        from quorate.sources.repository.reader import read_environments
 
         chart = None
         if self.chart:
             stdin = sys.stdin.buffer.read() if "-" in self.values else None  # helm needs it several times
             chart = Chart(self.chart, self.values, self.set_values, self.release or "", self.namespace or "", stdin)
-        return read(self.paths, self.kustomize, chart, self.namespace or "")
+        namespace, options = self.namespace or "", self.render_options
+        return read_environments(self.paths, self.kustomize, chart, namespace, options, on_progress, only=self.only)
 
 
 @dataclass(frozen=True)
@@ -77,21 +92,29 @@ class RehearsalInput(ManifestOptions):
     def arguments(self) -> list[str]:
         """Return the words of the command line that give this input."""
         words = [*self.paths, *(["--from-cluster"] if self.from_cluster else [])]
-        for name in ("kustomize", "chart", "values", "set_values", "release", "namespace", "kubeconfig", "context"):
+        words += ["--offline"] * self.offline + ["--allow-exec"] * self.allow_exec
+        of_manifests = ("kustomize", "chart", "values", "set_values", "release", "only", "charts_dir")
+        for name in (*of_manifests, "namespace", "kubeconfig", "context"):
             given = getattr(self, name)
             for value in filter(None, given if isinstance(given, tuple) else [given]):
                 words += [f"--{name.replace('_', '-')}", str(value)]
         return words
 
     def read(self) -> Evidence:
-        """Raises ManifestError, ClusterError."""
-        given = self.read_manifests()
+        """Read one environment. Raises ManifestError, ClusterError, UsageError."""
+        return _the_only(self.read_environments())
+
+    def read_environments(self, on_progress: Callable[[str], None] = lambda _: None) -> list[Evidence]:
+        """Raises ManifestError, ClusterError, UsageError."""
+        environments = self.read_manifests(on_progress)
         if not self.from_cluster:
-            return given
+            return environments
         from quorate.sources.cluster.manifests import read_cluster
         from quorate.sources.manifests.reader import evidence_of
 
-        return evidence_of([*read_cluster(self.cluster, self.namespace), *given.documents], self.cluster.source)
+        given = _the_only(environments)
+        both = evidence_of([*read_cluster(self.cluster, self.namespace), *given.documents], self.cluster.source)
+        return [replace(both, not_judged=tuple(dict.fromkeys((*given.not_judged, *both.not_judged))))]
 
 
 @dataclass(frozen=True)
@@ -99,7 +122,6 @@ class Source(ManifestOptions):
     """Manifests or a dump; without either, kubectl's current cluster."""
 
     dump: tuple[Path, ...] = ()
-    kubernetes_version: str = ""
     prometheus: str | None = None
     alertmanager: str | None = None
 
@@ -134,6 +156,10 @@ class Source(ManifestOptions):
         )
 
     def read(self, on_progress: Callable[[str], None]) -> Evidence:
+        """Check the options, and read one environment. Raises QuorateError."""
+        return _the_only(self.read_environments(on_progress))
+
+    def read_environments(self, on_progress: Callable[[str], None]) -> list[Evidence]:
         """Check the options, and read. Raises QuorateError."""
         from quorate.audit.reading import read_cluster
         from quorate.sources.dump import reader as dump
@@ -142,20 +168,20 @@ class Source(ManifestOptions):
         on_progress("reading")
         version = self.kubernetes_version.removeprefix("v")
         if self.dump:
-            given = replace(dump.read(self.dump, self.namespace or "", as_lists=True), version=version)
+            found = [replace(dump.read(self.dump, self.namespace or "", as_lists=True), version=version)]
         elif self.is_cluster:
             namespace = None if self.everywhere else self.current_namespace
-            given = read_cluster(self.cluster, namespace, version=version, on_progress=on_progress)
+            found = [read_cluster(self.cluster, namespace, version=version, on_progress=on_progress)]
         else:
             with suggesting_this_command():
-                given = self._input_of_manifests(version)
+                found = [replace(given, version=version) for given in self._input_of_manifests(on_progress)]
         if not (self.prometheus or self.alertmanager):
-            return given
+            return found
         from quorate.sources.prometheus import with_monitoring
 
-        return with_monitoring(given, self.prometheus, self.alertmanager)
+        return [with_monitoring(_the_only(found), self.prometheus, self.alertmanager)]
 
-    def _input_of_manifests(self, version: str) -> Evidence:
+    def _input_of_manifests(self, on_progress: Callable[[str], None]) -> list[Evidence]:
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
         from quorate.sources.manifests.reader import check_auditable
 
@@ -164,9 +190,18 @@ class Source(ManifestOptions):
                 re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists(),
                 f"{path}: no such file or folder. A cluster is read by namespace: {_this_command()} -n NAMESPACE",
             )
-        given = self.read_manifests()
-        check_auditable(given)
-        return replace(given, version=version)
+        environments = self.read_manifests(on_progress)
+        for given in environments:
+            check_auditable(given)
+        return environments
+
+
+def _the_only(environments: list[Evidence]) -> Evidence:
+    """Return the environment for a command that takes one. Raises UsageError if there are several."""
+    names = [given.environment for given in environments if given.environment]
+    listed = ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
+    refuse_if(len(environments) > 1, f"this takes one environment: select it with --only ({listed})")
+    return environments[0]
 
 
 def _this_command() -> Command:
@@ -202,6 +237,15 @@ def _manifest_options(*more_names_of_set: str) -> Decorator:
             "--set-values", *more_names_of_set, metavar="KEY=VALUE", help="With --chart: a value, as helm's --set."
         ),
         option("--release", metavar="NAME", help="With --chart: the release's name; by default the chart's."),
+        repeatable("--only", metavar="PATTERN", help="Only the applications of this name, path or environment (glob)."),
+        flag("--offline", help="Pull nothing: take charts from the cache and from --charts-dir."),
+        repeatable(
+            "--charts-dir",
+            type=click.Path(exists=True, file_okay=False),
+            metavar="DIR",
+            help="A folder of chart archives, NAME-VERSION.tgz, to take before pulling.",
+        ),
+        flag("--allow-exec", help="Let helmfile and Tanka run what the repository tells them to. Trust it first."),
     )
 
 

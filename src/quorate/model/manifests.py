@@ -107,6 +107,7 @@ class Manifest:
     is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
     unseparated  the place above which "---" is missing, so that this object has replaced the one before; else ""
     applications  the names of the applications of a repository through which it is delivered, the outermost first
+    patches    the places of the kustomize patches that may have changed it, the innermost first
     """
 
     source: str
@@ -118,6 +119,7 @@ class Manifest:
     is_broken: bool = False
     unseparated: str = ""
     applications: tuple[str, ...] = ()
+    patches: tuple[str, ...] = ()
 
 
 def is_helm_test(manifest: Manifest) -> bool:

@@ -187,5 +187,5 @@ def check_complete(manifests: Sequence[Manifest]) -> None:
 def check_auditable(given: Evidence) -> None:
     """Raise for broken documents, and for input without objects, such as the output of a program that has failed."""
     check_complete(given.documents)
-    if all(d.skipped for d in given.documents):
+    if all(d.skipped for d in given.documents) and not given.not_judged:
         raise UsageError(f"no Kubernetes object in {'standard input' if given.source == '-' else given.source}")

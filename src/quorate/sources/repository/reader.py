@@ -4,7 +4,6 @@ import os
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from quorate.errors import UsageError
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Chart, RenderOptions
 from quorate.sources.manifests.documents import ManifestError
@@ -52,14 +51,3 @@ def read_changed(
         raise ManifestError(f"{missing[0]}: no such file")
     root = os.path.relpath(folders_up_to_root()[-1])
     return Reading([root], [root], "the changed files", namespace, options, on_progress).environments(changed=paths)
-
-
-def the_only(environments: Sequence[Evidence]) -> Evidence:
-    """Return the environment for a command that takes one. Raises UsageError if there are several."""
-    if len(environments) > 1:
-        names = [given.environment for given in environments if given.environment]
-        listed = ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
-        raise UsageError(
-            f"{environments[0].source} has {len(environments)} environments: select one with --only ({listed})"
-        )
-    return environments[0]
