@@ -15,6 +15,7 @@ from quorate.model.finding import Finding, Observed, Simulated, Unknown
 from quorate.rehearse.api import Report, known_drills, rehearse_manifests
 from quorate.sources.dump import reader as dumps
 from quorate.sources.manifests import reader as manifests
+from quorate.sources.repository.reader import read_environments
 
 __all__ = ["Finding", "Observed", "QuorateError", "Simulated", "Unknown", "audit", "diagnose", "rehearse"]
 
@@ -35,10 +36,11 @@ def audit(
         raise UsageError(no_such_check(id))
     chosen = [check_named(id) for id in checks] or load()
     if dump:
-        given = dumps.read(map(Path, paths), namespace, as_lists=True)
+        given = [dumps.read(map(Path, paths), namespace, as_lists=True)]
     else:
-        given = manifests.read([str(path) for path in paths], (), None, namespace)
-        manifests.check_auditable(given)
+        given = read_environments([str(path) for path in paths], namespace=namespace)
+        for environment in given:
+            manifests.check_auditable(environment)
     configuration = Configuration() if config is None else read_configuration(Path(config))
     return run_audit(given, chosen, configuration, jobs=jobs)
 

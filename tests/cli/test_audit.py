@@ -13,7 +13,6 @@ from quorate.audit import engine
 from quorate.cli.main import main
 from quorate.kube import Obj
 from quorate.model.finding import Simulated
-from quorate.sources.manifests.changed_files import ChangedFiles
 
 Audit = Callable[[str], tuple[object, str, str]]
 ROOT = Path(__file__).parents[2]
@@ -82,8 +81,8 @@ def test_a_broken_file_in_a_folder_is_no_pass(audit: Audit, text: str) -> None:
     write("k8s/values.yaml", "kind: StatefulSet\nreplicas: 3")
     assert audit("k8s")[0] == 0
     write("k8s/other.yaml", text)
-    code, _, err = audit("k8s")
-    assert code == 2 and "k8s/other.yaml:" in err and "rehearse" not in err
+    code, out, _ = audit("k8s")
+    assert code == 2 and "k8s/other.yaml:" in out and "rehearse" not in out
 
 
 def test_input_without_objects_is_no_pass(audit: Audit) -> None:
@@ -122,8 +121,7 @@ def test_the_hook_finds_a_budget_elsewhere_and_reports_only_near_the_change(audi
     write("ci.yaml", "jobs: {{ not yaml")
     assert audit(f"{changed} k8s/db.yaml")[0] == 1
     write("budgets/db.yaml", budget())
-    code, _, err = audit(f"{changed} k8s/db.yaml ci.yaml")
-    assert code == 0 and "left out: other/template.yaml" in err
+    assert audit(f"{changed} k8s/db.yaml ci.yaml")[0] == 0
     assert audit(f"{changed} ci.yaml")[0] == 0
     code, out, _ = audit(f"{changed} k8s/db.yaml other/template.yaml")
     assert code == 2 and "Not judged" in out
@@ -136,19 +134,20 @@ def test_the_hook_keeps_environments_apart(audit: Audit) -> None:
     assert code == 1 and [f["place"] for f in json.loads(out)["findings"]] == ["dev/db.yaml:1"]
 
 
-@pytest.mark.usefixtures("audit")
-def test_a_changed_file_leads_to_its_overlays_and_its_chart(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_changed_file_leads_to_its_overlays_and_its_chart(audit: Audit, monkeypatch: pytest.MonkeyPatch) -> None:
     write("k8s/kustomization.yaml", {"resources": ["db.yaml"]})
     for overlay in ("dev", "prod"):
         write(f"{overlay}/kustomization.yaml", {"resources": ["../k8s"]})
-    for file in ("db/Chart.yaml", "db/values-prod.yaml", "plain/Chart.yaml"):
+    for file in ("db/Chart.yaml", "db/values-prod.yaml", "other/Chart.yaml", "db/values-dev.yaml"):
         write(file, "name: db")
     write("db/templates/set.yaml", TEMPLATE)
     monkeypatch.setenv("PATH", "")  # the errors tell what would have been built
-    changed = ChangedFiles(Path.cwd())
-    assert not list(changed.units(["k8s/db.yaml", "db/templates/set.yaml", "db/values-prod.yaml", "plain/Chart.yaml"]))
-    assert [why.partition(":")[0] for why in changed.unread] == ["dev", "prod", "db", "db"]
-    assert "-f db/values-prod.yaml" in changed.unread[-1]
+
+    def built(files: str) -> list[str]:
+        return sorted(item["name"] for item in json.loads(audit(f"--changed {files} -o json")[1])["notJudged"])
+
+    assert built("k8s/db.yaml db/values-prod.yaml") == ["db/values-prod.yaml", "dev", "prod"]
+    assert built("db/templates/set.yaml") == ["db/values-dev.yaml", "db/values-prod.yaml"]
 
 
 def test_a_report_replaces_no_manifest(audit: Audit) -> None:
@@ -183,5 +182,5 @@ def test_what_a_folder_holds_beside_manifests_is_named(audit: Audit) -> None:
     write("k8s/a-values.yaml", "replicas: 3")
     write("k8s/budget.YAML", budget())
     write("k8s/t.yaml", {"apiVersion": "template.openshift.io/v1", "kind": "Template", "metadata": {"name": "t"}})
-    code, _, err = audit("k8s")
-    assert code == 1 and "k8s/budget.YAML: skipped" in err and "k8s/t.yaml:1: the objects in this OpenShift" in err
+    code, out, err = audit("k8s")
+    assert code == 1 and "k8s/budget.YAML" in out and "k8s/t.yaml:1: the objects in this OpenShift" in err

@@ -125,7 +125,7 @@ def audit(
     fail_on: str,
 ) -> int:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
-    from quorate.audit.api import audit_changed, run_audit
+    from quorate.audit.api import run_audit
     from quorate.audit.baseline import baseline_of, baseline_text, with_baseline
     from quorate.audit.fixing.combination import Selection, fix_files
     from quorate.audit.report import Report, audit_formats, check_formats, list_formats, writers_of
@@ -165,31 +165,20 @@ def audit(
     with exit_on_signals(), progress() as tell, suggesting_this_command(), ExitStack() as opened:
         baseline_file = opened.enter_context(OutputFile(write_baseline, "baseline"))
         report_files = {file: opened.enter_context(OutputFile(file, "report")) for file in reports}
-        given = fixes = None
-        if changed:
-            version = source.kubernetes_version.removeprefix("v")
-            result = audit_changed(
-                source.paths, checks, configuration, namespace=namespace, version=version, on_progress=tell
+        fixes = None
+        environments = source.read_changed(tell) if changed else source.read_environments(tell)
+        given = environments[0]
+        result = run_audit(environments, checks, configuration, on_progress=tell)
+        if result.skipped and not result.checks:  # that would pass whatever the input holds
+            raise UsageError(f"no check is left to run: {' '.join(next(iter(result.skipped.items())))}")
+        if fix:
+            refuse_if(len(environments) > 1, "--fix takes one environment: select it with --only")
+            selection = Selection(known, with_notes=bool(only) or threshold == "note", are_named=bool(only))
+            fixes = fix_files(
+                given, result, checks, configuration, selection, namespace=namespace, dry_run=dry_run, on_progress=tell
             )
-        else:
-            given = source.read(tell)
-            result = run_audit(given, checks, configuration, on_progress=tell)
-            if result.skipped and not result.checks:  # that would pass whatever the input holds
-                raise UsageError(f"no check is left to run: {' '.join(next(iter(result.skipped.items())))}")
-            if fix:
-                selection = Selection(known, with_notes=bool(only) or threshold == "note", are_named=bool(only))
-                fixes = fix_files(
-                    given,
-                    result,
-                    checks,
-                    configuration,
-                    selection,
-                    namespace=namespace,
-                    dry_run=dry_run,
-                    on_progress=tell,
-                )
-                given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
-        namespaces = given.namespaces if given is not None else ()
+            given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
+        namespaces = given.namespaces
         if write_baseline is not None:
             known = baseline_of(result, known, namespaces)
             baseline_file.write([baseline_text(known).encode()])
@@ -198,7 +187,7 @@ def audit(
             result,
             threshold,
             namespaces,
-            writers_of(result.findings, given) if given is not None else {},
+            writers_of(result.findings, given),
             source.kubeconfig_options,
             show_ignored,
             verbose,

@@ -30,7 +30,7 @@ class ManifestOptions(KubeOptions):
     values: tuple[str, ...] = ()
     set_values: tuple[str, ...] = ()
     release: str | None = None
-    only: tuple[str, ...] = ()
+    patterns: tuple[str, ...] = ()
     offline: bool = False
     charts_dir: tuple[str, ...] = ()
     allow_exec: bool = False
@@ -49,7 +49,7 @@ class ManifestOptions(KubeOptions):
 
     def check_chart(self) -> None:
         """Raises UsageError."""
-        refuse_if(self.only and not self.has_manifests, "--only selects a part of manifests: give a folder, too")
+        refuse_if(self.patterns and not self.has_manifests, "--only selects a part of manifests: give a folder, too")
         refuse_if(
             self.values and not self.has_manifests,
             f"-f is for the values of a chart. Give manifests without it: {_this_command().followed_by(*self.values)}",
@@ -70,7 +70,7 @@ class ManifestOptions(KubeOptions):
             stdin = sys.stdin.buffer.read() if "-" in self.values else None  # helm needs it several times
             chart = Chart(self.chart, self.values, self.set_values, self.release or "", self.namespace or "", stdin)
         namespace, options = self.namespace or "", self.render_options
-        return read_environments(self.paths, self.kustomize, chart, namespace, options, on_progress, only=self.only)
+        return read_environments(self.paths, self.kustomize, chart, namespace, options, on_progress, only=self.patterns)
 
 
 @dataclass(frozen=True)
@@ -93,7 +93,8 @@ class RehearsalInput(ManifestOptions):
         """Return the words of the command line that give this input."""
         words = [*self.paths, *(["--from-cluster"] if self.from_cluster else [])]
         words += ["--offline"] * self.offline + ["--allow-exec"] * self.allow_exec
-        of_manifests = ("kustomize", "chart", "values", "set_values", "release", "only", "charts_dir")
+        words += [word for pattern in self.patterns for word in ("--only", pattern)]
+        of_manifests = ("kustomize", "chart", "values", "set_values", "release", "charts_dir")
         for name in (*of_manifests, "namespace", "kubeconfig", "context"):
             given = getattr(self, name)
             for value in filter(None, given if isinstance(given, tuple) else [given]):
@@ -181,6 +182,14 @@ class Source(ManifestOptions):
 
         return [with_monitoring(_the_only(found), self.prometheus, self.alertmanager)]
 
+    def read_changed(self, on_progress: Callable[[str], None]) -> list[Evidence]:
+        """Take the paths for changed files, and read what they have a share in. Raises ManifestError."""
+        from quorate.sources.repository.reader import read_changed
+
+        options = self.render_options
+        found = read_changed(self.paths, self.namespace or "", options, on_progress)
+        return [replace(given, version=options.kubernetes_version) for given in found]
+
     def _input_of_manifests(self, on_progress: Callable[[str], None]) -> list[Evidence]:
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
         from quorate.sources.manifests.reader import check_auditable
@@ -237,7 +246,12 @@ def _manifest_options(*more_names_of_set: str) -> Decorator:
             "--set-values", *more_names_of_set, metavar="KEY=VALUE", help="With --chart: a value, as helm's --set."
         ),
         option("--release", metavar="NAME", help="With --chart: the release's name; by default the chart's."),
-        repeatable("--only", metavar="PATTERN", help="Only the applications of this name, path or environment (glob)."),
+        repeatable(
+            "--only",
+            "patterns",
+            metavar="PATTERN",
+            help="Only the applications of this name, path or environment (glob).",
+        ),
         flag("--offline", help="Pull nothing: take charts from the cache and from --charts-dir."),
         repeatable(
             "--charts-dir",

@@ -21,7 +21,7 @@ from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.chart_files import Files, mapping_in, write_files
 from quorate.sources.manifests.documents import ManifestError, manifests_in
-from quorate.sources.manifests.programs import RenderError, kustomize_command, locate, run
+from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
 from quorate.sources.manifests.rendering import render, without_big_schemas
 from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import chart_files
@@ -247,7 +247,8 @@ class Overlay:
         for obj in configurations:
             is_function = "config.k" in str(obj["metadata"].get("annotations"))
             if obj["apiVersion"] == "builtin" and not is_function and "helm" not in obj["kind"].casefold():
-                nested = {k: self._field(folder, "replacements", v, place) for k, v in obj.items() if k.casefold() == "replacements"}  # fmt: skip
+                keys = (key for key in obj if key.casefold() == "replacements")
+                nested = {key: self._field(folder, "replacements", obj[key], place) for key in keys}
                 yield self._with_files(folder, obj | nested, place, is_patch=False)
                 continue
             is_secret = re.search("(?i)sops|secret|vault", obj["kind"] + obj["apiVersion"])
@@ -326,14 +327,14 @@ class Overlay:
                 stored = json.dumps(list(self._run(files, run or build_folder))).encode()
             except RenderError as error:
                 texts = (go_yaml.decode(content) for content in files.values())
-                worst = min({"no", *map(unread.stateful_in, texts)}, key=("yes", "maybe", "no").index)
+                worst = unread.stateful_in(*texts)
                 cause = next((item for item in left_out if item.stateful != "no"), None)
                 if cause is not None:
-                    stateful = "yes" if "yes" in (worst, cause.stateful) else "maybe"
+                    stateful: Stateful = "yes" if "yes" in (worst, cause.stateful) else "maybe"
                     raise RenderError(f"{cause.name}: {cause.reason}", cause.next_step, stateful) from None
                 raise RenderError(error.reason, error.next_step, worst) from None
             store(key, stored)
-        return [*(self._located(*built, included) for built in orjson.loads(stored)), *left_out]
+        return [*(self._located(obj, name, line, included) for obj, name, line in orjson.loads(stored)), *left_out]
 
     def _relative(self, path: Path) -> str:
         return str(path)[len(str(self._repository.root)) :].lstrip(os.sep)

@@ -9,6 +9,7 @@ from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.documents import ManifestError
+from quorate.sources.manifests.programs import Stateful
 from quorate.sources.manifests.reader import check_complete
 from quorate.sources.repository import unread
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository, group_and_kind
@@ -76,7 +77,7 @@ def _objects(repository: Repository, file: Path, text: str) -> Rendered:
             return [
                 NotJudged(name, name + line, "it is a template", unread.render_elsewhere(), unread.stateful_in(text))
             ]
-        stateful = "yes" if unread.stateful_in(text) == "yes" else "maybe"  # kubectl would fail, too
+        stateful: Stateful = "yes" if unread.stateful_in(text) == "yes" else "maybe"  # kubectl would fail, too
         return [NotJudged(name, name + line, problem, Fix("Repair the manifest"), stateful)]
     objects = [document for document in documents if not document.skipped]
     is_wrapper = all(manifest.obj["kind"] == "Template" for manifest in objects)
@@ -92,8 +93,9 @@ def _may_be_manifest(file: Path) -> bool:
 
 def _is_meant(text: str) -> bool:
     """Whether a text is meant for Kubernetes. Talos, Ansible and kind have a kind, but no metadata or spec beside it."""
-    keys = set(re.findall(r"""^(?:\{? *["'])?(apiVersion|kind|metadata|spec)["']?:""", text, re.MULTILINE))
-    return bool(keys & {"apiVersion", "kind"} and keys & {"metadata", "spec"})
+    keys = set(re.findall(r"""^(?:\{? {0,4}["'])?(\w+)["']?:""", text, re.MULTILINE))
+    head = keys & {"apiVersion", "kind"}
+    return bool(head and (keys & {"metadata", "spec"} or keys == head))
 
 
 def _without_patches(repository: Repository, files: Iterable[Path]) -> Rendered:

@@ -14,6 +14,7 @@ SOPS = lazy_regex(r"ENC\[AES256_GCM,")
 TEMPLATE = lazy_regex(r"\{\{|\{%|<%|^\s*\$\{|^%\{", re.MULTILINE)
 HARMLESS_NAME = lazy_regex(r"secret|credential|password|token|crds?\b|dashboard|\.env\b|talos", re.IGNORECASE)
 """Of a file whose content is unknown."""
+DATA = {"Secret", "ConfigMap", "PersistentVolumeClaim", "PersistentVolume", "StorageClass", "CustomResourceDefinition"}
 STORAGE = lazy_regex(r"\b(claimName|instances|storage|volumeClaimTemplates?)\b")
 STATEFUL_SET = lazy_regex(r"""kind["']? *[:=] *["']?StatefulSet\b(?s:.*)\b(containers|volumeClaimTemplates)\b""")
 
@@ -22,7 +23,7 @@ OTHER_TOOLS = (
     (".tf", r'^resource +"(helm_release|kubernetes_manifest|kubectl_manifest)"', "Terraform", "maybe"),
     (".cue", r'"StatefulSet"|#StatefulSet', "CUE", "yes"),
     (".k", r"\bStatefulSet\b", "KCL", "yes"),
-    (".ts .js .py .go .java", r"""\A(?=(?s:.*?)^\s*(import|from|")\W.*(cdk8s|pulumi))(?s:.*)StatefulSet\(""", "cdk8s or Pulumi", "yes"),
+    (".ts .js .py .go .java", r"(?s)\A(?=.*?(cdk8s|@pulumi/|pulumi.kubernetes)).*StatefulSet\(", "cdk8s or Pulumi", "yes"),
     (".yaml .yml", r"\A(?=(?s:.*?)#@[ a-z])(?s:.*)^kind: StatefulSet", "ytt", "yes"),
 )  # fmt: skip
 """(suffixes, what such a file has, the tool, whether it is a stateful workload)"""
@@ -32,15 +33,16 @@ def render_elsewhere() -> Fix:
     return Fix("Render it, and give the output on standard input", (quorate("audit").followed_by("-"),))
 
 
-def stateful_in(text: str) -> Stateful:
-    """Return whether the text of manifests that cannot be parsed has a stateful workload."""
-    kinds = set(KIND.findall(text))
-    if "StatefulSet" in kinds and "scaleTargetRef" not in text:
-        return "yes"
-    is_data = kinds and kinds <= {"Secret", "ConfigMap", "PersistentVolumeClaim", "PersistentVolume", "StorageClass"}
-    is_kustomization = "kustomize.config.k8s.io" in text
-    declares = kinds & {*PARENT_KINDS, "HelmRelease", "PodDisruptionBudget"} and not is_kustomization
-    return "maybe" if declares or (STORAGE.search(text) and not is_data) else "no"
+def stateful_in(*texts: str) -> Stateful:
+    """Return whether texts of manifests that cannot be parsed have a stateful workload."""
+    found: Stateful = "no"
+    for text in texts:
+        kinds = set(KIND.findall(text)) if "kustomize.config.k8s.io" not in text else set()
+        if "StatefulSet" in kinds and "scaleTargetRef" not in text:
+            return "yes"
+        if kinds & {*PARENT_KINDS, "HelmRelease", "PodDisruptionBudget"} or (kinds - DATA and STORAGE.search(text)):
+            found = "maybe"
+    return found
 
 
 def stateful_by_name(name: str) -> Stateful:
