@@ -53,10 +53,14 @@ class Related(Section):
 
 
 class FieldFix(Repeated, kw_only=True):
-    """Which fields of the resource (`set`) change a field of a made object (`of`), or make an object of the kind `of`."""
+    """Which fields of the resource (`set`) change a field of a made object (`of`), or make an object of the kind `of`.
+
+    `note` says what to mind; without `set`, how to make the change.
+    """
 
     of: Text
-    set: dict[Pointer, Template]
+    set: dict[Pointer, Template] = msgspec.field(default_factory=dict)
+    note: str = ""
     written_in: Template = None
 
 
@@ -106,6 +110,12 @@ class Remark(Repeated, kw_only=True):
     text: Text
 
 
+class Assumption(Remark, kw_only=True):
+    """What no manifest tells. The findings of `checks` rest on it, so they are no errors."""
+
+    checks: tuple[Text, ...] = ()
+
+
 class Behaviour(Section):
     """What the operator does itself. It also holds for the pods that it has really made.
 
@@ -134,7 +144,7 @@ class Operator(Section, kw_only=True):
     related: dict[str, Related] = msgspec.field(default_factory=dict)
     variables: dict[str, Template] = msgspec.field(default_factory=dict)
     not_judged: tuple[Remark, ...] = ()
-    assumed: tuple[Remark, ...] = ()
+    assumed: tuple[Assumption, ...] = ()
     sets: tuple[MadeSet, ...]
     objects: tuple[MadeObject, ...] = ()
     backups: tuple[Remark, ...] | None = None

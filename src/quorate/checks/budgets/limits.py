@@ -17,16 +17,17 @@ from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj
+from quorate.kube.budgets import allowed_evictions
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import name_of
+from quorate.kube.objects import field_at, name_of
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.schema import minor_version
 from quorate.kube.selectors import matches
 from quorate.kube.times import parse_time
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Create, Edit, Fix, Patch, apply_actions, edit, new_object
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions, edit, new_object
 from quorate.model.wording import join_words, short_duration
 
 # Plays evictions and drains. For an eviction only labels, numbers of pods and budgets count, so no other mistake hides the
@@ -86,17 +87,22 @@ def _stateful_set(name: str, group: PodGroup) -> Obj:
 
 
 def simulate_eviction(
-    groups: tuple[PodGroup, ...], budgets: tuple[Obj, ...], fixed: tuple[Obj, ...], trial: Trial
+    groups: tuple[PodGroup, ...],
+    budgets: tuple[Obj, ...],
+    fixed: tuple[Obj, ...],
+    trial: Trial,
+    fixed_groups: tuple[PodGroup, ...] = (),
 ) -> Simulated:
     """The finding matters if the API server refuses to evict a pod of the first group while all pods are ready.
 
-    fixed   the budgets after the fix
+    fixed   the budgets after the fix; `fixed_groups`: the pods then, if it changes them
     """
     pods = HealthyPods(trial, groups)
     pods.set_budgets(budgets)
     refusal = pods.evict()
     if refusal is None:
         return refuted("a member was evicted", "eviction", "evicted")
+    pods = HealthyPods(trial, fixed_groups) if fixed_groups else pods
     pods.set_budgets(fixed)
     after = pods.evict()
     return Simulated(
@@ -186,7 +192,7 @@ def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated 
     reads="the budget, the replicas of all workloads that it selects, the minimum of their autoscalers",
     proof="an eviction in the simulated API server while all pods are ready: 429",
     fix="maxUnavailable: 1; with one or two members a drain then costs an outage",
-    silent="a budget that allows nothing only while a member is not ready; budgets of operators, which move the primary first",
+    silent="a budget that allows nothing only while a member is not ready; budgets of operators, which move the primary first, unless there is only one instance",
     needs=(SETS, BUDGETS),
 )
 def budget_blocks(scope: Scope) -> Iterator[Finding]:
@@ -196,10 +202,15 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
     Percentages are rounded up: minAvailable: 75% of 3 is 3. A majority, floor(n/2)+1, is all members if there are one
     or two.
     """
+    alone = [w for w in scope.workloads if _has_nobody_to_switch_to(w)]
+    for workload in alone:
+        yield from (
+            _holds_only_instance(workload, b) for b in workload.budgets_with_roles if not allowed_evictions(b, 1)
+        )
     for budget in budgets_of(scope, at_minimum=True):
         workloads = budget.workloads(scope)
         fix = mistakes.budget_blocks(budget.obj, budget.pods)
-        if not workloads or fix is None or budget.is_of_operator:
+        if not workloads or fix is None or budget.is_of_operator or workloads[0] in alone:
             continue
         groups = tuple(group for group in budget.groups if group.replicas)
         pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
@@ -212,6 +223,28 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
             simulation=partial(simulate_eviction, groups, (budget.obj,), (fix.edits[0].new,)),
             fix=replace(fix, risk=_cost(budget, workloads[0])),
         )
+
+
+def _has_nobody_to_switch_to(workload: AuditedWorkload) -> bool:
+    entry, application = workload.operator_entry, workload.application
+    return entry is not None and entry.behaviour.switchover and application is not None and application.is_single
+
+
+def _holds_only_instance(workload: AuditedWorkload, budget: Obj) -> Finding:
+    """The budget of a primary is no fault while the operator can switch over to a replica."""
+    title = f"add an instance to {workload.operator}, so that its operator can switch over"
+    risk = (
+        "it needs a node and a volume. If an outage at each drain is acceptable, turn the operator's budget off instead"
+    )
+    edits = (edit(workload.obj, {"spec": {"replicas": 2}}),) if workload.made_from else ()
+    pods = PodGroup(workload.ref, {**workload.pod_labels, **field_at(budget, "spec", "selector", "matchLabels")}, 1)
+    return workload.finding(
+        "spec.replicas",
+        f"PodDisruptionBudget {name_of(budget)} allows no eviction of the primary, and there is no replica to switch over to",
+        subject=None if workload.made_from else ObjectRef.of(budget),
+        simulation=partial(simulate_eviction, (pods,), (budget,), (budget,), fixed_groups=(replace(pods, replicas=2),)),
+        fix=Fix(title, edits, risk),
+    )
 
 
 def _evidence(budget: Budget) -> Iterator[str]:

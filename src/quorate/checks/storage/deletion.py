@@ -39,7 +39,8 @@ from quorate.model.claim_usage import DELETE_AFTER, DELETED, Claim, claims_of, m
 from quorate.model.command import quorate
 from quorate.model.events import created_at, deleted_at, instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
-from quorate.model.fix import Fix, Manual, ObjectRef, edit
+from quorate.model.fix import Edit, Fix, Manual, ObjectRef, edit
+from quorate.model.operators.fixes import as_resource_fix
 from quorate.model.wording import join_words, plural, verb
 
 # reclaim-deletes
@@ -140,6 +141,11 @@ def _keeps_volume(trial: Trial, storage_class: Obj) -> bool:
 
 # retention-deletes
 
+KEPT_BY_GITOPS = lazy_regex(
+    r"fluxcd\.io/prune': 'disabled|helm\.sh/resource-policy': 'keep|\b(?:Prune|Delete)=(?:false|confirm)"
+)
+"""In the metadata of a resource, as `str` writes it."""
+
 
 @check(
     "retention-deletes",
@@ -161,6 +167,9 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
         if not rules or retains_volumes(workload):
             continue
         change = edit(workload.obj, {"spec": {RETENTION: dict.fromkeys(rules, "Retain")}})
+        if workload.made_from:
+            yield from _deleted_with_resource(workload, change)
+            continue
         autoscaler = _autoscaler(workload) if "whenScaled" in rules else ""
         yield workload.finding(
             f"spec.{RETENTION}",
@@ -176,6 +185,24 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
                 risk="no pod restarts. Claims that are left over then cost money until they are deleted: quorate claims lists them",
             ),
         )
+
+
+def _deleted_with_resource(workload: AuditedWorkload, change: Edit) -> Iterator[Finding]:
+    """Many operators do that by default, and have no field against it."""
+    translation = workload.translation
+    if translation is None or KEPT_BY_GITOPS.search(str(translation.resource.obj["metadata"])):
+        return
+    keep = "use a StorageClass with reclaimPolicy: Retain, or keep your GitOps tool from pruning the resource"
+    fix = Fix("keep the PVCs when the resource is deleted", (change,))
+    has_field = bool(as_resource_fix(fix, [translation]).edits)
+    yield workload.finding(
+        f"spec.{RETENTION}",
+        f"its PVCs are deleted with {workload.made_from}, also when Git prunes it",
+        "nothing tells that their volumes are retained",
+        proof=Observed(f"by the rules of {translation.operator.name} {translation.operator.version}"),
+        fix=fix if has_field else Fix(keep),
+        severity="warning" if has_field else "note",
+    )
 
 
 def _is_alone(workload: AuditedWorkload) -> bool:

@@ -12,6 +12,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.objects import annotations_of, controller_of, labels_of, spec_of, status_of
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.fix import new_object
 from quorate.model.manifests import Manifest, name_of
@@ -32,6 +33,8 @@ OWN_SETS = (("apps.kruise.io/", "StatefulSet"), ("apps.k8s.appscode.com/", "PetS
 """(group, kind) of custom resources with the fields of a StatefulSet, and more."""
 SETS_OF_OPERATORS = ("statefulsets.apps.kruise.io", "petsets.apps.k8s.appscode.com", "strimzipodsets.core.strimzi.io")
 ASSUMED_CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+OF_THE_NODE = lazy_regex(r"(?:(?:topology|node|failure-domain\.beta|beta)\.)?(?:kubernetes|k8s)\.io/|topology\.")
+"""Labels that a pod gets from its node when it is bound: zone and region since Kubernetes 1.35 (KEP-4742), others by webhooks."""
 SET_BY_SERVER = frozenset(
     {
         "nodeName",
@@ -59,10 +62,11 @@ class Group:
 
     @property
     def labels(self) -> dict[str, str]:
-        """The labels that all pods have, without those that name the pod."""
+        """The labels that all pods have, without those that name the pod or come from its node."""
         labels = [labels_of(p) for p in self.pods.values()]
         names = {p["metadata"]["name"] for p in self.pods.values()}
-        return {k: v for k, v in labels[0].items() if v not in names and all(other.get(k) == v for other in labels)}
+        common = {k: v for k, v in labels[0].items() if all(other.get(k) == v for other in labels)}
+        return {k: v for k, v in common.items() if v not in names and not OF_THE_NODE.match(k)}
 
 
 def with_equivalent_sets(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:

@@ -7,8 +7,9 @@ from itertools import product as combinations
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches
-from quorate.model.finding import Finding
+from quorate.model.finding import Finding, mildest
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, one_for_each_object, value_at
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.operators.translation import Product, Translation, TranslationError, translated
@@ -27,41 +28,52 @@ def origin_of(ref: ObjectRef | None, translations: Sequence[Translation]) -> tup
 
 
 def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
-    """Return a fix whose edits of made objects are patches of their resources; without steps if no field makes one of them.
+    """Return a fix whose edits of made objects are patches of their resources; in words only if no field makes one of them.
 
     Each patch is confirmed by translating again, and has the `place` of the document that it changes.
     """
     edits: list[Edit] = []
+    notes: dict[str, None] = {}
     for change in fix.edits:
         origin = _covered(change, translations) if isinstance(change, Create) else origin_of(change.ref, translations)
-        patches = _patches(change, *origin) if origin is not None else None
-        if origin is not None and patches is None and isinstance(change, Patch):
+        patches, own = _patches(change, *origin) if origin is not None else ([], [])
+        if origin is not None and not patches and (own or isinstance(change, Patch)):
             operator = origin[0].operator
-            why = f"no field of {origin[0].ref.label} is known to do that ({operator.name} {operator.version})"
-            return Fix(fix.title, risk=f"{why}, and its operator reverts changes of the {change.ref.kind}")
+            unknown = f"no field of {origin[0].ref.label} is known to do that ({operator.name} {operator.version})"
+            return Fix(fix.title, risk=". ".join(own) or unknown)
         edits += patches or [change]
+        notes |= dict.fromkeys(own)
     if edits == list(fix.edits):
         return fix
-    return replace(fix, steps=one_for_each_object(edits), immutable="")
+    return replace(
+        fix, steps=one_for_each_object(edits), risk=". ".join(filter(None, (fix.risk, *notes))), immutable=""
+    )
 
 
 def for_resource(finding: Finding, translations: Sequence[Translation]) -> Finding:
     """Return a finding about made objects as one about their resource: with its name, field and fix."""
     if workload := origin_of(finding.workload, translations):
-        finding = replace(finding, workload=workload[0].ref, fix=as_resource_fix(finding.fix, translations))
+        assumed = [f"assumed: {text}" for text, checks in workload[0].assumed.items() if finding.check in checks]
+        finding = replace(
+            finding,
+            workload=workload[0].ref,
+            severity=mildest(finding.severity, "warning") if assumed else finding.severity,
+            evidence=(*finding.evidence, *assumed),
+            fix=as_resource_fix(finding.fix, translations),
+        )
     if (origin := origin_of(finding.subject, translations)) is None:
         return finding
     translation, product = origin
     written = translation.written_in(product.entry.written_in, product.variables)
-    field = _written_field(finding.field, product) or "spec"
-    siblings = [p for p in translation.products if p.obj["kind"] == product.obj["kind"]]
-    message = f"{name_of(product.obj)}: {finding.message}" if len(siblings) > 1 and finding.message else finding.message
-    return replace(finding, subject=ObjectRef.of(written.obj), field=field, message=message)
+    name, field, message = name_of(product.obj), _written_field(finding.field, product), finding.message
+    if sum(p.obj["kind"] == product.obj["kind"] for p in translation.products) > 1:
+        field, message = field or f"spec[{name}]", message and f"{name}: {message}"
+    return replace(finding, subject=ObjectRef.of(written.obj), field=field or "spec", message=message)
 
 
 def _written_field(field: str, product: Product) -> str:
     """Return the field of the resource that decides on a field of a made object, both with dots; "" if none is known."""
-    for entry in product.entry.fixes:
+    for entry in (e for e in product.entry.fixes if e.set):
         own = f"{entry.of.removeprefix('/').replace('/', '.')}."
         if own.startswith(f"{field}.") or f"{field}.".startswith(own):
             with suppress(TemplateError):
@@ -112,21 +124,23 @@ def _covered(change: Create, translations: Sequence[Translation]) -> tuple[Trans
     return next((pair for pair in found if budgets_for([change.obj], pair[1].obj)), None)
 
 
-def _patches(change: Edit, translation: Translation, product: Product) -> list[Edit] | None:
-    """Try the entries for the changed fields in their order, until the operator would make the change."""
+def _patches(change: Edit, translation: Translation, product: Product) -> tuple[list[Edit], list[str]]:
+    """Try the entries for the changed fields in their order. Return (the patches, the notes), or ([], how to do it by hand)."""
     old = {ObjectRef.of(m.obj): m for m in (translation.resource, *translation.related)}
-    with suppress(TemplateError):
-        for choices in combinations(*_choices(change, product).values()):
+    ways = _choices(change, product).values()
+    for choices in combinations(*ways):
+        with suppress(TemplateError, TranslationError):
             new = dict(old)
             for entry, variables in choices:
                 ref = ObjectRef.of(translation.written_in(entry.written_in or product.entry.written_in, variables).obj)
                 new[ref] = with_fields(new[ref], entry.set, variables)
-            with suppress(TranslationError):
-                again = translated(translation.operator, new[translation.ref], list(new.values()))
-                if new != old and _makes(again, change, product):
-                    changed = ((m, new[ref]) for ref, m in old.items() if m != new[ref])
-                    return [replace(Patch.between(m.obj, after.obj), place=m.source) for m, after in changed]
-    return None
+            if new != old and _makes(
+                translated(translation.operator, new[translation.ref], [*new.values()]), change, product
+            ):
+                changed = [(m, new[ref]) for ref, m in old.items() if m != new[ref]]
+                patches: list[Edit] = [replace(Patch.between(m.obj, after.obj), place=m.source) for m, after in changed]
+                return patches, [entry.note for entry, _ in choices if entry.note]
+    return [], [entry.note for way in ways for entry, _ in way if entry.note and not entry.set]
 
 
 def _choices(change: Edit, product: Product) -> dict[str, list[Choice]]:
@@ -135,8 +149,9 @@ def _choices(change: Edit, product: Product) -> dict[str, list[Choice]]:
     for entry in product.entry.fixes:
         old, new = (value_at(obj, _keys(entry.of)) for obj in (change.old, change.new))
         if old != new and (entry.of == BUDGET) == isinstance(change, Create):
-            for variables in entry.instances({**product.variables, "value": new}):
-                found.setdefault(entry.of, []).append((entry, variables))
+            with suppress(TemplateError):
+                for variables in entry.instances({**product.variables, "value": new}):
+                    found.setdefault(entry.of, []).append((entry, variables))
     return found
 
 
@@ -145,7 +160,10 @@ def _makes(translation: Translation, change: Edit, product: Product) -> bool:
     if change.old is None:
         return bool(budgets_for(made, product.obj))
     pods = [pod_labels(p.obj) for p in _sets(translation)]
-    own = (obj for obj in made if _is(obj, change.ref))
+    own = [obj for obj in made if _is(obj, change.ref)]
+    if change.ref.kind == BUDGET:  # operators have only one of its two limits
+        count = sum(p.obj["spec"].get("replicas", 1) for p in _sets(translation) if budgets_for([change.new], p.obj))
+        return allowed_evictions(change.new, count) == (allowed_evictions(own[0], count) if own else count)
     return any(_has_change(obj["spec"], change.old["spec"], change.new["spec"], pods) for obj in own)
 
 

@@ -1,6 +1,6 @@
 """Translates custom resources into the objects that their operators would create, by the files in software/operators."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -40,7 +40,7 @@ class Translation:
     """What an operator makes of one resource.
 
     related      the other objects that it reads, such as node pools
-    assumed      what no manifest tells, a sentence each
+    assumed      what no manifest tells, as a sentence -> the checks that rest on it
     backups      those that are configured; None if the operator's file does not describe them
     is_running   whether the input also has the workloads that it has really made. These are judged then
     """
@@ -50,7 +50,7 @@ class Translation:
     related: tuple[Manifest, ...]
     variables: Variables
     products: tuple[Product, ...]
-    assumed: tuple[str, ...]
+    assumed: Mapping[str, tuple[str, ...]]
     backups: tuple[str, ...] | None
     is_running: bool = False
 
@@ -127,7 +127,7 @@ def translated(operator: Operator, resource: Manifest, manifests: Sequence[Manif
     products += _governing_services(products)
     finished = tuple(replace(product, obj=_finished(product.obj, resource.obj)) for product in products)
     backups = None if operator.backups is None else _texts(operator.backups, variables)
-    assumed = _texts(operator.assumed, variables)
+    assumed = {text: entry.checks for entry in operator.assumed for text in _texts([entry], variables)}
     return Translation(operator, resource, tuple(related), variables, finished, assumed, backups)
 
 

@@ -64,6 +64,17 @@ sets:
   software: cloudnativepg
   spec:
     ordinals: {start: 1}
+    persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
+  overrides:
+  - spec: {template: {metadata: {labels: "${spec.?inheritedMetadata.?labels}"}}}
+  - spec:
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/name: postgresql
+            app.kubernetes.io/instance: ${name}
+            app.kubernetes.io/component: database
+            app.kubernetes.io/managed-by: cloudnative-pg
   pod:
     terminationGracePeriodSeconds: ${spec.stopDelay}
     priorityClassName: ${spec.?priorityClassName}
