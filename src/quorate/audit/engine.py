@@ -453,11 +453,11 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
             return None
         supported = "note" if proof.is_harmless else proof.at_most
         proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
-    severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     given, workload = scope.evidence, scope.workload(finding.workload)
     if workload is not None and workload.made_from:
         finding = for_resource(finding, given.translations)
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) and not finding.fix.edits else proof
+    severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
