@@ -51,6 +51,11 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
             entry.keys.add((manifest.obj["kind"], str(identity_namespace(manifest.obj)), name_of(manifest.obj)))
             if visit.parent is None:  # releases of one chart are different applications
                 entry.keys.add((manifest.source,))
+    if environments:  # beside other destinations of Argo CD, that in which it runs has a name, too
+        managing = {v.lineage[0] for v in visits if v.unit.name.startswith("Application/")}
+        for name, group in _split([entries.pop(root) for root in list(entries) if root in managing]).items():
+            if any(v.parent and (v.manifests or v.not_judged) for v in group):
+                environments.setdefault(name or "in-cluster", []).extend(group)
     strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
     environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
     for name, group in _split(strays).items():

@@ -19,6 +19,8 @@ from quorate.system.parallel import cores
 MAX_DEPTH = 20
 MAX_UNITS = 20_000
 MAX_OBJECTS = 300_000
+MALFORMED = (AttributeError, LookupError, TypeError, ValueError)
+"""What reading an object raises if it does not follow the schema of its kind."""
 Key = tuple[str, str, str]
 """(kind, namespace, name)"""
 
@@ -117,6 +119,10 @@ class Walk:
         for tool in self._tools:
             while self._enter(tool.find(self.repository)):
                 pass
+        for visit in self.visits:  # an entry point that applies itself counts as it is applied
+            entry = visit.lineage[0]
+            if visit is not entry and visit.manifests and entry.unit.reads and entry.unit.reads <= visit.unit.reads:
+                entry.manifests, entry.selected, entry.not_judged = [], [], []
 
     def rendered(self, environment: str | None, kind: str) -> dict[str, list[tuple[Visit, Manifest]]]:
         """Return the objects of a kind that an environment has so far, by name."""
@@ -184,7 +190,7 @@ class Walk:
             if self._objects > MAX_OBJECTS:
                 raise RenderError(f"there are more than {MAX_OBJECTS} objects", Fix("Select a part with --only"))
             rendered = list(unit.render())
-        except (RenderError, ManifestError) as error:
+        except (RenderError, ManifestError, *MALFORMED) as error:
             return [_failure(error, unit.name, unit.place)]
         self._objects += len(rendered)
         return rendered
@@ -197,7 +203,7 @@ class Walk:
             declared = list(self._declares[group_and_kind(manifest)](manifest, declaration))
         except _NotYetError:
             return False
-        except (RenderError, ManifestError) as error:
+        except (RenderError, ManifestError, *MALFORMED) as error:
             declared = [_failure(error, full_name(manifest), manifest.source)]
         for found in declared:
             self._add(found, declaration.visit, declaration.found)
@@ -224,10 +230,11 @@ class Walk:
                 yield visit
 
 
-def _failure(error: RenderError | ManifestError, name: str, place: str) -> NotJudged:
+def _failure(error: Exception, name: str, place: str) -> NotJudged:
     if isinstance(error, RenderError):
         return error.not_judged(name, place)
-    return NotJudged(name, place, str(error), Fix("Repair the YAML"))
+    reason = f"a field is missing or has a wrong type ({error!r})" if isinstance(error, MALFORMED) else str(error)
+    return NotJudged(name, place, reason, Fix("Repair the YAML"))
 
 
 def full_name(manifest: Manifest) -> str:

@@ -1,0 +1,176 @@
+"""Flux: the folders of clusters, and Kustomizations, which `flux build` renders."""
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from quorate.kube import Obj
+from quorate.kube.objects import annotations_of, field_at, name_of, namespace_of, spec_of
+from quorate.model.manifests import Manifest
+from quorate.sources.manifests.programs import RenderError, run
+from quorate.sources.repository import helm_releases
+from quorate.sources.repository.flux_sources import BOOTSTRAP, cluster_of, folder_of
+from quorate.sources.repository.kustomize import INCOMPLETE, Overlay
+from quorate.sources.repository.references import (
+    as_yaml,
+    checkout_of,
+    components_of,
+    data_of,
+    folder_in,
+    look_up,
+    unit_name,
+)
+from quorate.sources.repository.roots import outermost
+from quorate.sources.repository.tree import Repository, path_of
+from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
+from quorate.sources.repository.unknown_values import placeholder, without_unknown
+
+KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io", "Kustomization")
+VARIABLE = r"\$\{([A-Za-z_]\w*)(:?[-=])?"
+"""A variable's name, and whether it has a default."""
+GENERIC_FOLDERS = ("clusters", "cluster", "kubernetes", "k8s", "flux", "flux-system", "gitops", "config", "setup")
+"""They are no part of the name of a cluster."""
+BUILD_FIELDS = (
+    *("targetNamespace", "namePrefix", "nameSuffix", "commonMetadata", "images"),
+    *("patches", "patchesStrategicMerge", "patchesJson6902"),
+)
+
+
+def find(repository: Repository) -> Declared:
+    """Return the clusters that are bootstrapped; after those, the outermost Kustomizations that none of them applies."""
+    clusters = dict(_bootstrapped(repository))
+    units = [_cluster(repository, folder, manifest) for folder, manifest in clusters.items()]
+    if any(not unit.reads <= repository.claimed for unit in units):
+        return units
+    taken = {unit.environment for unit in units}
+    return [_implied(repository, unit, taken) for unit in outermost(repository, {"Kustomization"}, KUSTOMIZATION[0])]
+
+
+def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:
+    """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator makes."""
+    instances = [(m, spec_of(m.obj)) for m in repository.objects("fluxcd.controlplane.io", "FluxInstance")]
+    instances += [
+        (m, _at(m.obj, "spec", "values", "instance")) for m in repository.objects(*helm_releases.HELM_RELEASE)
+    ]
+    roots = []
+    for manifest, instance in instances:
+        if path := _at(instance, "sync").get("path"):
+            spec = {"path": path, "sourceRef": {"kind": "GitRepository", "name": BOOTSTRAP}}
+            roots.append(Manifest(manifest.source, _object(BOOTSTRAP, spec)))
+    for root in (*roots, *(m for m in repository.objects(*KUSTOMIZATION) if name_of(m.obj) == BOOTSTRAP)):
+        with suppress(RenderError):
+            path = str(_at(root.obj, "spec").get("path") or "")
+            folder = folder_in(repository, checkout_of(repository, root, "", path), path)
+            if "sourceRef" in _at(root.obj, "spec") and any(map(folder.is_relative_to, repository.scope)):
+                yield folder, root
+
+
+def _at(value: Any, *keys: str) -> Obj:
+    for key in keys:
+        value = value.get(key) if isinstance(value, dict) else None
+    return value if isinstance(value, dict) else {}
+
+
+def _object(name: str, spec: Obj) -> Obj:
+    metadata = {"name": name, "namespace": BOOTSTRAP}
+    return {"apiVersion": f"{KUSTOMIZATION[0]}/v1", "kind": "Kustomization", "metadata": metadata, "spec": spec}
+
+
+def _cluster(repository: Repository, folder: Path, root: Manifest) -> Unit:
+    """The folder may patch its own Kustomization, for instance with variables."""
+
+    def render() -> Rendered:
+        overlay = Overlay(repository, folder)
+        with suppress(RenderError):  # flux build will say what is wrong
+            if repository.file_of(root) in overlay.reads and repository.mentions(overlay.reads, ["postBuild"]):
+                built = (m for m in overlay.build() if isinstance(m, Manifest))
+                return [m for m in built if unit_name(m.obj) == unit_name(root.obj)] or [root]
+        return [root]
+
+    name, reads = repository.shown(folder), frozenset([repository.file_of(root)])
+    return Unit(name, name, render, reads, _cluster_name(repository, folder), "plain")
+
+
+def _implied(repository: Repository, unit: Unit, taken: set[str | None]) -> Unit:
+    """Kustomizations in clusters/NAME are those of a cluster, even if the repository does not say how it begins."""
+    own = path_of(unit.name)
+    inside = (
+        f for f in (own, *own.parents) if f.parent.name == "clusters" and f.parent.is_relative_to(repository.root)
+    )
+    folder = next(inside, None)
+    if folder is None or (name := _cluster_name(repository, folder)) in taken:
+        return unit
+    return replace(Overlay(repository, own).unit() if own == folder else unit, environment=name)
+
+
+def _cluster_name(repository: Repository, folder: Path) -> str:
+    return "/".join(part for part in folder.relative_to(repository.root).parts if part not in GENERIC_FOLDERS)
+
+
+def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
+    """Declare what a Kustomization applies. One that is suspended counts: it will be applied when it is resumed."""
+    repository, spec = context.repository, spec_of(manifest.obj)
+    folder = folder_of(context, manifest, spec["sourceRef"], spec.get("path") or ".")
+    components = components_of(repository, folder, spec)
+    overlay = Overlay(repository, folder, components)
+    built = {field: spec[field] for field in BUILD_FIELDS if spec.get(field)} | {"components": components}
+    variables, assumed = _variables(manifest, context, overlay, json.dumps(built))
+    if variables:
+        built["postBuild"] = {"substitute": variables}
+
+    def render() -> Rendered:
+        return without_unknown(overlay.build(partial(_build, built), json.dumps(built)), assumed)
+
+    yield Unit(unit_name(manifest.obj), manifest.source, render, overlay.reads, cluster_of(manifest.obj))
+
+
+def _build(spec: Obj, folder: Path) -> str:
+    """Run flux in a copy, because it writes into the folder. Equal Kustomizations of any name share the result."""
+    file = folder / ".quorate-kustomization"
+    file.write_text(as_yaml(_object("quorate", spec)), "utf-8")
+    text = run(
+        ["flux", "build", "kustomization", "quorate", "--dry-run", f"--path={folder}", f"--kustomization-file={file}"]
+    )
+    return re.sub(r"(?m)^    kustomize.toolkit.fluxcd.io/name(: quorate|space: flux-system)\n", "", text)
+
+
+def _variables(
+    manifest: Manifest, context: Context, overlay: Overlay, patches: str
+) -> tuple[dict[str, str], list[str]]:
+    """Return the variables that the files use, and what is assumed. flux build --dry-run ignores substituteFrom."""
+    post_build = field_at(manifest.obj, "spec", "postBuild")
+    inline = {name: str(value) for name, value in field_at(post_build, "substitute").items()}
+    if not (inline or post_build.get("substituteFrom")):
+        return {}, []
+    texts = (patches, *(context.repository.text(file) for file in sorted(overlay.reads) if file.is_file()))
+    uses = [use for text in texts for use in re.findall(VARIABLE, text)]
+    needed = {name for name, _ in uses} - inline.keys()
+    known: dict[str, str | None] = {}
+    absent = []
+    for ref in post_build.get("substituteFrom") or () if needed else ():
+        source = look_up(context, "", ref["kind"], namespace_of(manifest.obj), ref["name"])
+        known |= data_of(source.obj) if source else {}
+        if source is None or INCOMPLETE in annotations_of(source.obj):
+            absent.append(ref)
+    # Settings with defaults are what a required ConfigMap is there for. A Secret rarely has them.
+    has_settings = any(ref["kind"] == "ConfigMap" and not ref.get("optional") for ref in absent)
+    unknown = {name: None for name, default in uses if absent and (has_settings or not default)}
+    values = unknown | known | inline
+    variables = {
+        name: placeholder(name) if values[name] is None else str(values[name]) for name, _ in uses if name in values
+    }
+    assumed = []
+    if absent and (defaults := sorted(needed - values.keys())):
+        assumed.append(
+            f"{manifest.source}: assumed that {absent[0]['kind']} {absent[0]['name']} does not set {', '.join(defaults)}"
+        )
+    # Flux substitutes nothing, not even defaults, unless it has a variable.
+    return {"_": "", **variables}, assumed
+
+
+TOOL = Tool(find, {KUSTOMIZATION: kustomization, **helm_releases.DECLARES})

@@ -1,0 +1,128 @@
+"""What the objects of Flux and Argo CD refer to: other objects, their data, and folders of a Git repository."""
+
+import base64
+import json
+import os
+import re
+from pathlib import Path
+
+from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import field_at, name_of, namespace_of
+from quorate.model.command import Command
+from quorate.model.fix import Fix
+from quorate.model.manifests import Manifest, ValuesPlace
+from quorate.sources.manifests.programs import RenderError
+from quorate.sources.repository.tree import Repository
+from quorate.sources.repository.units import Context
+
+ENCRYPTED = ("ENC[", "**SOPS**")
+"""How a value begins that SOPS has encrypted, in a file and in the output of flux build."""
+
+
+def unit_name(obj: Obj) -> str:
+    """Return "KIND/NAMESPACE/NAME", or "KIND/NAME"."""
+    return "/".join(filter(None, (obj["kind"], namespace_of(obj), name_of(obj))))
+
+
+def look_up(context: Context, group: str, kind: str, namespace: str, name: str) -> Manifest | None:
+    """Return an object of the environment; else that of the whole repository, unless several differ.
+
+    The latter is for a part of a repository, and for what is applied by hand to bootstrap a cluster.
+    """
+    if found := context.get(kind, namespace, name):
+        return found
+    everywhere = context.repository.objects(group, kind, everywhere=True)
+    written = [m for m in everywhere if name_of(m.obj) == name]
+    written = [m for m in written if namespace_of(m.obj) == namespace] or written
+    contents = {repr([m.obj.get(key) for key in ("spec", "data", "stringData")]) for m in written}
+    return written[0] if len(contents) == 1 else None
+
+
+def data_of(obj: Obj) -> dict[str, str | None]:
+    """Return the texts of a ConfigMap or Secret by their keys; None for one that is encrypted."""
+    texts = {key: str(text) for key, text in field_at(obj, "data").items()}
+    if obj["kind"] == "Secret":
+        texts = {key: _decoded(text) for key, text in texts.items()}
+    texts |= {key: str(text) for key, text in field_at(obj, "stringData").items()}
+    return {key: None if text.startswith(ENCRYPTED) else text for key, text in texts.items()}
+
+
+def _decoded(text: str) -> str:
+    try:
+        return base64.b64decode("".join(text.split()), validate=True).decode()
+    except ValueError:
+        return ENCRYPTED[0]
+
+
+def as_yaml(value: Obj) -> str:
+    """Return JSON that Go's YAML parser accepts: it refuses the surrogate pairs by which emoji are escaped."""
+    return json.dumps(value, ensure_ascii=False)
+
+
+def parsed(text: str, what: str) -> Obj:
+    """Return a mapping in YAML. Raises RenderError."""
+    try:
+        value = go_yaml.load(text) or {}
+    except go_yaml.YamlError as error:
+        raise RenderError(f"{what}: {error}", Fix("Correct the YAML")) from None
+    if not isinstance(value, dict):
+        raise RenderError(f"{what} is no mapping", Fix("Correct the YAML"))
+    return value
+
+
+def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str = ".") -> Path:
+    """Return the root of the Git repository `url`, in which an object refers to `path`. Raises RenderError if it is another.
+
+    It is this one if a remote has its name, whatever the host and owner: forks and mirrors count. Without a remote or
+    a URL, it is if it has the path, from its root or from a folder above the object.
+    """
+    root, path = repository.root, path.strip("/") or "."
+    remotes = {_project(remote) for remote in _remotes(root)}
+    if url and _project(url) in {*remotes, root.name.lower()}:
+        return root
+    above = [folder for folder in reversed(repository.file_of(manifest).parents) if folder.is_relative_to(root)]
+    candidates = [folder for folder in dict.fromkeys((root, *above)) if not (url and remotes and folder == root)]
+    if url and not Path(path).parts:  # every repository has a root
+        candidates = []
+    for folder in candidates:
+        if repository.resolve(folder, path).exists() and (folder == root or not (url and remotes)):
+            return folder
+    if not url:
+        raise RenderError(
+            f"this repository has no {path}", Fix("Correct the path, or audit the repository that has it")
+        )
+    url = re.sub(r"(?<=://)[^/@]*:[^/@]*@", "", url)
+    title = "Audit a checkout of that repository. If it is this one, add its URL as a Git remote"
+    step = Fix(title, (Command(("git", "remote", "add", "--", _project(url), url)),) * bool(remotes))
+    raise RenderError(f"it comes from another repository, {url}", step)
+
+
+def folder_in(repository: Repository, checkout: Path, path: str) -> Path:
+    """Return a folder of the checkout; a leading slash is its root. Raises RenderError."""
+    folder = repository.resolve(checkout, path.lstrip("/"))
+    if not folder.exists():
+        raise RenderError(f"{repository.shown(folder)} does not exist", Fix("Correct the path"))
+    return folder
+
+
+def values_place(place: str, *path: str | int) -> ValuesPlace | None:
+    """Return the values at a path in the document at "FILE:LINE"; None if the place has no line."""
+    file, _, line = place.rpartition(":")
+    return ValuesPlace(file, int(line), path) if line.isdigit() else None
+
+
+def components_of(repository: Repository, folder: Path, spec: Obj) -> list[str]:
+    """Return the components that an object adds to a kustomization, relative to its folder. Raises RenderError."""
+    paths = [repository.resolve(folder, name) for name in spec.get("components") or ()]
+    return [os.path.relpath(path, folder) for path in paths if path.exists() or not spec.get("ignoreMissingComponents")]
+
+
+def _project(url: str) -> str:
+    return re.split("[/:]", url.rstrip("/").removesuffix(".git"))[-1].lower()
+
+
+def _remotes(root: Path) -> list[str]:
+    try:
+        return re.findall(r"(?m)^\s*url *= *(\S+)", (root / ".git" / "config").read_text(errors="replace"))
+    except OSError:
+        return []

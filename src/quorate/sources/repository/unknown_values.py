@@ -1,0 +1,94 @@
+"""Values that the repository does not tell, such as encrypted ones. A placeholder is rendered in their place.
+
+An unknown host name or password changes no verdict. An object with an unknown number of replicas is not judged.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from quorate.kube import Obj
+from quorate.kube.objects import field_at, labels_of, name_of, spec_of
+from quorate.kube.regexes import lazy_regex
+from quorate.kube.selectors import matches
+from quorate.model.custom_resources import looks_stateful
+from quorate.model.fix import Fix
+from quorate.model.manifests import Manifest
+from quorate.model.not_judged import NotJudged
+from quorate.sources.repository.references import unit_name
+from quorate.sources.repository.units import Rendered
+
+PREFIX = "unknown--"
+UNKNOWN = lazy_regex(rf"(?:{PREFIX}|\$\{{)([\w-]+)[^/]*$|^ENC\[")
+"""A placeholder, a variable that nothing has substituted, or what SOPS has encrypted. A registry does not say what runs."""
+DECISIVE = lazy_regex(
+    r"(?i)(replicas?|count|instances|members|size|storage|storageClass(Name)?|accessModes?|available|topologyKey"
+    r"|policy|seconds|cpu|memory|schedule|enabled|mode|architecture|image(Name)?|repository)$"
+)
+"""Keys of objects, and of the values of charts, on which a verdict may rest."""
+HARMLESS = lazy_regex(r"(?i)(annotations|labels|env|ingress|routes?|service|secrets?|auth|oidc|smtp|ldap)$")
+"""Keys below which none does."""
+NEXT_STEP = Fix("Write the value into the repository without encryption, or audit the cluster")
+
+
+def placeholder(name: str) -> str:
+    """Return what stands for an unknown value. It is valid in names, labels and host names."""
+    return PREFIX + (re.sub("[^a-z0-9]+", "-", name.lower())[:30].strip("-") or "value")
+
+
+def leaves(value: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Any]]:
+    """Yield the scalars at any depth, each with the keys and positions that lead to it."""
+    if isinstance(value, dict | list):
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from leaves(item, (*path, str(key)))
+    else:
+        yield path, value
+
+
+def decisive_unknown(value: Any) -> str:
+    """Return the first unknown field on which a verdict may rest: "replicas is unknown (db-replicas)"; else ""."""
+    for path, text in leaves(value):
+        if isinstance(text, str) and (found := UNKNOWN.search(text)):
+            keys = [key for key in path if not key.isdigit()]
+            if keys and DECISIVE.search(keys[-1]) and not any(map(HARMLESS.search, keys[:-1])):
+                return f"{'.'.join(path)} is unknown: {found[1] or 'it'} is encrypted, or not in the repository"
+    return ""
+
+
+def is_stateful(obj: Obj) -> bool:
+    return obj["kind"] == "StatefulSet" or bool(_claims(obj) or looks_stateful(obj))
+
+
+def _claims(obj: Obj) -> list[str]:
+    volumes = field_at(obj, "spec", "template", "spec").get("volumes") or ()
+    return [name for volume in volumes if (name := field_at(volume, "persistentVolumeClaim").get("claimName"))]
+
+
+def without_unknown(rendered: Rendered, assumed: Sequence[str] = ()) -> Iterator[Manifest | NotJudged]:
+    """Replace the stateful workloads that depend on an unknown value. The others warn of what is `assumed`."""
+    items = list(rendered)
+    objects = [item.obj for item in items if isinstance(item, Manifest) and not item.skipped]
+    parts = [obj for obj in objects if obj["kind"] in ("PersistentVolumeClaim", "PodDisruptionBudget")]
+    unknown = [(obj, reason) for obj in parts if (reason := decisive_unknown(spec_of(obj)))]
+    for item in items:
+        if isinstance(item, NotJudged) or item.skipped:
+            yield item
+        elif is_stateful(item.obj):
+            reasons = (f"{unit_name(part)}: {reason}" for part, reason in unknown if _belongs_to(part, item.obj))
+            if reason := decisive_unknown(spec_of(item.obj)) or next(reasons, ""):
+                place = item.chart.place if item.chart else item.source
+                yield NotJudged(unit_name(item.obj), place, reason, NEXT_STEP, "yes")
+            else:
+                yield replace(item, warnings=(*item.warnings, *assumed))
+                assumed = ()
+        elif ".fluxcd.io/" in item.obj["apiVersion"] or not (reason := decisive_unknown(spec_of(item.obj))):
+            yield item
+        else:
+            yield NotJudged(unit_name(item.obj), item.source, reason, NEXT_STEP, "maybe" if item.obj in parts else "no")
+
+
+def _belongs_to(part: Obj, workload: Obj) -> bool:
+    labels = labels_of(field_at(workload, "spec", "template"))
+    is_budget = part["kind"] == "PodDisruptionBudget"
+    return matches(spec_of(part).get("selector"), labels) if is_budget else name_of(part) in _claims(workload)
