@@ -14,6 +14,7 @@ from math import isinf
 from typing import Any
 
 import yaml
+from yaml.composer import Composer, ComposerError
 from yaml.nodes import MappingNode, ScalarNode, SequenceNode
 
 from quorate.kube.regexes import lazy_regex
@@ -75,7 +76,10 @@ def compose(text: str | bytes) -> Any:
     loader = None
     try:
         loader = _Loader(text)
-        return loader.get_node() if loader.check_node() else None
+        try:
+            return loader.get_node() if loader.check_node() else None
+        except ComposerError:
+            return _Redefining(_Loader(text)).first_node()
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 0
@@ -104,6 +108,25 @@ class _Loader(_Parser):
 
     def ascend_resolver(self) -> None:
         """Nothing depends on the path."""
+
+
+class _Redefining(Composer):
+    """Lets an anchor be defined again, as YAML does and libyaml's fast composer does not."""
+
+    def __init__(self, loader: _Loader) -> None:
+        super().__init__()
+        self._loader = loader
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._loader, name)
+
+    def first_node(self) -> Any:
+        return self.get_node() if self.check_node() else None
+
+    def compose_node(self, parent: Any, index: Any) -> Any:
+        if not isinstance(event := self.peek_event(), yaml.AliasEvent):
+            self.anchors.pop(event.anchor, None)
+        return super().compose_node(parent, index)
 
 
 class _Builder:

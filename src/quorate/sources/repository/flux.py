@@ -45,7 +45,7 @@ def find(repository: Repository) -> Declared:
     """Return the clusters that are bootstrapped; after those, the outermost Kustomizations that none of them applies."""
     clusters = dict(_bootstrapped(repository))
     units = [_cluster(repository, folder, manifest) for folder, manifest in clusters.items()]
-    if any(not unit.reads <= repository.claimed for unit in units):
+    if not repository.claimed.issuperset(file for unit in units for file in unit.reads):
         return units
     taken = {unit.environment for unit in units}
     return [_implied(repository, unit, taken) for unit in outermost(repository, {"Kustomization"}, KUSTOMIZATION[0])]
@@ -53,15 +53,17 @@ def find(repository: Repository) -> Declared:
 
 def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:
     """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator makes."""
-    instances = [(m, spec_of(m.obj)) for m in repository.objects("fluxcd.controlplane.io", "FluxInstance")]
-    instances += [
-        (m, _at(m.obj, "spec", "values", "instance")) for m in repository.objects(*helm_releases.HELM_RELEASE)
-    ]
+    instances = [(m.source, _at(m.obj, "spec")) for m in repository.objects("fluxcd.controlplane.io", "FluxInstance")]
+    for file in repository.files:  # the values of the chart flux-instance, in a HelmRelease or beside it
+        if file.suffix == ".yaml" and repository.mentions([file], ["  sync:"]):
+            with suppress(RenderError):
+                values = _at(repository.mapping(file), "spec", "values") or repository.mapping(file)
+                instances.append((f"{repository.shown(file)}:1", _at(values, "instance")))
     roots = []
-    for manifest, instance in instances:
+    for place, instance in instances:
         if path := _at(instance, "sync").get("path"):
             spec = {"path": path, "sourceRef": {"kind": "GitRepository", "name": BOOTSTRAP}}
-            roots.append(Manifest(manifest.source, _object(BOOTSTRAP, spec)))
+            roots.append(Manifest(place, _object(BOOTSTRAP, spec)))
     for root in (*roots, *(m for m in repository.objects(*KUSTOMIZATION) if name_of(m.obj) == BOOTSTRAP)):
         with suppress(RenderError):
             path = str(_at(root.obj, "spec").get("path") or "")

@@ -110,9 +110,7 @@ def _with_values(chart: Chart, obj: Obj, context: Context) -> tuple[Chart, str, 
         elif ref.get("targetPath"):
             targets.append((ref, data.get(key), len(layers)))
         elif (text := data.get(key)) is None:
-            unknown.append(
-                f"{key} of {what} may set any value, and is {'encrypted' if (source and is_incomplete(source)) or key in data else 'not in the repository'}"
-            )
+            unknown.append(f"{key} of {what} may set any value, and is encrypted or not in the repository")
         else:
             layers.append(parsed(text, f"{key} of {what}"))
             if source and not own:

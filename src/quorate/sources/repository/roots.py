@@ -1,6 +1,7 @@
 """Where to begin among folders, overlays and charts whose objects refer to other folders of the repository."""
 
 import re
+from collections import Counter
 from contextlib import suppress
 from pathlib import Path
 
@@ -35,7 +36,7 @@ def outermost(repository: Repository, kinds: set[str], marker: str) -> list[Unit
     above = {unit.name: {(own := path_of(unit.name)), *own.parents} for unit in units}
     leads = [(a, b) for a in paths for b in above if a != b and not paths[a].isdisjoint(above[b])]
     free = paths.keys() - {b for _, b in leads}
-    chosen = free & {a for a, _ in leads} or free or {min(paths, key=len, default="")}
+    chosen = free & {a for a, _ in leads} or free or {name for name, _ in Counter(a for a, _ in leads).most_common(1)}
     return [unit for unit in units if unit.name in chosen]
 
 
