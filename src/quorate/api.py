@@ -5,6 +5,7 @@ Input that cannot be used raises `QuorateError`. Nothing is printed or changed. 
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from quorate.audit.api import AuditResult, Configuration, read_configuration, run_audit
@@ -12,10 +13,12 @@ from quorate.checks.registry import check_named, load, no_such_check
 from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, diagnose_dump, parse_target
 from quorate.errors import QuorateError, UsageError
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
-from quorate.rehearse.api import Report, known_drills, rehearse_manifests
+from quorate.model.not_judged import with_acceptances
+from quorate.rehearse.api import Rehearsal, Rehearser, known_drills, rehearse_environments, rehearse_manifests
 from quorate.sources.dump import reader as dumps
 from quorate.sources.manifests import reader as manifests
 from quorate.sources.repository.reader import read_environments
+from quorate.system.workers import workers
 
 __all__ = ["Finding", "Observed", "QuorateError", "Simulated", "Unknown", "audit", "diagnose", "rehearse"]
 
@@ -30,7 +33,7 @@ def audit(
 ) -> AuditResult:
     """Audit manifests, or with `dump` a dump, by the checks with these ids (default: all) and a configuration file.
 
-    What the checks could not tell is in `undecided`, not in `findings`: a gate should use `exit_code("error")`.
+    What the checks could not tell is in `undecided` and `not_judged`, not in `findings`: a gate should use `exit_code("error")`.
     """
     for id in set(checks) - {check.id for check in load()}:
         raise UsageError(no_such_check(id))
@@ -46,12 +49,28 @@ def audit(
 
 
 def rehearse(
-    *paths: str | Path, drills: Sequence[str] = (), seed: int = 0, fixes: bool = True, jobs: int = 1
-) -> Report:
-    """Run the drills with these names (default: the usual ones) against manifests, and with `fixes` look for fixes."""
-    known = known_drills((), manifests.read_manifests([str(path) for path in paths]))
-    report = rehearse_manifests(known.manifests, known.chosen(drills), seed=seed, prove=fixes, jobs=jobs)
-    return replace(report, warnings=(*known.warnings, *report.warnings))
+    *paths: str | Path,
+    drills: Sequence[str] = (),
+    seed: int = 0,
+    fixes: bool = True,
+    config: str | Path | None = None,
+    jobs: int = 1,
+) -> Rehearsal:
+    """Run the drills with these names (default: the usual ones) against manifests, and with `fixes` look for fixes.
+
+    What could not be rehearsed is in `not_judged`, not in `findings`: a gate should use `exit_code()`.
+    """
+    names, configuration = (
+        list(map(str, paths)),
+        Configuration() if config is None else read_configuration(Path(config)),
+    )
+    environments = [manifests.read(names)]
+    known = known_drills((), [m for given in environments for m in given.documents])
+    rehearser = Rehearser(partial(rehearse_manifests, drills=known.chosen(drills), seed=seed, prove=fixes))
+    with workers(jobs):
+        result = rehearse_environments(environments, names, rehearser)
+    not_judged = with_acceptances(result.not_judged, configuration.acceptances)
+    return replace(result, warnings=(*known.warnings, *result.warnings), not_judged=not_judged)
 
 
 def diagnose(*paths: str | Path, target: str = "", namespace: str | None = None) -> DiagnosisResult:

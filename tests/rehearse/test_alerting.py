@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 import yaml
 from tests.programs import program
+from tests.rehearse.formats import rehearsal_formats
 
 from quorate.drills.trial import Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.rehearse.alerting import AlertJudge
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.formats import rehearsal_formats
 
 pytestmark = pytest.mark.skipif(program("promtool") is None, reason="no promtool here: tools/prometheus.sh fetches it")
 CRASH, DELETE = ("etcd", "node-crash"), ("etcd", "pod-delete")

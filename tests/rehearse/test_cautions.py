@@ -2,12 +2,12 @@
 
 import pytest
 import yaml
+from tests.rehearse.formats import rehearsal_formats
 
 from quorate.model.application import applications_of
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload
 from quorate.rehearse.cautions import cautions, warning_text
-from quorate.rehearse.report.formats import rehearsal_formats
 
 
 def warnings_for(etcd) -> list[str]:

@@ -16,6 +16,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
+from tests.rehearse.formats import rehearsal_formats
 
 from quorate.audit.api import run_audit
 from quorate.audit.checklist import ChecklistReport, checklist_formats, fill_in
@@ -30,7 +31,6 @@ from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, LogKey
 from quorate.rehearse.api import rehearse_manifests
-from quorate.rehearse.report.formats import rehearsal_formats
 from quorate.report.data import json_bytes
 from quorate.report.formats import Formats
 from quorate.sources.dump.reader import Dump

@@ -9,17 +9,25 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import Source, monitoring_options, source_options, suggesting_this_command
-from quorate.cli.options import Typed, all_namespaces, cache_option, output_option, software_option, worker_options
+from quorate.cli.options import (
+    Typed,
+    all_namespaces,
+    cache_option,
+    config_option,
+    output_option,
+    read_configuration,
+    software_option,
+    worker_options,
+)
 from quorate.cli.parsing import PATH, command, flag, option, refuse_if, repeatable
 from quorate.errors import UsageError
 from quorate.model.command import Command
 from quorate.model.finding import SEVERITIES, Severity
-from quorate.report.output import echo, print_data, print_diff, progress, show, warn
+from quorate.report.output import echo, print_data, print_diff, progress, show, warn_of_some
 from quorate.report.terminal import UNLIMITED
 
 if TYPE_CHECKING:
     from quorate.audit.baseline import Baseline
-    from quorate.audit.configuration import Configuration
     from quorate.audit.fixing.combination import Combination
     from quorate.checks.check import Check
 
@@ -48,12 +56,6 @@ Examples:
 Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 a check that could have found it could not tell,
 or the input cannot be used.
 """
-config_option = option(
-    "--config",
-    type=PATH,
-    metavar="FILE",
-    help="What to ignore, and severities; by default .quorate.yaml, here or above.",
-)
 
 
 def _check_ids(_: Typed) -> list[str]:
@@ -196,7 +198,7 @@ def audit(
         formats = audit_formats(report, Path.cwd(), folders_up_to_root()[-1])
         for file, opened_file in report_files.items():
             opened_file.write([formats.render(SUFFIXES[file.suffix]).encode()])
-    warn(*result.warnings)
+    warn_of_some(result.warnings, verbose)
     formats.print(output, UNLIMITED)
     if write_baseline is not None:
         echo(
@@ -228,16 +230,6 @@ def _chosen_checks(only: Sequence[str], skip: Sequence[str]) -> list[Check]:
     chosen = [check for check in load() if (check.id in wanted or not wanted) and check.id not in unwanted]
     refuse_if(not chosen, "--skip leaves no check to run")
     return chosen
-
-
-def read_configuration(file: Path | None) -> Configuration:
-    """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
-    from quorate.audit import configuration
-    from quorate.model.not_judged import CONFIGURATION
-    from quorate.system.repository import find_upwards
-
-    file = file or find_upwards(CONFIGURATION)
-    return configuration.Configuration() if file is None else configuration.read_configuration(file)
 
 
 def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:

@@ -6,9 +6,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from quorate.cli.audit import config_option, read_configuration
 from quorate.cli.inputs import Source, monitoring_options, source_options
-from quorate.cli.options import output_option, software_option
+from quorate.cli.options import config_option, output_option, read_configuration, software_option
 from quorate.cli.parsing import OneOf, argument, command, refuse_if
 from quorate.report.output import progress, warn
 from quorate.report.terminal import UNLIMITED

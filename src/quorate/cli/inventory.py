@@ -2,9 +2,8 @@
 
 from pathlib import Path
 
-from quorate.cli.audit import config_option, read_configuration
 from quorate.cli.inputs import Source, source_options
-from quorate.cli.options import all_namespaces, output_option, software_option
+from quorate.cli.options import all_namespaces, config_option, output_option, read_configuration, software_option
 from quorate.cli.parsing import command
 from quorate.report.output import progress, warn
 from quorate.report.terminal import UNLIMITED

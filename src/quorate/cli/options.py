@@ -33,6 +33,7 @@ from quorate.kube.objects import labels_of, name_of
 from quorate.report.output import echo
 
 if TYPE_CHECKING:
+    from quorate.audit.configuration import Configuration
     from quorate.sources.cluster.client import ClusterClient
     from quorate.sources.silences import Silencer
 
@@ -262,6 +263,19 @@ def worker_options(function: Callable[..., Any]) -> Callable[..., Any]:
     return call
 
 
+def read_configuration(file: Path | None) -> Configuration:
+    """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
+    from quorate.audit import configuration
+    from quorate.model.not_judged import CONFIGURATION
+    from quorate.system.repository import find_upwards
+
+    file = file or find_upwards(CONFIGURATION)
+    return configuration.Configuration() if file is None else configuration.read_configuration(file)
+
+
+config_option = option(
+    "--config", type=PATH, metavar="FILE", help="What is accepted or ignored; by default .quorate.yaml, here or above."
+)
 text_output = output_option("text", "json", "yaml")
 all_namespaces = flag("-A", "--all-namespaces", "everywhere", help="All namespaces.")
 dump_option = repeatable(

@@ -5,11 +5,20 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
-from quorate.cli.options import Typed, cache_option, output_option, software_option, worker_options
+from quorate.cli.options import (
+    Typed,
+    cache_option,
+    config_option,
+    output_option,
+    read_configuration,
+    software_option,
+    worker_options,
+)
 from quorate.cli.parsing import (
     PATH,
     POSITIVE,
@@ -25,12 +34,12 @@ from quorate.cli.parsing import (
 )
 from quorate.errors import UsageError
 from quorate.model.command import kubectl, quorate
-from quorate.report.output import echo, print_data, progress, warn
+from quorate.report.output import echo, print_data, progress, warn_of_some
 from quorate.system.memory import loading_modules
 
 if TYPE_CHECKING:
     from quorate.model.manifests import Manifest
-    from quorate.rehearse.engine import Report
+    from quorate.rehearse.engine import Rehearsal
 
 DEFAULT_WIDTH = 160
 """Columns of a report without a terminal: in a file, a pipe, a CI log."""
@@ -47,6 +56,8 @@ Columns:
 
 Examples:
   quorate rehearse examples/etcd.yaml                the default drills
+  quorate rehearse .                                 every application in every environment of a repository
+  quorate rehearse . --only production -v            one environment, with the drills and fixes of each workload
   quorate rehearse k8s/ --drill node-drain --drill zone-loss
   quorate rehearse k8s/ --drills our-drills/         also your own
   quorate rehearse -k k8s/overlays/prod              a kustomization
@@ -58,7 +69,9 @@ Examples:
   quorate rehearse k8s/ -o junit > rehearsal.xml     for a CI server; -o sarif for code scanning
   quorate rehearse k8s/ --alerts rules.yaml          which of your alerts would fire
 
-Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could not run.
+Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could not run, or a stateful workload was not
+judged. What may hide one, such as a chart that was not rendered, makes it 2 unless a drill fails. The report says how to
+accept either in .quorate.yaml.
 """
 FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
 """The verdicts that make the exit code 1, by the value of --fail-on."""
@@ -158,6 +171,8 @@ judging_options = combined(
     metavar="[PATH]",
     help="Say which alerts of these Prometheus rules would fire; without a value, those of quorate rules. Repeatable.",
 )
+@flag("-v", "--verbose", help="Of a repository, show the drills and fixes of every workload.")
+@config_option
 @flag("--no-fixes", help="Do not look for fixes.")
 @option(
     "--write-fixes",
@@ -188,18 +203,23 @@ def rehearse(
     trace: Path | None,
     page: Path | None,
     alerts: Sequence[str],
+    verbose: bool,
+    config: Path | None,
     no_fixes: bool,
     write_fixes: Path | None,
 ) -> int:
     """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
     with loading_modules():
-        from quorate.rehearse.api import known_drills, rehearse_manifests
+        from quorate.rehearse.api import Rehearser, known_drills, rehearse_environments, rehearse_manifests
     from quorate.drills.cluster import ClusterOptions
     from quorate.drills.trial import Recording
+    from quorate.model.not_judged import with_acceptances
     from quorate.model.workload import Judgement
-    from quorate.rehearse.report.formats import drill_formats, rehearsal_formats
+    from quorate.rehearse.report.formats import drill_formats
+    from quorate.rehearse.report.overview import rehearsal_formats
     from quorate.report.data import json_bytes
     from quorate.system.files import OutputFile
+    from quorate.system.repository import folders_up_to_root
     from quorate.system.signals import exit_on_signals
 
     if print_schema:
@@ -214,7 +234,13 @@ def rehearse(
             and f"{taken} is the value of --alerts; for the default rules write: {quorate('rehearse', taken, alerts=True)}"
         )
     _check_outputs(given, page, trace, write_fixes, no_fixes)
-    known = known_drills(own_drills, given.read().documents)
+    with exit_on_signals(), progress() as tell:
+        environments = [given.read()]
+    refuse_if(
+        write_fixes is not None and len(environments) > 1,
+        f"--write-fixes writes one environment: choose it, e.g. --only {environments[-1].environment}",
+    )
+    known = known_drills(own_drills, [m for own in environments for m in own.documents])
     if list_drills:
         drill_formats(known.drills).print(output if output in ("json", "yaml") else "table")
         return 0
@@ -229,28 +255,29 @@ def rehearse(
         OutputFile(trace, "trace") as trace_file,
         OutputFile(page, "report") as page_file,
     ):
-        tell("reading")
-        report = rehearse_manifests(
-            known.manifests,
-            selected,
-            seed=seed,
-            judgement=Judgement(quorum, software, dict(settings)),
-            cluster=ClusterOptions(nodes, zones, cpu, memory, dict(replicas)),
-            prove=not no_fixes,
-            recording=Recording(trace is not None, page is not None, judge_alerts.scrape if judge_alerts else None),
-            on_progress=tell,
+        recording = Recording(trace is not None, page is not None, judge_alerts.scrape if judge_alerts else None)
+        rehearser = Rehearser(
+            partial(rehearse_manifests, drills=selected, seed=seed, prove=not no_fixes, recording=recording),
+            Judgement(quorum, software, dict(settings)),
+            ClusterOptions(nodes, zones, cpu, memory, dict(replicas)),
+            tell,
         )
+        result = rehearse_environments(environments, given.paths, rehearser)
         if judge_alerts is not None:
             tell("evaluating alerts")
-            report = judge_alerts(report)
-        report = replace(report, warnings=(*known.warnings, *report.warnings))
-        formats = rehearsal_formats(report, selected, failing, Path.cwd())
-        trace_file.write(json_bytes(line) + b"\n" for line in report.trace)
+            result = replace(result, parts=tuple(replace(p, report=judge_alerts(p.report)) for p in result.parts))
+        if result.not_judged or config:  # the configuration loads all checks
+            result = replace(
+                result, not_judged=with_acceptances(result.not_judged, read_configuration(config).acceptances)
+            )
+        result = replace(result, warnings=(*known.warnings, *result.warnings))
+        formats = rehearsal_formats(result, selected, failing, (Path.cwd(), folders_up_to_root()[-1]), verbose)
+        trace_file.write(json_bytes(line) + b"\n" for part in result.parts for line in part.trace)
         page_file.write([formats.render("html").encode()] if page is not None else ())
-    warn(*report.warnings)
+    warn_of_some(result.warnings, verbose)
     formats.print(output, DEFAULT_WIDTH)
-    _write_fixes(write_fixes, report, known.manifests, given)
-    return int(any(outcome.verdict in failing for outcome in report.outcomes))
+    _write_fixes(write_fixes, result, known.manifests, given)
+    return result.exit_code(failing)
 
 
 def _check_outputs(
@@ -273,20 +300,22 @@ def _check_outputs(
             raise UsageError(f"{name} {file}: it exists already and is no earlier output, so it is not overwritten")
 
 
-def _write_fixes(folder: Path | None, report: Report, manifests: Sequence[Manifest], given: RehearsalInput) -> None:
+def _write_fixes(folder: Path | None, result: Rehearsal, manifests: Sequence[Manifest], given: RehearsalInput) -> None:
     """Write the kustomization, and print what to do with it to stderr. Raises UsageError."""
     from quorate.rehearse.api import given_objects
     from quorate.rehearse.report.kustomization import kustomization, values_files
 
     if folder is None:
         return
-    if report.fix_evaluation is None or not report.fix_evaluation.fixes:
+    evaluations = [part.report.fix_evaluation for part in result.parts if part.report.fix_evaluation is not None]
+    fixes = [fix for evaluation in evaluations for fix in evaluation.fixes]
+    if not fixes:
         echo(f"no fix improves a verdict, so {folder} is not written", err=True)
         return
     is_overlay = len(given.kustomize) == 1 and not given.paths and not given.chart
     base = os.path.relpath(given.kustomize[0], folder) if is_overlay else ""
-    values = values_files(report.fix_evaluation.fixes)
-    changes = report.fix_evaluation.changes
+    values = values_files(fixes)
+    changes = [change for evaluation in evaluations for change in evaluation.changes]
     files = {**(kustomization(changes, given_objects(manifests), base) if changes else {}), **values}
     try:
         folder.mkdir(parents=True, exist_ok=True)

@@ -2,22 +2,31 @@
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from pathlib import Path
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
 from quorate.drills.drill import Drill
-from quorate.drills.errors import RehearsalError
-from quorate.drills.preparation import prepare
+from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording
+from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
 from quorate.rehearse.chart_values.offering import offer_replication, offer_values
 from quorate.rehearse.drill_sources import known_drills
-from quorate.rehearse.engine import Report, rehearse_prepared
-from quorate.system.parallel import WorkerError
+from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared
+from quorate.rehearse.environments import Rehearser
 from quorate.system.workers import workers
 
-__all__ = ["Report", "given_objects", "known_drills", "rehearse_manifests"]
+__all__ = [
+    "Rehearsal",
+    "Rehearser",
+    "Report",
+    "given_objects",
+    "known_drills",
+    "rehearse_environments",
+    "rehearse_manifests",
+]
 
 
 def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -34,21 +43,37 @@ def rehearse_manifests(
     cluster: ClusterOptions = DEFAULT_CLUSTER,
     recording: Recording = NO_RECORDING,
     prove: bool = True,
+    narrow: Callable[[Sequence[Manifest]], Sequence[Manifest]] = list,
     jobs: int | None = None,
     on_progress: Callable[[str], None] = lambda _: None,
 ) -> Report:
     """Rehearse on `jobs` cores (default: all), and offer the fixes as values of charts.
 
-    Raises RehearsalError if the manifests cannot be deployed.
+    `narrow` chooses what is deployed, also of charts that are rendered again. Raises RehearsalError if that fails, and WorkerError.
     """
-    prepared = prepare(manifests, cluster)
-    try:
-        with workers(jobs) as mapper:
-            play = partial(rehearse_prepared, drills=drills, seed=seed, judgement=judgement, mapper=mapper)
-            report = play(prepared, recording=recording, prove=prove, on_progress=on_progress)
-            if report.fix_evaluation is not None and any(m.chart is not None for m in manifests):
-                on_progress("trying the fixes as values of the chart")
-            again = partial(prepare, cluster=cluster), partial(play, prove=False)
-            return offer_replication(offer_values(report, manifests, *again), manifests, *again)
-    except WorkerError as error:
-        raise RehearsalError(str(error)) from None
+
+    def prepared(given: Sequence[Manifest]) -> PreparedManifests:
+        return prepare(narrow(given), cluster)
+
+    with workers(jobs) as mapper:
+        play = partial(rehearse_prepared, drills=drills, seed=seed, judgement=judgement, mapper=mapper)
+        report = play(prepared(manifests), recording=recording, prove=prove, on_progress=on_progress)
+        if report.fix_evaluation is not None and any(m.chart is not None for m in manifests):
+            on_progress("trying the fixes as values of the chart")
+        again = prepared, partial(play, prove=False)
+        return offer_replication(offer_values(report, manifests, *again), manifests, *again)
+
+
+def rehearse_environments(environments: Sequence[Evidence], paths: Sequence[str], rehearser: Rehearser) -> Rehearsal:
+    """Rehearse what was read from `paths`: files together, a folder or declared releases application by application.
+
+    Raises RehearsalError, WorkerError.
+    """
+    is_repository = any(Path(path).is_dir() for path in paths) or any(
+        m.applications for e in environments for m in e.manifests
+    )
+    return (
+        rehearser.apart(environments)
+        if is_repository or len(environments) != 1
+        else rehearser.together(environments[0])
+    )

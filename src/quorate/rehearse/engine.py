@@ -1,12 +1,11 @@
 """Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
-from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.preparation import PreparedManifests
 from quorate.drills.timeline import Timeline
@@ -15,6 +14,7 @@ from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
 from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
 from quorate.model.fix import ObjectRef
+from quorate.model.not_judged import Judged, NotJudged, exit_code, merge_environments
 from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
 from quorate.rehearse.cautions import cautions, warning_text
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
@@ -84,6 +84,59 @@ class Report:
         return self.places.get(workload, self.sources[0])
 
 
+@dataclass(frozen=True, slots=True)
+class Part:
+    """What was rehearsed in one simulated cluster.
+
+    judged         its workloads as people write them, in all environments in which they are equal
+    applications   the ref of each of these -> the titles of its applications in the report
+    """
+
+    report: Report
+    judged: tuple[Judged, ...]
+    applications: Mapping[ObjectRef, Collection[str]]
+
+    @property
+    def environments(self) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(name for workload in self.judged for name in workload.environments))
+
+    @property
+    def trace(self) -> Iterator[dict[str, Any]]:
+        return (
+            {**line, "environments": self.environments} if self.environments else line for line in self.report.trace
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Rehearsal:
+    """The result for a whole input: one part for files, one for each application of a repository."""
+
+    source: str
+    parts: tuple[Part, ...]
+    not_judged: tuple[NotJudged, ...] = ()
+    warnings: tuple[str, ...] = ()
+
+    @property
+    def judged(self) -> tuple[Judged, ...]:
+        return merge_environments(workload for part in self.parts for workload in part.judged)
+
+    @property
+    def outcomes(self) -> tuple[Outcome, ...]:
+        return tuple(outcome for part in self.parts for outcome in part.report.outcomes)
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """Those of all parts, the worst first. What was not judged is not among them: a gate should use `exit_code`."""
+        return by_severity(replace(f, environments=p.environments) for p in self.parts for f in p.report.findings)
+
+    def exit_code(self, failing: Collection[str] = ("fail",)) -> int:
+        """Return 1 for one of these verdicts, 2 for what was not judged, else 0; see `not_judged.exit_code`. Without any, 0."""
+        if not failing:
+            return 0
+        has_nothing = not self.parts and not any(entry.accepted for entry in self.not_judged)
+        return 2 if has_nothing else exit_code(any(o.verdict in failing for o in self.outcomes), self.not_judged)
+
+
 def rehearse_prepared(
     prepared: PreparedManifests,
     drills: Sequence[Drill],
@@ -102,7 +155,7 @@ def rehearse_prepared(
     try:
         deployed = deploy(make_world(manifests), manifests, judgement)
     except NothingToRehearseError:
-        raise RehearsalError(nothing_to_rehearse(prepared.latest, prepared.skipped)) from None
+        raise NothingToRehearseError(nothing_to_rehearse(prepared.latest, prepared.skipped)) from None
     tasks = drill_tasks(deployed, drills, recording)
     results: list[DrillResult] = []
     on_progress(f"0 of {len(tasks)} drills done")

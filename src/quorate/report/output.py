@@ -17,6 +17,8 @@ from quorate.report.document import Block, Document, Paragraph, Span, Style
 if TYPE_CHECKING:
     from rich.console import Console
 
+MAX_WARNINGS = 12
+
 
 def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
     """Print text as it is laid out, on stdout or with `err` on stderr, and flush.
@@ -31,6 +33,12 @@ def warn(*warnings: str) -> None:
     show(
         *(Paragraph((Span("warning:", "warning"), f" {text}")) for text in warnings), err=True, width=terminal.UNLIMITED
     )
+
+
+def warn_of_some(warnings: Sequence[str], verbose: bool) -> None:
+    """A repository may have hundreds, which would bury the report."""
+    more = 0 if verbose else max(0, len(warnings) - MAX_WARNINGS)
+    warn(*warnings[: len(warnings) - more], *[f"and {more} more: add -v"] * bool(more))
 
 
 def say(*text: str | Span, err: bool = False) -> None:

@@ -3,8 +3,9 @@
 from dataclasses import replace
 from xml.etree import ElementTree
 
+from tests.rehearse.formats import rehearsal_formats
+
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.formats import rehearsal_formats
 
 
 def junit(report: Report, failing: tuple[str, ...]) -> str:

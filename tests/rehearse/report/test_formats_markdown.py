@@ -2,8 +2,9 @@
 
 from dataclasses import replace
 
+from tests.rehearse.formats import rehearsal_formats
+
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.formats import rehearsal_formats
 
 
 def test_a_report(recorded: Report) -> None:

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 from tests.browser import CHROMIUM, Tab, browser
+from tests.rehearse.formats import rehearsal_formats
 
 from quorate.drills.alerts.report import Alert, AlertReport
 from quorate.kube.clock import SECOND
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.formats import rehearsal_formats
 
 ALERTS = {("etcd", "node-crash"): (Alert(40 * SECOND, "KubePodNotReady"),)}
 in_a_browser = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")

@@ -6,10 +6,10 @@ from pathlib import PurePosixPath
 from typing import Any
 
 import pytest
+from tests.rehearse.formats import rehearsal_formats
 
 from quorate.drills.drill_file import drills
 from quorate.rehearse.engine import Report
-from quorate.rehearse.report.formats import rehearsal_formats
 
 FOLDER = PurePosixPath(__file__).parents[3]
 

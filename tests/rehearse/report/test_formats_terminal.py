@@ -5,9 +5,10 @@ import re
 import pytest
 import yaml
 from tests.rehearse.conftest import Etcd
+from tests.rehearse.formats import rehearsal_formats
 
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
-from quorate.rehearse.report.formats import duration_cell, rehearsal_formats
+from quorate.rehearse.report.formats import duration_cell
 
 
 def shown(report, width: int) -> str:

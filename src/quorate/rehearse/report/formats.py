@@ -1,10 +1,8 @@
-"""A rehearsal in all formats: as a document, as data, as JUnit and SARIF."""
+"""The rehearsal of one simulated cluster as a document, as data, for JUnit and SARIF. overview.py joins those of an input."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from functools import partial
 from itertools import zip_longest
-from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from quorate.drills.drill import Drill
@@ -40,8 +38,8 @@ from quorate.report.document import (
     table,
 )
 from quorate.report.formats import Formats
-from quorate.report.junit import Case, Suite, Suites
-from quorate.report.sarif import Result, Rule, Run
+from quorate.report.junit import Case, Suite
+from quorate.report.sarif import Result, Rule
 
 # The report as plain data, as `-o json` prints it. Durations are in seconds. docs/rehearse.md describes the fields.
 
@@ -292,21 +290,7 @@ def _fix_section(evaluated: EvaluatedFix, report: Report, mark: str) -> Section:
     return Section(proposal.fix.title, blocks, mark=mark)
 
 
-# A rehearsal in all formats, and what only JUnit and SARIF say of it.
-
-HERE = PurePath()
-
-
-def rehearsal_formats(
-    report: Report, drills: Sequence[Drill] = (), failing: Collection[str] = (), folder: PurePath = HERE
-) -> Formats:
-    """`drills`: those that ran. `failing`: the verdicts for which the command fails. `folder`: the root of the repository."""
-    return Formats(
-        partial(report_data, report),
-        partial(rehearsal_document, report),
-        partial(_suites, report, {"fail", *failing}),
-        partial(_run, report, drills, folder),
-    )
+# The list of drills, and what only JUnit and SARIF say of a rehearsal.
 
 
 def drill_formats(drills: Sequence[Drill]) -> Formats:
@@ -323,7 +307,7 @@ def _fixes(outcome: Outcome, report: Report) -> list[str]:
     return [f"Fix: {evaluated.proposal.fix.title}" for evaluated in fixes_of(outcome, report)]
 
 
-def _suites(report: Report, failing: Collection[str]) -> Suites:
+def suites_of(report: Report, failing: Collection[str]) -> list[Suite]:
     """Return a suite for each application, with a case for each drill."""
 
     def case(o: Outcome) -> Case:
@@ -336,17 +320,22 @@ def _suites(report: Report, failing: Collection[str]) -> Suites:
     for application in report.workloads:
         cases = [case(outcome) for outcome in report.outcomes if outcome.workload == application.title]
         suites.append(Suite(application.title, cases, {"judged as": application.judged_as, "seed": str(report.seed)}))
-    return Suites("quorate rehearse", suites)
+    return suites
 
 
-def _run(report: Report, drills: Sequence[Drill], folder: PurePath) -> Run:
+def drill_rules(drills: Sequence[Drill]) -> list[Rule]:
     rules = []
     for drill in drills:
         kind = "planned work" if drill.planned else "an accident"
         facts = {"Kind": kind, "To repeat it": str(quorate("rehearse").followed_by("--drill", drill.name))}
         rules.append(Rule(drill.name, f"Drill {drill.name}", drill.about, facts))
+    return rules
+
+
+def sarif_results(report: Report) -> list[Result]:
+    """Return one for each drill that fails or is degraded."""
     results = []
     for o in (o for o in report.outcomes if o.verdict in ("fail", "degraded")):
         text = ". ".join((f"{o.workload}, {o.drill}: {o.why}", *_fixes(o, report))) + "."
         results.append(Result(report.finding_of(o), text, report.place_of(o.workload), f"{o.workload}/{o.drill}"))
-    return Run("rehearse", rules, results, folder, folder)
+    return results

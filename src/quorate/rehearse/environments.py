@@ -1,0 +1,146 @@
+"""Rehearses a whole input: files in one simulated cluster, each application of a repository in one of its own."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+from quorate.checks.scope import scopes_of
+from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
+from quorate.drills.errors import RehearsalError
+from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
+from quorate.model.application import START, TAKEOVER
+from quorate.model.discovery import judged_workload, not_judged_in, not_judged_workload
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.manifests import Manifest
+from quorate.model.not_judged import NOT_DEPLOYED, REPORT_IT, NotJudged, merge_environments, unexpected
+from quorate.model.workload import NO_JUDGEMENT, Judgement
+from quorate.rehearse.applications import Group, groups_of, without_others
+from quorate.rehearse.engine import Part, Rehearsal, Report
+from quorate.rehearse.experiments import is_experiment
+from quorate.system.parallel import WorkerError
+
+Rehearse = Callable[..., Report]
+"""`api.rehearse_manifests` with its drills and their options."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rehearser:
+    """What is the same for all parts of an input."""
+
+    rehearse: Rehearse
+    judgement: Judgement = NO_JUDGEMENT
+    cluster: ClusterOptions = DEFAULT_CLUSTER
+    on_progress: Callable[[str], None] = lambda _: None
+
+    def together(self, given: Evidence) -> Rehearsal:
+        """Rehearse all manifests in one cluster. Raises RehearsalError if they cannot be deployed."""
+        not_judged, manifests = tuple(not_judged_in(given)), [m for m in given.documents if not is_experiment(m.obj)]
+        try:
+            report = self.rehearse(
+                manifests, judgement=self.judgement, cluster=self.cluster, on_progress=self.on_progress
+            )
+        except NothingToRehearseError:
+            if not not_judged:
+                raise
+            return Rehearsal(given.source, (), not_judged, given.remarks)
+        return Rehearsal(given.source, (_part(report, [(given, ())]),), not_judged, report.warnings)
+
+    def apart(self, environments: Sequence[Evidence]) -> Rehearsal:
+        """Rehearse each application by itself, equal ones once. Raises RehearsalError if there is none, and WorkerError."""
+        not_judged = [entry for given in environments for entry in not_judged_in(given)]
+        equal: dict[str, list[tuple[Evidence, Group]]] = {}
+        for given in environments:
+            for group in _groups(given, not_judged):
+                equal.setdefault(repr((group.refs, [m.obj for m in group.manifests])), []).append((given, group))
+        if not equal and not not_judged:
+            documents = [m for given in environments for m in given.documents]
+            skipped = next((m.source for m in documents if m.skipped), "")
+            raise NothingToRehearseError(nothing_to_rehearse([m for m in documents if not m.skipped], skipped))
+        self._check_options([alike[0][1] for alike in equal.values()])
+        parts = []
+        for number, alike in enumerate(equal.values(), 1):
+            given, group = alike[0]
+            try:
+                report = self._rehearse(given, group, f"{group.refs[0].name} ({number} of {len(equal)}): ")
+                parts.append(_part(report, [(own, g.refs) for own, g in alike]))
+            except WorkerError:
+                raise
+            except Exception as error:  # one application must not end the run
+                not_judged += (_failed(own, ref, error) for own, g in alike for ref in g.refs)
+        warnings = [text for given in environments for text in given.remarks]
+        warnings += (text for part in parts for text in part.report.warnings)
+        source = ", ".join(dict.fromkeys(given.source for given in environments))
+        return Rehearsal(source, tuple(parts), merge_environments(not_judged), tuple(dict.fromkeys(warnings)))
+
+    def _check_options(self, groups: Sequence[Group]) -> None:
+        """Each group gets only the options that concern it, so one that concerns none would go unnoticed."""
+        titles = list(dict.fromkeys(w.title for group in groups for w in group.workloads))
+        for name, count in self.cluster.replicas.items():
+            if not name and len(titles) > 1:
+                raise RehearsalError(f"--replicas: say of which StatefulSet, e.g. {titles[0]}={count}")
+            if name and name not in titles:
+                raise RehearsalError(f"--replicas: no StatefulSet {name} (there are {', '.join(titles)})")
+        for name in self.judgement.settings.keys() - {name for group in groups for name in self._settings(group)}:
+            raise RehearsalError(f"no such setting: {name}")
+
+    def _settings(self, group: Group) -> dict[str, Any]:
+        def is_known(name: str) -> bool:
+            return name in (TAKEOVER, START) or any(not w.problem and name in w.own.settings for w in group.workloads)
+
+        return {
+            name: value for name, value in self.judgement.settings.items() if self.judgement.software or is_known(name)
+        }
+
+    def _rehearse(self, given: Evidence, group: Group, step: str) -> Report:
+        titles = {"", *(w.title for w in group.workloads)}
+        replicas = {name: count for name, count in self.cluster.replicas.items() if name in titles}
+        manifests, narrow = _with_charts(given, group)
+        return self.rehearse(
+            manifests,
+            narrow=narrow,
+            judgement=replace(self.judgement, settings=self._settings(group)),
+            cluster=replace(self.cluster, replicas=replicas),
+            on_progress=lambda text: self.on_progress(step + text),
+        )
+
+
+def _groups(given: Evidence, not_judged: list[NotJudged]) -> Iterator[Group]:
+    """Add the namespaces whose workloads cannot even be listed to `not_judged`."""
+    for scope in scopes_of(given):
+        try:
+            yield from groups_of(scope)
+        except Exception as error:
+            not_judged.append(_failed(given, ObjectRef("Namespace", "", scope.namespace), error))
+
+
+def _with_charts(given: Evidence, group: Group) -> tuple[Sequence[Manifest], Callable[..., Sequence[Manifest]]]:
+    """Return (manifests, what narrows them to the group). To try a value, a chart is rendered again as a whole."""
+    charts = {m.chart for m in group.manifests} - {None}
+    if not charts or not group.workloads:
+        return group.manifests, list
+    manifests = [*(m for m in group.manifests if m.chart is None), *(m for m in given.manifests if m.chart in charts)]
+    others = {w.ref.label for w in group.workloads[0].scope.workloads} | {ref.label for ref in given.places}
+    return manifests, partial(without_others, others=others - {ref.label for ref in group.refs})
+
+
+def _failed(given: Evidence, ref: ObjectRef, error: Exception) -> NotJudged:
+    if isinstance(error, NothingToRehearseError):
+        step = Fix("to rehearse it with some, add --replicas NAME=3")
+        return replace(not_judged_workload(given, ref, "it has no replicas", step), stateful="no")
+    if isinstance(error, RehearsalError):
+        return not_judged_workload(given, ref, f"it cannot be simulated: {error}", Fix(NOT_DEPLOYED))
+    return not_judged_workload(given, ref, unexpected(error), Fix(REPORT_IT))
+
+
+def _part(report: Report, origins: Sequence[tuple[Evidence, Sequence[ObjectRef]]]) -> Part:
+    """`origins`: each with the refs of the workloads there, whose namespace the simulated cluster need not have."""
+    judged, applications = [], dict[ObjectRef, set[str]]()
+    for given, refs in origins:
+        known: Mapping[str, ObjectRef] = {ref.label: ref for ref in refs}
+        for application in report.workloads:
+            for ref in (ObjectRef(w.kind, w.namespace, w.name) for w in application.workloads):
+                judged.append(judged_workload(given, known.get(ref.label, ref)))
+                applications.setdefault(judged[-1].ref, set()).add(application.title)
+    return Part(report, merge_environments(judged), applications)

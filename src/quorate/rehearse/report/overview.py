@@ -1,0 +1,164 @@
+"""The rehearsal of a whole input in all formats: a line for each workload, the reports of its parts, what was not judged."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import PurePath
+from typing import Any
+
+from quorate.drills.drill import Drill
+from quorate.model.not_judged import blocking
+from quorate.model.wording import plural, some
+from quorate.rehearse.engine import Part, Rehearsal
+from quorate.rehearse.report.formats import (
+    WORST_FIRST,
+    drill_rules,
+    rehearsal_document,
+    report_data,
+    sarif_results,
+    suites_of,
+    worst_verdict,
+)
+from quorate.report.coverage import (
+    NOT_JUDGED,
+    Mark,
+    coverage_data,
+    in_environments,
+    not_judged_counts,
+    not_judged_sections,
+    not_judged_suites,
+    scope_text,
+    with_coverage,
+    workload_table,
+)
+from quorate.report.document import Block, Document, Gap, Item, Paragraph, Section, optional, status
+from quorate.report.formats import Formats
+from quorate.report.junit import Suites
+from quorate.report.sarif import Run
+
+VERDICTS = ("fail", NOT_JUDGED, "degraded", "pass", "skipped")
+MAX_DETAILS = 3
+"""So many parts have their drills and fixes printed, the worst first."""
+
+
+def rehearsal_formats(
+    rehearsal: Rehearsal,
+    drills: Sequence[Drill],
+    failing: Collection[str],
+    folders: tuple[PurePath, PurePath],
+    verbose: bool = False,
+) -> Formats:
+    """`failing`: the verdicts for which the command fails. `folders`: that to which places are relative, and its repository's."""
+    return Formats(
+        partial(_data, rehearsal, failing),
+        partial(_document, rehearsal, verbose),
+        partial(_suites, rehearsal, failing),
+        partial(_run, rehearsal, drills, failing, folders),
+    )
+
+
+def _verdict(rehearsal: Rehearsal) -> str:
+    verdicts = [worst_verdict(part.report) for part in rehearsal.parts]
+    return min(verdicts + [NOT_JUDGED] * bool(blocking(rehearsal.not_judged)), key=VERDICTS.index, default="skipped")
+
+
+def _data(rehearsal: Rehearsal, failing: Collection[str]) -> dict[str, Any]:
+    """Join the lists of the parts. Where titles can occur twice, each entry says in which environments it holds."""
+    seed = next((part.report.seed for part in rehearsal.parts), None)
+    data: dict[str, Any] = {"apiVersion": "quorate.dev/v1", "kind": "RehearsalReport", "seed": seed}
+    data |= {"verdict": _verdict(rehearsal), "workloads": [], "warnings": list(rehearsal.warnings), "drills": []}
+    data |= {"fixes": None, "alerts": None, "left": None}
+    for part in rehearsal.parts:
+        own = report_data(part.report)
+        _extend(data, {key: own[key] for key in ("workloads", "drills", "fixes", "left")}, part)
+        if own["alerts"] is not None:
+            data["alerts"] = _extend(data["alerts"] or {}, own["alerts"], part)
+    return {**data, "exitCode": rehearsal.exit_code(failing), **coverage_data(rehearsal.judged, rehearsal.not_judged)}
+
+
+def _extend(data: dict[str, Any], lists: dict[str, Any], part: Part) -> dict[str, Any]:
+    where = {"environments": list(part.environments)} if part.environments else {}
+    for key, entries in ((key, entries) for key, entries in lists.items() if entries is not None):
+        known = data.get(key) or []
+        added = ({**entry, **where} if isinstance(entry, dict) and key != "notJudged" else entry for entry in entries)
+        data[key] = [*known, *(entry for entry in added if entry not in known)]
+    return data
+
+
+def _document(rehearsal: Rehearsal, verbose: bool, format: str) -> Document:
+    is_page, verdict = format in ("markdown", "html"), _verdict(rehearsal)
+    counts = Paragraph(_summary(rehearsal), "strong" if is_page else status(verdict).style)
+    unknown = not_judged_sections(rehearsal.not_judged, verbose)
+    if len(rehearsal.parts) == 1 and not rehearsal.parts[0].environments:
+        own = rehearsal_document(replace(rehearsal.parts[0].report, warnings=rehearsal.warnings), format)
+        blocks = [counts, *own.blocks, *unknown] if is_page else [*own.blocks, *unknown, Gap(), counts]
+        return replace(own, blocks=blocks, status=verdict) if unknown else own
+    parts = sorted(rehearsal.parts, key=lambda part: WORST_FIRST.index(worst_verdict(part.report)))
+    shown = parts if verbose or format == "html" else parts[:MAX_DETAILS]
+    marks = (mark for number, part in enumerate(parts) for mark in _marks(part, f"part-{number}"))
+    blocks = [Gap(), workload_table(rehearsal.judged, marks, rehearsal.not_judged, VERDICTS)] if parts else []
+    blocks += (_details(part, f"part-{number}", format) for number, part in enumerate(shown))
+    if len(shown) < len(parts):
+        more = (
+            f"For the drills and fixes of the {len(parts) - len(shown)} others add -v, or select one with --only NAME."
+        )
+        blocks += [Gap(), Paragraph(more, "dim")]
+    warnings = optional(plural(len(rehearsal.warnings), "warning"), map(Item, rehearsal.warnings), fold="closed")
+    blocks = [counts, *blocks, *unknown, *warnings] if is_page else [*blocks, *unknown, Gap(), counts]
+    return Document(
+        f"Rehearsal of {'standard input' if rehearsal.source == '-' else rehearsal.source}", blocks, verdict
+    )
+
+
+def _marks(part: Part, link: str) -> Iterator[Mark]:
+    for workload in part.judged:
+        own = [o for o in part.report.outcomes if o.workload in part.applications[workload.ref]]
+        worst = min((o.verdict for o in own), key=WORST_FIRST.index, default="skipped")
+        drills = [o.drill for o in own if o.verdict == worst] if worst in ("fail", "degraded") else []
+        label = some(drills, 2) or ("none" if worst == "pass" else "no drill applies")
+        yield Mark(workload.ref, worst, label, workload.environments, workload.place, link)
+
+
+def _details(part: Part, id: str, format: str) -> Section:
+    title = some(list(dict.fromkeys(w.title for w in part.judged))) + in_environments(part.environments)
+    places = some(list(dict.fromkeys(w.place for w in part.judged if w.place)))
+    blocks: list[Block] = [Paragraph(places and f"In {places}", "dim")]
+    blocks += rehearsal_document(replace(part.report, warnings=()), format).blocks
+    return Section(
+        (f"{title}: ", status(worst_verdict(part.report))), blocks, "closed", id, "== " * (format == "table")
+    )
+
+
+def _summary(rehearsal: Rehearsal) -> str:
+    counts = Counter[str](outcome.verdict for outcome in rehearsal.outcomes)
+    drills = ", ".join(f"{counts[verdict]} {verdict}" for verdict in WORST_FIRST if counts[verdict])
+    judged = f"Drills of {scope_text(rehearsal.judged)}: {drills}" if rehearsal.parts else "Nothing was judged"
+    return "; ".join((judged, *not_judged_counts(rehearsal.not_judged))) + "."
+
+
+def _suites(rehearsal: Rehearsal, failing: Collection[str]) -> Suites:
+    suites = []
+    for part in rehearsal.parts:
+        for suite in suites_of(part.report, {"fail", *failing}):
+            name = suite.name + in_environments(part.environments)
+            suites.append(replace(suite, name=name, cases=[replace(case, group=name) for case in suite.cases]))
+    return Suites("quorate rehearse", [*suites, *not_judged_suites(rehearsal.not_judged, bool(failing))])
+
+
+def _run(
+    rehearsal: Rehearsal, drills: Sequence[Drill], failing: Collection[str], folders: tuple[PurePath, PurePath]
+) -> Run:
+    """A result stands at each place where the user edits the workload."""
+    results = []
+    for part in rehearsal.parts:
+        for result in sarif_results(part.report):
+            title, places = result.key.removesuffix(f"/{result.finding.check}"), dict[str, list[str]]()
+            for workload in (w for w in part.judged if title in part.applications[w.ref]):
+                places.setdefault(workload.place, []).extend(workload.environments)
+            results += [
+                replace(result, place=place or result.place, environments=tuple(dict.fromkeys(names)))
+                for place, names in list(places.items())[: None if part.environments else 1]
+            ]
+    run = Run("rehearse", drill_rules(drills), results, *folders, is_successful=rehearsal.exit_code(failing) != 2)
+    return with_coverage(run, rehearsal.judged, rehearsal.not_judged)

@@ -1,0 +1,21 @@
+"""The formats of a report that was made or changed by hand."""
+
+from collections.abc import Collection, Sequence
+from pathlib import PurePath
+
+from quorate.drills.drill import Drill
+from quorate.model.fix import ObjectRef
+from quorate.model.not_judged import Judged
+from quorate.rehearse.engine import Part, Rehearsal, Report
+from quorate.rehearse.report import overview
+from quorate.report.formats import Formats
+
+HERE = PurePath()
+
+
+def rehearsal_formats(
+    report: Report, drills: Sequence[Drill] = (), failing: Collection[str] = (), folder: PurePath = HERE
+) -> Formats:
+    titles = {ObjectRef(w.kind, w.namespace, w.name): {a.title} for a in report.workloads for w in a.workloads}
+    part = Part(report, tuple(map(Judged, titles)), titles)
+    return overview.rehearsal_formats(Rehearsal("", (part,), (), report.warnings), drills, failing, (folder, folder))
