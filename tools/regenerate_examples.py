@@ -9,10 +9,9 @@ import shutil
 import sys
 from pathlib import Path
 
-from quorate.drills.drill_file import default_drills
-from quorate.rehearse.api import rehearse_manifests
-from quorate.rehearse.report.formats import rehearsal_formats
-from quorate.sources.manifests.reader import read_manifests
+from quorate import api
+from quorate.rehearse.report.overview import rehearsal_formats
+from quorate.system.parallel import cores
 
 ROOT = Path(__file__).parent.parent
 EXPECTED = ROOT / "examples" / "expected"
@@ -29,8 +28,9 @@ def examples() -> list[str]:
 
 def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
     """The expected files of an example: {file name: content}. The working directory must be the root."""
-    report = rehearse_manifests(read_manifests([example]), default_drills(), seed=0, jobs=jobs)
-    formats, warnings = rehearsal_formats(report), "".join(f"warning: {warning}\n" for warning in report.warnings)
+    result = api.rehearse(example, jobs=jobs or cores())
+    formats = rehearsal_formats(result, (), ("fail",), (ROOT, ROOT))
+    warnings = "".join(f"warning: {warning}\n" for warning in result.warnings)
     name = example.removeprefix("examples/").removesuffix(".yaml").replace("/", "-")
     return {f"{name}.txt": warnings + formats.render("table", COLUMNS), f"{name}.json": formats.render("json")}
 
