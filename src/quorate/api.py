@@ -60,11 +60,9 @@ def rehearse(
 
     What could not be rehearsed is in `not_judged`, not in `findings`: a gate should use `exit_code()`.
     """
-    names, configuration = (
-        list(map(str, paths)),
-        Configuration() if config is None else read_configuration(Path(config)),
-    )
-    environments = [manifests.read(names)]
+    configuration = Configuration() if config is None else read_configuration(Path(config))
+    names = [str(path) for path in paths]
+    environments = read_environments(names)
     known = known_drills((), [m for given in environments for m in given.documents])
     rehearser = Rehearser(partial(rehearse_manifests, drills=known.chosen(drills), seed=seed, prove=fixes))
     with workers(jobs):

@@ -45,14 +45,6 @@ def test_options_that_do_not_fit(run: Run, arguments: list[str], message: str) -
     assert (code, out) == (2, "") and err.startswith(f"quorate: {message}")
 
 
-def test_several_environments_are_a_choice(run: Run, tmp_path: Path) -> None:
-    for name in ("dev", "prod"):
-        (tmp_path / name).mkdir()
-        (tmp_path / name / "etcd.yaml").write_text(ETCD.read_text())
-    code, _, err = run(str(tmp_path))
-    assert code == 2 and err.splitlines()[1:] == [f"  quorate rehearse {tmp_path}/{name}" for name in ("dev", "prod")]
-
-
 @pytest.fixture(scope="module")
 def live() -> Iterator[Cluster]:
     """A cluster with the example in the namespace db, a Secret that it uses, and an account that may read little."""

@@ -110,18 +110,13 @@ def test_standard_input_and_folders(rehearse, tmp_path: Path) -> None:
         (tmp_path / "chart" / f"{i}.yaml").write_text(document)
     (tmp_path / "values.yaml").write_text("replicas: 3\n")
     done = rehearse(str(tmp_path), "--drill", "pod-delete")
-    assert done.returncode == 0
-    assert (
-        done.stderr == f"warning: {tmp_path}/values.yaml:1: apiVersion is missing: not a Kubernetes object: skipped\n"
-    )
+    assert (done.returncode, done.stderr) == (0, "") and "every drill passes" in done.stdout
 
 
-def test_a_folder_with_copies_and_other_files_gives_one_warning_for_each_kind_of_problem(rehearse, tmp_path) -> None:
+def test_copies_in_named_files_give_one_warning(rehearse, tmp_path) -> None:
     for name in "abc":
         (tmp_path / f"{name}.yaml").write_text((ROOT / ETCD).read_text())
-        (tmp_path / f"{name}.json").write_text('{"apiVersion": "quorate.dev/v1", "kind": "RehearsalReport"}')
-    skipped, replaced = rehearse(str(tmp_path), "--drill", "pod-delete").stderr.splitlines()
-    assert skipped == f"warning: {tmp_path}/a.json:1 and 2 more documents are skipped: not Kubernetes objects"
+    (replaced,) = rehearse(*map(str, sorted(tmp_path.iterdir())), "--drill", "pod-delete").stderr.splitlines()
     assert replaced.startswith("warning: of objects with the same name the last one counts: Service etcd of ")
     assert replaced.endswith(f"; StatefulSet etcd of {tmp_path}/c.yaml:27, not 2 others")
 
@@ -138,7 +133,7 @@ def test_the_cluster_s_size(rehearse) -> None:
     [
         ([], None, "nothing to rehearse: give YAML files or folders"),
         (["missing.yaml"], None, "missing.yaml: no such file or folder"),
-        (["tests/forks"], None, "tests/forks: no .yaml, .yml or .json file in this folder"),
+        (["tests/forks"], None, "nothing to rehearse"),
         (["-"], "a: b: c\n", "<stdin>:1: mapping values are not allowed in this context"),
         (["-"], "kind: {{ .Values.kind }}\n", "(a Helm template? helm template CHART | quorate rehearse -)"),
         (["-"], "- 1\n", "<stdin>:1: expected a Kubernetes object, found a list"),

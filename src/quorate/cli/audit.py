@@ -180,11 +180,11 @@ def audit(
                 given, result, checks, configuration, selection, namespace=namespace, dry_run=dry_run, on_progress=tell
             )
             given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
-        namespaces = given.namespaces
+        namespaces, is_partial = given.namespaces, changed or bool(source.patterns)
         if write_baseline is not None:
-            known = baseline_of(result, known, namespaces)
+            known = baseline_of(result, known, namespaces, is_partial)
             baseline_file.write([baseline_text(known).encode()])
-        result = with_baseline(result, known, namespaces)
+        result = with_baseline(result, known, namespaces, is_partial)
         report = Report(
             result,
             threshold,

@@ -235,7 +235,7 @@ def rehearse(
         )
     _check_outputs(given, page, trace, write_fixes, no_fixes)
     with exit_on_signals(), progress() as tell:
-        environments = [given.read()]
+        environments = given.read_environments(tell)
     refuse_if(
         write_fixes is not None and len(environments) > 1,
         f"--write-fixes writes one environment: choose it, e.g. --only {environments[-1].environment}",

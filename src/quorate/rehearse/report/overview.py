@@ -94,21 +94,23 @@ def _document(rehearsal: Rehearsal, verbose: bool, format: str) -> Document:
         own = rehearsal_document(replace(rehearsal.parts[0].report, warnings=rehearsal.warnings), format)
         blocks = [counts, *own.blocks, *unknown] if is_page else [*own.blocks, *unknown, Gap(), counts]
         return replace(own, blocks=blocks, status=verdict) if unknown else own
-    parts = sorted(rehearsal.parts, key=lambda part: WORST_FIRST.index(worst_verdict(part.report)))
+    parts = sorted(rehearsal.parts, key=_worst_first)
     shown = parts if verbose or format == "html" else parts[:MAX_DETAILS]
     marks = (mark for number, part in enumerate(parts) for mark in _marks(part, f"part-{number}"))
     blocks = [Gap(), workload_table(rehearsal.judged, marks, rehearsal.not_judged, VERDICTS)] if parts else []
     blocks += (_details(part, f"part-{number}", format) for number, part in enumerate(shown))
     if len(shown) < len(parts):
-        more = (
-            f"For the drills and fixes of the {len(parts) - len(shown)} others add -v, or select one with --only NAME."
-        )
+        more = f"The drills and fixes of {len(parts) - len(shown)} more are left out: add -v, or select one with --only NAME."
         blocks += [Gap(), Paragraph(more, "dim")]
     warnings = optional(plural(len(rehearsal.warnings), "warning"), map(Item, rehearsal.warnings), fold="closed")
     blocks = [counts, *blocks, *unknown, *warnings] if is_page else [*blocks, *unknown, Gap(), counts]
     return Document(
         f"Rehearsal of {'standard input' if rehearsal.source == '-' else rehearsal.source}", blocks, verdict
     )
+
+
+def _worst_first(part: Part) -> tuple[int, str, str]:
+    return WORST_FIRST.index(worst_verdict(part.report)), part.judged[0].ref.namespace, part.judged[0].ref.name
 
 
 def _marks(part: Part, link: str) -> Iterator[Mark]:
