@@ -24,7 +24,8 @@ from tests.programs import program
 
 from quorate.audit.checklist import RULES, Checklist, ChecklistItem, ChecklistReport, checklist_formats, fill_in, tick
 from quorate.audit.configuration import Configuration
-from quorate.audit.engine import AuditResult, WorldSimulator
+from quorate.audit.engine import AuditResult
+from quorate.audit.simulations import WorldSimulator
 from quorate.checks.registry import load
 from quorate.cli.main import main
 from quorate.kube import Obj

@@ -7,7 +7,8 @@ from functools import partial
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.engine import AuditResult, WorldSimulator, audit
+from quorate.audit.engine import AuditResult, audit
+from quorate.audit.simulations import WorldSimulator
 from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial
@@ -84,17 +85,6 @@ def test_a_check_that_fails_could_not_tell() -> None:
 
     result = audit(manifests([etcd("db")]), [replace(CHECK, function=detect)], WorldSimulator)
     assert result.status(CHECK.id) == "could not tell" and result.exit_code("error") == 2
-
-
-def test_workloads_that_differ_in_names_only_are_played_once() -> None:
-    findings = audited(manifests([etcd("blue"), etcd("green"), etcd("xl", replicas=5)]), CHECK.id).findings
-    assert [f.subject.name for f in findings] == ["blue", "green", "xl"]
-    assert "names only" not in findings[2].proof.text
-    assert (
-        findings[1].proof.text
-        == f"{findings[0].proof.text} (with StatefulSet default/blue, which differs in names only)"
-    )
-    assert findings[1].fix.edits[0].new["spec"]["selector"] == {"matchLabels": {"app": "green"}}
 
 
 def test_a_fix_names_no_namespace_if_the_manifest_names_none() -> None:

@@ -7,8 +7,8 @@ import pytest
 from tests.audit.auditing import audited, cluster, commands, example, manifests
 from tests.audit.results import result
 
-from quorate.audit.engine import WorldSimulator
 from quorate.audit.report import Report, as_text
+from quorate.audit.simulations import WorldSimulator
 from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Trial

@@ -3,8 +3,9 @@
 from collections.abc import Callable, Sequence
 
 from quorate.audit.configuration import Configuration, configured, read_configuration
-from quorate.audit.engine import AuditResult, WorldSimulator, audit, combined, ignore_progress
+from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
 from quorate.audit.reading import read_cluster
+from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.registry import load
 from quorate.drills.trial import Mapper
@@ -48,6 +49,6 @@ def audit_each(
 
     for number, given in enumerate(environments, 1):
         step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
-        result = audit(given, checks, WorldSimulator, mapper, tell)
+        result = audit(given, checks, CachingSimulator, mapper, tell)
         results.append(result if configuration is None else configured(result, given, configuration))
     return results

@@ -7,9 +7,10 @@ from typing import Any, Literal
 
 from quorate.audit.api import run_audit
 from quorate.audit.configuration import Configuration
-from quorate.audit.engine import AuditResult, WorldSimulator, ignore_progress
+from quorate.audit.engine import AuditResult, ignore_progress
 from quorate.audit.inventory import budget_text
 from quorate.audit.report import ref_data
+from quorate.audit.simulations import CachingSimulator
 from quorate.checks.alerts import SITUATION, covering_alerts, fires, firing_alerts, loaded_rules, replay_command
 from quorate.checks.backups import can_be_drilled, drill_command, list_command, newest_backup, newest_restore_test
 from quorate.checks.check import Check
@@ -659,7 +660,7 @@ def fill_in(
         return incident_checklist(given)
     result = run_audit(given, checks_of(RULES[name]), configuration, on_progress=on_progress)
     on_progress("ticking the items")
-    return tick(name, RULES[name], given, result, WorldSimulator())
+    return tick(name, RULES[name], given, result, CachingSimulator())
 
 
 def input_of_incident(

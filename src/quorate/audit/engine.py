@@ -3,40 +3,28 @@
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from hashlib import sha256
 from itertools import chain
-from typing import Any, Literal
+from typing import Literal
 
-import orjson
-
-from quorate.checks.check import MALFORMED, MALFORMED_ERRORS, Check
+from quorate.audit.simulations import Suspicion, play_all
+from quorate.checks.check import Check
 from quorate.checks.operators import OPERATOR_SETTING
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
-from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
-from quorate.drills.alerts.evaluation import judge_alerts, sort_rules
-from quorate.drills.alerts.report import Alert
-from quorate.drills.deploy import DeployedWorld, deploy
-from quorate.drills.drill import Drill
-from quorate.drills.errors import RehearsalError
-from quorate.drills.preparation import PreparedManifests, prepare
-from quorate.drills.trial import NO_RECORDING, Mapper, Recording, run_drill
-from quorate.drills.verdict import Outcome, without_counts
+from quorate.checks.trial import Simulator
+from quorate.drills.trial import Mapper
+from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.errors import StatusError
 from quorate.kube.names import dns1123_label_errors
-from quorate.kube.objects import name_of, spec_of
+from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
-from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
 from quorate.model.discovery import MOST_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
 from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, is_at_least, mildest
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
-from quorate.model.manifests import Manifest
 from quorate.model.not_judged import (
     NOT_DEPLOYED,
     REPORT_IT,
@@ -49,9 +37,6 @@ from quorate.model.not_judged import (
 )
 from quorate.model.operators.fixes import for_resource
 from quorate.model.workload import REHEARSED
-from quorate.monitoring.promtool import Promtool, PromtoolError
-from quorate.simulator.cluster_copy import copy_cluster
-from quorate.simulator.world import World, WorldConfig, create_world
 
 # The result of an audit, and the places of its findings.
 
@@ -171,134 +156,6 @@ def file_of(place: str) -> str:
 
 def shown_place(place: str) -> str:
     return place if is_written(place) else file_of(place)
-
-
-# Recognises trials that differ in names only, such as those of one chart that is installed for a hundred tenants.
-
-WITHOUT_EFFECT = lazy_regex(r"'(?:checksum/[^']*|kubectl\.kubernetes\.io/restartedAt|uid|resourceVersion)': '[^']*'")
-"""Entries of metadata, as `repr` writes them, that no simulation reads."""
-
-
-def fingerprinter(workloads: Sequence[AuditedWorkload]) -> Callable[[Any], str]:
-    """Return a function that gives values the same text if they are equal but for the names of these workloads and their namespace.
-
-    The rules of the application are part of it, since a name can tell the software or a role.
-    """
-    application = workloads[0].application
-    rules = (
-        (application.software.id, application.rules, [m.arbiter for m in application.members]) if application else ()
-    )
-    names = list(dict.fromkeys((*(w.name for w in workloads), workloads[0].namespace)))
-    pattern = re.compile(
-        rf"(?<![A-Za-z0-9])(?:{'|'.join(map(re.escape, sorted(names, key=len, reverse=True)))})(?![A-Za-z0-9])"
-    )
-
-    def placeholder(found: re.Match[str]) -> str:
-        return f"<{names.index(found[0])}>"
-
-    def fingerprint(value: Any) -> str:
-        text = pattern.sub(placeholder, WITHOUT_EFFECT.sub("", repr(value)))
-        return sha256(f"{rules}{text}".encode(errors="replace")).hexdigest()
-
-    return fingerprint
-
-
-# Plays the findings of an audit, application by application, perhaps in several processes.
-
-
-@dataclass(frozen=True, slots=True)
-class Suspicion:
-    """A finding that has not been judged yet, and where it was found."""
-
-    finding: Finding
-    scope: Scope
-
-
-@dataclass(frozen=True, slots=True)
-class Task:
-    """The findings of one application. Plain data, as another process may play them.
-
-    changes   those of each finding's fix
-    plays     (position in `changes`, what plays the finding, the title of its workload) for those that are to be played
-    """
-
-    new_simulator: Callable[[], Simulator]
-    objects: tuple[Obj, ...]
-    changes: tuple[tuple[Edit, ...], ...]
-    plays: tuple[tuple[int, Simulation, str], ...]
-
-
-def play_all(
-    suspicions: Sequence[Suspicion],
-    new_simulator: Callable[[], Simulator],
-    mapper: Mapper,
-    on_progress: Callable[[str], None],
-) -> dict[str, Proof]:
-    """Return the proof of each finding, by its key. Of trials that differ in names only, the first stands for all."""
-    proofs = {s.finding.key: s.finding.proof for s in suspicions if s.finding.simulation is None}
-    first: dict[str, Finding] = {}
-    represented: dict[str, Finding] = {}
-    tasks: list[Task] = []
-    played: list[list[Finding]] = []
-    for group in _by_application([s for s in suspicions if s.finding.key not in proofs]):
-        task = _task(group, new_simulator)
-        for suspicion, fingerprint in zip(group, _fingerprints(group, task), strict=True):
-            if first.setdefault(fingerprint, suspicion.finding) is not suspicion.finding:
-                represented[suspicion.finding.key] = first[fingerprint]
-        if plays := tuple(play for play in task.plays if group[play[0]].finding.key not in represented):
-            tasks.append(replace(task, plays=plays))
-            played.append([group[position].finding for position, _, _ in plays])
-    on_progress(f"0 of {len(tasks)} workloads played")
-    for number, (findings, results) in enumerate(zip(played, mapper(play_task, tasks), strict=True), 1):
-        proofs.update((f.key, proof) for f, proof in zip(findings, results, strict=True))
-        on_progress(f"{number} of {len(tasks)} workloads played")
-    for key, finding in represented.items():
-        proof = proofs[finding.key]
-        proofs[key] = replace(proof, text=f"{proof.text} (with {finding.workload}, which differs in names only)")
-    return proofs
-
-
-def _by_application(suspicions: Sequence[Suspicion]) -> list[list[Suspicion]]:
-    groups: dict[ObjectRef | str, list[Suspicion]] = {}
-    for suspicion in suspicions:
-        workload = suspicion.scope.workload(suspicion.finding.workload)
-        groups.setdefault(workload.peers[0].ref if workload else suspicion.finding.check, []).append(suspicion)
-    return sorted(groups.values(), key=len, reverse=True)  # a long one at the end would leave the other processes idle
-
-
-def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) -> Task:
-    workloads = [s.scope.workload(s.finding.workload) for s in group]
-    changes = tuple(s.finding.fix.edits for s in group)
-    plays = tuple(
-        (position, s.finding.simulation, w.title if w is not None else "")
-        for position, (s, w) in enumerate(zip(group, workloads, strict=True))
-        if s.finding.simulation is not None
-    )
-    objects = trial_objects(workloads[0], (c for own in changes for c in own)) if workloads[0] is not None else ()
-    return Task(new_simulator, objects, changes, plays)
-
-
-def _fingerprints(group: Sequence[Suspicion], task: Task) -> list[str]:
-    """Return a text for each finding that is the same for findings with equal trials."""
-    workload = group[0].scope.workload(group[0].finding.workload)
-    if workload is None:
-        return [s.finding.key for s in group]
-    fingerprint = fingerprinter(workload.peers)
-    shared = fingerprint((task.objects, task.changes))
-    return [shared + fingerprint(play) for play in task.plays]
-
-
-def play_task(task: Task) -> list[Proof]:
-    simulator, proofs = task.new_simulator(), list[Proof]()
-    for position, play, workload in task.plays:
-        others = tuple(c for i, own in enumerate(task.changes) if i != position and workload for c in own)
-        try:
-            proofs.append(play(Trial(simulator, task.objects, workload, task.changes[position], others)))
-        except (RehearsalError, StatusError) as error:
-            proofs.append(Unknown(str(error)))
-        except MALFORMED_ERRORS as error:
-            proofs.append(Unknown(f"{MALFORMED} ({type(error).__name__}: {error})"))
-    return proofs
 
 
 # Workloads that the checks cannot judge as they are written. Their silence about such a workload is no pass.
@@ -522,73 +379,3 @@ def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
 def _worst_first(finding: Finding) -> tuple[int, bool, str, str, str]:
     ref = finding.workload or finding.subject
     return SEVERITIES.index(finding.severity), finding.proof.kind != "played", ref.namespace, ref.name, finding.key
-
-
-# The simulated clusters in which an audit plays its findings.
-
-
-class WorldSimulator:
-    """Implements quorate.checks.trial.Simulator."""
-
-    def __init__(self) -> None:
-        self._deployed: dict[bytes, DeployedWorld | RehearsalError] = {}
-        self._outcomes: dict[tuple[bytes, int, str], Outcome] = {}
-
-    def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
-        key = _key(objects)
-        if key not in self._deployed:
-            try:
-                prepared = _prepare(objects)
-                self._deployed[key] = deploy(prepared.factory(prepared.manifests), prepared.manifests)
-            except RehearsalError as error:
-                self._deployed[key] = error
-        deployed = self._deployed[key]
-        if isinstance(deployed, RehearsalError):
-            raise deployed
-        return deployed
-
-    def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
-        deployed = self.deploy(objects)
-        index = _index_of(deployed, workload)
-        key = _key(objects), index, repr(drill)
-        if key not in self._outcomes:
-            self._outcomes[key] = run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
-        return self._outcomes[key]
-
-    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
-        try:
-            engine, rules, deployed = Promtool(), sort_rules(groups), self.deploy(objects)
-            task = deployed.checkpoint, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
-            result, key = run_drill(task), (workload, drill.name)
-            if result.samples is None:
-                raise RehearsalError(f"the drill {drill.name} does not apply: {result.outcome.why}")
-            return judge_alerts(rules, {key: result.samples}, engine).firing[key]
-        except PromtoolError as error:
-            raise RehearsalError(str(error)) from None
-
-    def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
-        prepared = _prepare(objects)
-        world = replace(prepared.factory, observed=observed)(prepared.manifests)
-        return world, tuple(m.obj for m in prepared.manifests)
-
-    def empty(self, nodes: int = 0, volume_snapshots: bool = False) -> World:
-        return create_world(0, WorldConfig(nodes=nodes, zones=3, heartbeats=False, volume_snapshots=volume_snapshots))
-
-    def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
-        return copy_cluster(Evidence.of_lists(objects, now, namespaces=(namespace,)))
-
-
-def _index_of(deployed: DeployedWorld, workload: str) -> int:
-    titles = [[w.title for w in application.workloads] for application in deployed.workloads]
-    index = next((i for i, own in enumerate(titles) if workload in own), None)
-    if index is None:
-        raise RehearsalError(f"{workload} has no members")
-    return index
-
-
-def _key(objects: Sequence[Obj]) -> bytes:
-    return orjson.dumps(objects, option=orjson.OPT_NON_STR_KEYS, default=str)
-
-
-def _prepare(objects: Sequence[Obj]) -> PreparedManifests:
-    return prepare([Manifest(f"{o['kind']} {name_of(o)}", o) for o in objects])

@@ -328,7 +328,7 @@ def _simulate_updates(
     trial = replace(trial, objects=apply_actions(trial.objects, setup), changes=trial.changes or any_probes)
     proof = updates(trial)
     if proof.is_harmless:
-        before, after = (_broken_members(trial, objects) for objects in (trial.objects, trial.fixed))
+        before, after = (trial.measure(_broken_members, int, objects) for objects in (trial.objects, trial.fixed))
         if before > after:
             text = f"an update to a broken version replaces {before} members instead of {after}"
             proof = Simulated(
@@ -337,8 +337,8 @@ def _simulate_updates(
     return replace(proof, fix_helps=False) if any_probes else proof
 
 
-def _broken_members(trial: Trial, objects: Sequence[Obj]) -> int:
-    run = drill_runner(trial, objects)
+def _broken_members(trial: Trial) -> int:
+    run = drill_runner(trial, trial.objects)
     run.patch_revision(BAD)
     run.world.run_for(10 * MINUTE)
     return sum(revision_of(pod) == BAD for pod in run.member_pods().values())

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from quorate.checks.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.checks.scope import AuditedWorkload
@@ -37,9 +37,14 @@ from quorate.simulator.world import World
 if TYPE_CHECKING:
     from quorate.drills.alerts.report import Alert  # it loads all metrics, which few trials need
 
+T = TypeVar("T")
+
 
 class Simulator(Protocol):
-    """Makes simulated clusters. `quorate.assemble` provides it. It deploys and plays nothing twice."""
+    """Makes simulated clusters. `quorate.audit.simulations` provides it. It deploys and plays nothing twice."""
+
+    used_promtool: bool
+    """Set by `alerts`, whose result depends on a program of this machine."""
 
     def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
         """Deploy as `quorate rehearse` does: what is missing is assumed, the placement is the worst. Raises RehearsalError."""
@@ -47,6 +52,17 @@ class Simulator(Protocol):
 
     def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
         """Play a drill against the application of the workload with this title. Raises RehearsalError."""
+        ...
+
+    def measure(self, experiment: Callable[["Trial"], T], kind: type[T], objects: Sequence[Obj], workload: str) -> T:
+        """Return the result of an experiment, perhaps with a description of the objects (decision 42). Raises RehearsalError.
+
+        So it may look at how the pods behave, but not at their sizes or configuration. `kind` must fit into JSON.
+        """
+        ...
+
+    def applications(self, objects: Sequence[Obj]) -> Sequence[Application]:
+        """Return the applications of objects that can be deployed. Raises RehearsalError."""
         ...
 
     def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence["Alert"]:
@@ -94,9 +110,13 @@ class Trial:
         """Simulate a drill against the workload's application among these objects. Raises RehearsalError."""
         return self.simulator.outcome(objects, self.workload, drill)
 
+    def measure(self, experiment: Callable[["Trial"], T], kind: type[T], objects: Sequence[Obj]) -> T:
+        """Run an experiment once for all applications that are alike: see `Simulator.measure`."""
+        return self.simulator.measure(experiment, kind, objects, self.workload)
+
     def application(self, objects: Sequence[Obj]) -> Application:
         """Return the workload's application as it is deployed. Raises RehearsalError."""
-        specs = self.simulator.deploy(objects).workloads
+        specs = self.simulator.applications(objects)
         return next(s for s in specs if any(w.title == self.workload for w in s.workloads))
 
 

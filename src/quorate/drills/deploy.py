@@ -123,7 +123,7 @@ def deploy(
             warnings.append(warning)
         else:
             created.append(manifest)
-    specs = _applications(created, judgement)
+    specs = applications_in(created, judgement)
     if not specs:
         skipped = next((w for w in warnings if ": StatefulSet " in w), "")
         raise RehearsalError(skipped) if skipped else NothingToRehearseError(nothing_to_rehearse(manifests))
@@ -137,8 +137,8 @@ def deploy(
     return DeployedWorld(Checkpoint((world, applications)), tuple(specs), tuple(warnings))
 
 
-def _applications(created: list[Manifest], judgement: Judgement) -> list[Application]:
-    """The applications, in the order of the manifests. The API server has already validated their workloads."""
+def applications_in(created: Sequence[Manifest], judgement: Judgement = NO_JUDGEMENT) -> list[Application]:
+    """Return the applications, in the order of the manifests, which the API server must accept. Raises RehearsalError."""
     objects = [m.obj for m in created]
     sources = {Workload(m.obj, objects, judgement): m.source for m in created if is_rehearsed(m.obj)}
     try:

@@ -256,6 +256,8 @@ def _provide_disk(run: DrillRunner, claim: Obj) -> None:
 
 # Steps on nodes: drains, replacements and power failures.
 
+EVICTING = frozenset({"drain", "replace-nodes", "reclaim", "random"})
+"""The steps in which a PodDisruptionBudget has a say."""
 EVICTION_RETRY: Duration = 5 * SECOND
 """kubectl drain retries a refused eviction after five seconds."""
 NEW_NODE_AFTER: Duration = MINUTE

@@ -22,6 +22,7 @@ from quorate.checks.probes import (
 from quorate.checks.storage.claims import RETENTION, deleting_rules
 from quorate.checks.storage.simulations import claim_spec, plain_claim
 from quorate.drills.member_sets import main_container, selector_of_members, sets_of_members
+from quorate.drills.steps import EVICTING
 from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.clock import SECOND
@@ -546,7 +547,6 @@ class Proposer:
 
 
 ANY_KIND, DEPLOYMENT = ("StatefulSet", "Deployment"), ("Deployment",)
-EVICTING = frozenset({"drain", "replace-nodes", "reclaim", "random"})
 PLACING = EVICTING | {"crash", "cut-network", "scale"}
 """Where the members are matters when nodes or zones are lost, and when more members need a place."""
 

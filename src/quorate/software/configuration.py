@@ -286,12 +286,13 @@ def _files(stateful_set: Obj, objects: Sequence[Obj]) -> Iterator[Text]:
         if ref[0] not in ("ConfigMap", "Secret") or (obj["metadata"].get("namespace") or "default") != namespace:
             continue
         if ref in own or ref not in others:
-            for key, content in _contents(obj).items():
+            for key, content in contents_of(obj).items():
                 text = _settings(content) if "\n" in content else f"{key}={content}"
                 yield Text(f"{ref[0]} {ref[1]}: {key}", text, ref in own)
 
 
-def _contents(obj: Obj) -> Mapping[str, str]:
+def contents_of(obj: Obj) -> Mapping[str, str]:
+    """Return the files of a ConfigMap or Secret as text."""
     out = {k: str(v) for k, v in {**(obj.get("data") or {}), **(obj.get("stringData") or {})}.items()}
     if obj["kind"] == "Secret":
         for key, value in (obj.get("data") or {}).items():

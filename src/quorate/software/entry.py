@@ -8,9 +8,9 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import lru_cache, wraps
 from pathlib import Path
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal, TypeVar, get_type_hints
 
-from msgspec import Meta, field, structs
+from msgspec import Meta, Struct, field, structs
 
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.config import Section, Text, Texts, document, listed
@@ -472,6 +472,26 @@ def per_catalogue(derive: Callable[[Catalogue], T]) -> Callable[[], T]:
     """Turn a function of the entries into one without arguments, which derives its result once for the entries in use."""
     cached = lru_cache(maxsize=2)(derive)
     return wraps(derive)(lambda: cached(catalogue()))
+
+
+def _patterns(section: Any) -> Iterator[str]:
+    if isinstance(section, Struct):
+        for name, hint in get_type_hints(type(section), include_extras=True).items():
+            value = getattr(section, name)
+            yield from filter(None, [value]) if hint in (Pattern, Capture) else _patterns(value)
+    elif isinstance(section, tuple | dict):
+        for part in section.values() if isinstance(section, dict) else section:
+            yield from _patterns(part)
+
+
+@per_catalogue
+def _patterns_by_id(entries: Catalogue) -> Callable[[str], tuple[str, ...]]:
+    return lru_cache(None)(lambda id: tuple(dict.fromkeys(_patterns(entries[id]))))
+
+
+def patterns_of(software: Software) -> tuple[str, ...]:
+    """Return every regular expression of an entry: all that it can ask of a configuration."""
+    return _patterns_by_id()(software.id)
 
 
 @contextmanager

@@ -16,7 +16,11 @@ from contextlib import contextmanager, suppress
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
-from typing import TypeVar
+from types import FunctionType
+from typing import Any, TypeVar
+
+import msgspec
+import orjson
 
 MOST_BYTES = 512 * 2**20
 """Above it, the entries that were not used for the longest time are removed."""
@@ -75,6 +79,43 @@ def cache_key(*parts: str | bytes, versioned: bool = True) -> str:
     for part in (code_version() if versioned else "", *parts):
         digest.update(sha256(part.encode(errors="surrogatepass") if isinstance(part, str) else part).digest())
     return digest.hexdigest()
+
+
+def content_key(*values: object) -> str | None:
+    """Return the key of what is computed from anything that can be sent to a worker; None for what cannot, like a closure."""
+    options = orjson.OPT_NON_STR_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS | orjson.OPT_PASSTHROUGH_SUBCLASS
+    try:
+        return cache_key(orjson.dumps(values, default=_state, option=options))
+    except orjson.JSONEncodeError:
+        return None
+
+
+def _state(value: Any) -> object:
+    """Return what pickle would keep. Its own bytes would not do: they depend on the identity of objects and the order of sets."""
+    if isinstance(value, set | frozenset):
+        return sorted(value, key=repr)
+    if isinstance(value, bytes):
+        return value.hex()
+    if isinstance(value, type | FunctionType):
+        if "<" in value.__qualname__:
+            raise TypeError(value)
+        return value.__module__, value.__qualname__
+    return [list(part) if isinstance(part, Iterator) else part for part in value.__reduce_ex__(4)]
+
+
+def load_as(kind: Any, key: str | None) -> Any:
+    """Return the value of this type that `store_value` has kept; None if there is none."""
+    with suppress(msgspec.DecodeError):
+        if key is not None and (content := load(key)) is not None:
+            return msgspec.json.decode(content, type=kind)
+    return None
+
+
+def store_value(key: str | None, value: object) -> None:
+    """Keep dataclasses and plain data as JSON."""
+    with suppress(UnicodeError):
+        if key is not None:
+            store(key, msgspec.json.encode(value))
 
 
 def load(key: str) -> bytes | None:

@@ -1,6 +1,7 @@
 """A parallel `map` over processes, which any signal ends at once (docs/decisions/021-worker-processes.md)."""
 
 import contextlib
+import gc
 import os
 import signal
 import threading
@@ -194,6 +195,7 @@ def _work(pipe: "Connection") -> None:
         signal.signal(number, signal.SIG_IGN if number == signal.SIGINT else signal.SIG_DFL)
     if hasattr(signal, "pthread_sigmask"):
         signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
+    gc.freeze()  # to visit what the parent has made would cost time, and copy its pages
     threading.Thread(target=_end_with_parent, daemon=True).start()
     with contextlib.suppress(EOFError, OSError):  # the parent has ended
         while True:

@@ -6,10 +6,11 @@ from dataclasses import replace
 import pytest
 from tests.audit.auditing import example, manifests
 
-from quorate.audit.engine import AuditResult, WorldSimulator
+from quorate.audit.engine import AuditResult
 from quorate.audit.fixing import combination as regressions
 from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection, summary
 from quorate.audit.fixing.file_changes import why_without_file, with_fixes
+from quorate.audit.simulations import WorldSimulator
 from quorate.drills.drill_file import drill_named
 from quorate.kube import Obj
 from quorate.kube.patch.json_patch import apply_merge_patch

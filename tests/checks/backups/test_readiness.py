@@ -18,7 +18,7 @@ from tests.audit.backup_objects import (
     volumes,
 )
 
-from quorate.audit.engine import WorldSimulator
+from quorate.audit.simulations import WorldSimulator
 from quorate.checks.backups import SnapshotAttempt
 from quorate.checks.trial import Trial
 from quorate.kube import Obj

@@ -10,9 +10,10 @@ from pathlib import Path
 from quorate.audit.api import run_audit
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration
-from quorate.audit.engine import AuditResult, WorldSimulator
+from quorate.audit.engine import AuditResult
 from quorate.audit.fixing.file_changes import file_and_line, why_without_file, with_fixes
 from quorate.audit.fixing.yaml_edits import EditError
+from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.scope import scopes_of
 from quorate.checks.trial import Simulator, built_in_drill, trial_objects
@@ -277,7 +278,7 @@ def fix_files(
     def play(before: Evidence, after: Evidence) -> str:
         on_progress("playing the fixes together")
         with workers() as mapper:
-            return worse_drill(before, after, WorldSimulator, mapper)
+            return worse_drill(before, after, CachingSimulator, mapper)
 
     combination = Combiner(start, selection, unwritable, audit_texts, play).combine()
     if (changed := combination.changed_texts) and not dry_run:

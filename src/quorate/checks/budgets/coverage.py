@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from quorate.checks import mistakes
-from quorate.checks.budgets.limits import Drains, HealthyPods, fewest_that_stop, simulate_eviction
+from quorate.checks.budgets.limits import Drains, HealthyPods, fewest_that_stop, simulate_eviction, stateful_sets
 from quorate.checks.budgets.selection import (
     WITH_TEMPLATES,
     PodGroup,
@@ -180,7 +180,9 @@ def _count_pods(groups: tuple[PodGroup, ...], nodes: int, trial: Trial) -> Simul
     """How many pods the budget counts, and what a drain does then. `nodes`: at most so many are drained; 0: none."""
     (change,) = trial.changes
     assert change.old is not None
-    before, after = (s["currentHealthy"] for s in HealthyPods(trial, groups).set_budgets((change.old, change.new)))
+    before, after = (
+        s["currentHealthy"] for s in HealthyPods(trial, stateful_sets(groups)).set_budgets((change.old, change.new))
+    )
     if before:
         return refuted(f"it counts {before} pods", "budget-status")
     counted = Simulated(

@@ -39,14 +39,14 @@ _GROUP = "audit.quorate.dev/group"
 
 
 class HealthyPods:
-    """A simulated cluster with ready pods that have the labels of these groups. Raises RehearsalError."""
+    """A simulated cluster with the ready pods of StatefulSets from `stateful_sets`. Raises RehearsalError."""
 
-    def __init__(self, trial: Trial, groups: Sequence[PodGroup]) -> None:
-        total = sum(group.replicas for group in groups)
+    def __init__(self, trial: Trial, sets: Sequence[Obj]) -> None:
+        total = sum(obj["spec"]["replicas"] for obj in sets)
         self._world = trial.simulator.empty(1 + total // PODS_PER_NODE)
         self._client = self._world.client()
-        for number, group in enumerate(groups):
-            self._client.create(SETS, _stateful_set(f"group-{number}", group))
+        for obj in sets:
+            self._client.create(SETS, obj)
         for _ in range(10):
             self._world.run_for(MINUTE)
             if sum(map(is_ready, self._world.reader.list(PODS))) == total:
@@ -63,13 +63,18 @@ class HealthyPods:
         self._world.run_for(SECOND)
         return [self._client.get(BUDGETS, NAMESPACE, name)["status"] for name in names]
 
-    def evict(self) -> StatusError | None:
-        """Evict a pod of the first group. Return the refusal; None if it is evicted."""
+    def evict(self, pod: str) -> tuple[int, str]:
+        """Return the code and the message of the refusal; (0, "") if the pod is evicted."""
         try:
-            self._client.evict(NAMESPACE, "group-0-0")
+            self._client.evict(NAMESPACE, pod)
         except StatusError as refusal:
-            return refusal
-        return None
+            return refusal.code, refusal.message
+        return 0, ""
+
+
+def stateful_sets(groups: Sequence[PodGroup]) -> list[Obj]:
+    """Return StatefulSets whose pods have the labels of these groups, and nothing else."""
+    return [_stateful_set(f"group-{number}", group) for number, group in enumerate(groups)]
 
 
 def _stateful_set(name: str, group: PodGroup) -> Obj:
@@ -97,22 +102,25 @@ def simulate_eviction(
 
     fixed   the budgets after the fix; `fixed_groups`: the pods then, if it changes them
     """
-    pods = HealthyPods(trial, groups)
-    pods.set_budgets(budgets)
-    refusal = pods.evict()
-    if refusal is None:
+    code, message = _eviction(trial, groups, budgets)
+    if not code:
         return refuted("a member was evicted", "eviction", "evicted")
-    pods = HealthyPods(trial, fixed_groups) if fixed_groups else pods
-    pods.set_budgets(fixed)
-    after = pods.evict()
-    return Simulated(
-        f"with all pods ready, an eviction answers {refusal.code}, so a drain never ends",
-        "eviction",
-        str(refusal.code),
-        "evicted" if after is None else str(after.code),
-        refusal.message,
-        fix_helps=after is None,
-    )
+    after, _ = _eviction(trial, fixed_groups or groups, fixed)
+    text = f"with all pods ready, an eviction answers {code}, so a drain never ends"
+    return Simulated(text, "eviction", str(code), str(after or "evicted"), message, fix_helps=not after)
+
+
+def _eviction(trial: Trial, groups: Sequence[PodGroup], budgets: Sequence[Obj]) -> tuple[int, str]:
+    plain = [
+        new_object("policy/v1", b["kind"], f"budget-{i}", NAMESPACE, spec=b["spec"]) for i, b in enumerate(budgets)
+    ]
+    return trial.simulator.measure(_evict_one, tuple[int, str], [*stateful_sets(groups), *plain], "group-0")
+
+
+def _evict_one(trial: Trial) -> tuple[int, str]:
+    pods = HealthyPods(trial, [o for o in trial.objects if o["kind"] == "StatefulSet"])
+    pods.set_budgets([o for o in trial.objects if o["kind"] != "StatefulSet"])
+    return pods.evict(f"{trial.workload}-0")
 
 
 def drill_with(name: str, step_name: str, **arguments: object) -> Drill:

@@ -476,12 +476,16 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
 
 
 def _start_at_once(trial: Trial) -> Simulated:
-    pods = NewCluster(trial, trial.objects, {"ready-after": JOINS_AFTER}).require_ready().pods
-    first_ready = min(_since(p, "Ready") for p in pods)
-    early = sum(_since(p, "PodScheduled") < first_ready for p in pods)
+    early = trial.measure(_started_early, int, trial.objects)
     if early < 2:
         return refuted("the members start one after the other", "first-start")
     return Simulated(f"{early} members start before any is ready", "first-start")
+
+
+def _started_early(trial: Trial) -> int:
+    pods = NewCluster(trial, trial.objects, {"ready-after": JOINS_AFTER}).require_ready().pods
+    first_ready = min(_since(p, "Ready") for p in pods)
+    return sum(_since(p, "PodScheduled") < first_ready for p in pods)
 
 
 def _since(pod: Obj, type: str) -> int:
