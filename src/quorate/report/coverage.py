@@ -10,16 +10,29 @@ from quorate.kube import go_yaml
 from quorate.model.finding import Finding, Severity
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
-from quorate.model.not_judged import ACCEPT, CONFIGURATION, Judged, NotJudged, blocking
+from quorate.model.not_judged import ACCEPT, CONFIGURATION, Judged, NotJudged, blocking, shown_name
 from quorate.model.wording import plural, some
 from quorate.report import junit, sarif
-from quorate.report.document import Block, Code, Item, Paragraph, Row, Span, Table, Text, code, optional, status
+from quorate.report.document import (
+    Block,
+    Code,
+    Item,
+    Paragraph,
+    Row,
+    Span,
+    Table,
+    Text,
+    code,
+    labelled,
+    optional,
+    status,
+)
 
 NOT_JUDGED = "not judged"
-MAX_LISTED = 8
-"""With more names, a paragraph leaves out their places, unless it is verbose. Further commands are left out, too."""
-MAX_DETAIL = 50
-"""Characters in which reasons may differ and still share a paragraph: the name and version of a chart."""
+MAX_LISTED, MAX_COMMANDS, LOG_WIDTH = 8, 3, 120
+"""Unless it is verbose: with more names a paragraph leaves out their places; further commands are left out."""
+MAX_DETAIL = 60
+"""Characters in which reasons may differ and still be folded: the name and version of a chart."""
 WHAT = {
     "yes": ("stateful workload", "stateful workloads"),
     "maybe": ("that may be stateful", "that may be stateful"),
@@ -70,7 +83,7 @@ def workload_table(
         cells: Sequence[Text] = (
             status(verdict),
             _first_of(w.ref.namespace for w in line.workloads),
-            first.title,
+            shown_name(first.ref) if first.release in first.ref.name else first.title,
             Span(_first_of(w.place for w in line.workloads), "dim"),
             list(_findings(line)),
         )
@@ -147,9 +160,8 @@ def count_of(judged: Sequence[Judged]) -> int:
 
 def not_judged_counts(not_judged: Sequence[NotJudged]) -> list[str]:
     """Return the parts of a summary: ["not judged: 1 stateful workload, 80 that may be stateful"]."""
-    counts = {stateful: sum(n.stateful == stateful and not n.accepted for n in not_judged) for stateful in WHAT}
-    kinds = ", ".join(plural(count, *WHAT[stateful]) for stateful, count in counts.items() if count)
-    accepted = sum(bool(n.accepted) for n in not_judged)
+    kinds = _counts([entry for entry in not_judged if not entry.accepted])
+    accepted = len({entry.name for entry in not_judged if entry.accepted})
     return [f"{NOT_JUDGED}: {kinds}"] * bool(kinds) + [f"{accepted} accepted as {NOT_JUDGED}"] * bool(accepted)
 
 
@@ -157,12 +169,15 @@ def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) 
     """Return all names, by reason, known stateful ones first; what to paste to accept them; those that are accepted."""
     groups: dict[object, list[NotJudged]] = {}
     accepted: dict[str, list[str]] = {}
-    for entry in sorted(not_judged, key=lambda entry: list(WHAT).index(entry.stateful)):
+    not_judged = sorted(not_judged, key=lambda entry: list(WHAT).index(entry.stateful))
+    for entry in not_judged:
         if entry.accepted:
             accepted.setdefault(entry.accepted, []).append(entry.name)
         else:
             words = entry.reason.split()
-            groups.setdefault((entry.stateful, entry.next_step.title, *words[:1], *words[-2:]), []).append(entry)
+            groups.setdefault((entry.stateful == "no", entry.next_step.title, *words[:1], *words[-2:]), []).append(
+                entry
+            )
     reasons = (_item(group, verbose) for group in groups.values())
     briefly = (Item(f"{', '.join(dict.fromkeys(names))}: {why}") for why, names in accepted.items())
     return [
@@ -172,32 +187,39 @@ def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) 
 
 
 def _item(group: Sequence[NotJudged], verbose: bool) -> Item:
-    reason, details = _shared_reason([entry.reason for entry in group])
-    is_listed = verbose or len(group) <= MAX_LISTED or max(map(len, details)) > MAX_DETAIL
-    blocks: list[Block]
-    if is_listed:
-        own = [f": {entry.reason}" if any(details) else "" for entry in group]
-        blocks = [Paragraph((e.name, Span(_where(e), "dim"), why), hang=2) for e, why in zip(group, own, strict=True)]
-        reason = "" if any(details) else reason
+    reason, difference = _shared_reason([entry.reason for entry in group])
+    blocks: list[Block] = []
+    if verbose or len(group) <= MAX_LISTED or difference > MAX_DETAIL:
+        heading = _counts(group) + ("" if difference else f": {reason}")
+        for entry in group:
+            own = f": {entry.reason}" if difference else ""
+            blocks.append(Paragraph((entry.name, Span(_where(entry), "dim"), own), hang=2))
     else:
-        names = (entry.name + (f" ({detail})" if detail else "") for entry, detail in zip(group, details, strict=True))
-        blocks = [Paragraph(", ".join(dict.fromkeys(names)))]
+        heading = f"{_counts(group)}: {reason}"
+        for stateful, label in (("yes", "Stateful: "), ("maybe", "May be stateful: "), ("no", "")):
+            names = ", ".join(dict.fromkeys(entry.name for entry in group if entry.stateful == stateful))
+            blocks += [Paragraph((Span(label, "strong"), names), hang=2, limit=LOG_WIDTH)] if names else []
     commands = list(dict.fromkeys(command for entry in group for command in _commands(entry)))
-    shown = commands if verbose else commands[:MAX_LISTED]
-    blocks += [Paragraph(f"Next: {group[0].next_step.title}" if group[0].next_step.title else ""), *code(shown)]
+    shown = commands if verbose else commands[:MAX_COMMANDS]
+    blocks += [*labelled("Next", group[0].next_step.title), *code(shown)]
     blocks += [Paragraph(f"and {len(commands) - len(shown)} more: add -v", "dim")] if shown != commands else []
-    heading = plural(len(group), *WHAT[group[0].stateful]) + (f": {reason}" if reason else "")
     return Item(Span(heading, "dim" if group[0].stateful == "no" else "warning"), blocks)
 
 
-def _shared_reason(reasons: Sequence[str]) -> tuple[str, list[str]]:
-    """Return ("the chart ... is not in the cache", what each reason has in place of the dots)."""
+def _counts(entries: Sequence[NotJudged]) -> str:
+    """Count what has one name in several environments once."""
+    counts = {stateful: len({entry.name for entry in entries if entry.stateful == stateful}) for stateful in WHAT}
+    return ", ".join(plural(count, *WHAT[stateful]) for stateful, count in counts.items() if count)
+
+
+def _shared_reason(reasons: Sequence[str]) -> tuple[str, int]:
+    """Return ("the chart ... is not in the cache", the most characters that the dots stand for)."""
     if len(set(reasons)) == 1:
-        return reasons[0], [""] * len(reasons)
+        return reasons[0], 0
     words = [reason.split() for reason in reasons]
     start = _common_start(words)
     end = _common_start([own[len(start) :][::-1] for own in words])[::-1]
-    return " ".join((*start, "...", *end)), [" ".join(own[len(start) : len(own) - len(end)]) for own in words]
+    return " ".join((*start, "...", *end)), max(map(len, reasons)) - len(" ".join((*start, *end)))
 
 
 def _common_start(sentences: Sequence[Sequence[str]]) -> list[str]:

@@ -38,11 +38,15 @@ Text: TypeAlias = str | Span | Sequence[str | Span]
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """`style` applies to the parts that have none. `hang`: columns by which a terminal indents wrapped lines."""
+    """`style` applies to the parts that have none. `hang`: columns by which a terminal indents wrapped lines.
+
+    `limit`: the columns at which it is wrapped also in a log, where other lines are not; 0 for none.
+    """
 
     text: Text
     style: Style = ""
     hang: int = 0
+    limit: int = 0
 
 
 @dataclass(frozen=True, slots=True)

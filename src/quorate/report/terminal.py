@@ -73,7 +73,8 @@ def _blocks(blocks: Iterable[Block], indent: int, width: int) -> Iterator[Line]:
     for block in blocks:
         match block:
             case Paragraph():
-                yield from _wrapped([margin], spans(block.text, block.style), indent + block.hang, width)
+                limit = min(width, block.limit or width)
+                yield from _wrapped([margin], spans(block.text, block.style), indent + block.hang, limit)
             case Item():
                 head = [margin, *spans([block.mark])]
                 yield from _wrapped(head, spans(block.text), _length(head), width)
