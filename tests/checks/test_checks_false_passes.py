@@ -9,7 +9,8 @@ from tests.audit.auditing import audited, example, manifests
 from quorate.kube import Obj
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.finding import Finding
-from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests
+from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in
+from quorate.sources.repository.reader import read_documents
 
 HEAD = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\n"
 
@@ -95,4 +96,4 @@ def test_objects_that_kubectl_would_not_read(text: str) -> None:
 def test_a_link_to_nothing(tmp_path: Path) -> None:
     (tmp_path / "db.yaml").symlink_to("gone")
     with pytest.raises(ManifestError, match="No such file"):
-        read_manifests([str(tmp_path)])
+        read_documents([str(tmp_path)])

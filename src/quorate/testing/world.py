@@ -19,7 +19,8 @@ from quorate.simulator.apiserver.store import Store
 from quorate.simulator.faults.fault import ActiveFault
 from quorate.simulator.faults.injector import FaultInjector
 from quorate.simulator.world import World
-from quorate.sources.manifests.reader import ManifestError, manifests_in, read_manifests
+from quorate.sources.manifests.reader import ManifestError, manifests_in
+from quorate.sources.repository.reader import read_documents
 
 # Apply manifests to a world, like `kubectl apply --server-side --force-conflicts`.
 
@@ -52,7 +53,7 @@ def _objects(manifests: Manifests) -> Iterable[tuple[str, Obj]]:
     if isinstance(manifests, str) and "\n" in manifests:
         found = manifests_in(manifests)
     elif isinstance(manifests, str | Path):
-        found = read_manifests([str(manifests)])
+        found = read_documents([str(manifests)])
     elif isinstance(manifests, Mapping):
         yield "<object>", deepcopy(dict(manifests))  # a world keeps its parts, and the test may change them
         return

@@ -24,7 +24,7 @@ items:
 def test_documents_have_their_line_and_dates_stay_text(tmp_path: Path) -> None:
     file = tmp_path / "all.yaml"
     file.write_text(GOOD)
-    read = read_manifests([str(tmp_path)])
+    read = read_manifests([str(file)])
     assert [(m.source, m.obj["metadata"]["name"]) for m in read] == [(f"{file}:1", "a"), (f"{file}:7", "b")]
     assert read[1].obj["metadata"]["annotations"]["made"] == "2026-01-01"
 
@@ -48,25 +48,9 @@ def test_errors_name_file_and_line(tmp_path: Path, text: str, message: str) -> N
     assert "\n" not in str(error.value)
 
 
-def test_missing_paths_and_empty_folders_are_errors(tmp_path: Path) -> None:
+def test_a_missing_path_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(ManifestError, match="no such file or folder"):
         read_manifests([str(tmp_path / "none")])
-    with pytest.raises(ManifestError, match=r"no \.yaml"):
-        read_manifests([str(tmp_path)])
-
-
-def test_other_files_of_a_folder_are_skipped_and_reported(tmp_path: Path) -> None:
-    (tmp_path / "values.yaml").write_text("replicas: 3\n")
-    (tmp_path / "list.yaml").write_text("- a\n")
-    (tmp_path / "pod.yaml").write_text("apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n")
-    (tmp_path / ".git").mkdir()
-    (tmp_path / ".git" / "hidden.yaml").write_text("kind: [")
-    list_, pod, values = read_manifests([str(tmp_path)])
-    assert list_.skipped == f"{tmp_path}/list.yaml:1: expected a Kubernetes object, found a list: skipped"
-    assert values.skipped == f"{tmp_path}/values.yaml:1: apiVersion is missing: not a Kubernetes object: skipped"
-    assert pod.obj["kind"] == "Pod" and pod.skipped == ""
-    with pytest.raises(ManifestError):
-        read_manifests([str(tmp_path / "values.yaml")])
 
 
 def test_of_a_key_that_is_written_twice_the_last_one_counts() -> None:
@@ -88,22 +72,6 @@ def test_files_of_other_systems_are_read(tmp_path: Path, encoding: str) -> None:
     file.write_bytes(f"{POD[:-1]},\r\nspec: {{a: é}}}}\r\n---\r\n{POD}\r\n".encode(encoding))
     assert [m.source for m in read_manifests([str(file)])] == [f"{file}:1", f"{file}:4"]
     assert read_manifests([str(file)])[0].obj["spec"] == {"a": "é"}
-
-
-def test_a_kustomization_is_built_by_kubectl(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (tmp_path / "kustomization.yaml").write_text("resources: [pod.yaml]\nnamePrefix: my-\n")
-    (tmp_path / "pod.yaml").write_text(POD)
-    kubectl = tmp_path / "bin" / "kubectl"
-    kubectl.parent.mkdir()
-    kubectl.write_text(
-        f"#!/bin/sh\n[ \"$*\" = 'kustomize -- {tmp_path}' ] && echo '{POD.replace('name: a', 'name: my-a')}'\n"
-    )
-    kubectl.chmod(0o755)
-    monkeypatch.setenv("PATH", f"{kubectl.parent}:/bin:/usr/bin")
-    assert [m.obj["metadata"]["name"] for m in read_manifests([str(tmp_path)])] == ["my-a"]
-    monkeypatch.setenv("PATH", str(tmp_path))
-    with pytest.raises(ManifestError, match=r"kustomize is not in PATH. Install kustomize \(https"):
-        read_manifests([str(tmp_path)])
 
 
 def test_anchors_and_merges_are_read(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""Read manifests from files, folders, kustomizations and charts, each with its file and line."""
+"""Read manifests from files and charts, each with its file and line."""
 
 import sys
 from collections.abc import Iterator, Sequence
@@ -17,16 +17,12 @@ from quorate.model.operators.translation import translate
 from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.sources.manifests.documents import ManifestError, manifests_in
-from quorate.sources.manifests.folders import SUFFIXES, ChoiceError, choose_environment, contents_of, is_kustomization
-from quorate.sources.manifests.rendering import RenderError, build_kustomization, render
+from quorate.sources.manifests.rendering import RenderError, render
 
 
-def read(
-    paths: Sequence[str], kustomizations: Sequence[str] = (), chart: Chart | None = None, namespace: str = ""
-) -> Evidence:
-    """Return the evidence of what `read_manifests` reads. Raises ManifestError."""
-    source = " ".join((*paths, *kustomizations, *([chart.path] if chart else [])))
-    return evidence_of(read_manifests(paths, kustomizations, chart), source, namespace)
+def read(paths: Sequence[str], namespace: str = "") -> Evidence:
+    """Return the evidence of these files. Raises ManifestError."""
+    return evidence_of(read_manifests(paths), " ".join(paths), namespace)
 
 
 def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str = "") -> Evidence:
@@ -99,70 +95,26 @@ def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
     return frozenset(scaled)
 
 
-def read_manifests(
-    paths: Sequence[str], kustomizations: Sequence[str] | None = None, chart: Chart | None = None
-) -> list[Manifest]:
-    """Return the documents of files and folders ("-": standard input), kustomizations and a chart, in order.
+def read_manifests(paths: Sequence[str], *, chart: Chart | None = None) -> list[Manifest]:
+    """Return the objects of files ("-": standard input) and a chart, in order. Raises ManifestError.
 
-    Raises ManifestError. A document that is not a Kubernetes object is an error in a file that was named. In a folder, which
-    may also hold chart values and the like, it is skipped.
+    Folders are read by `quorate.sources.repository`.
     """
-    out: list[Manifest] = []
     try:
-        for path in paths:
-            out += _read(path)
-        for folder in kustomizations or ():
-            if not is_kustomization(Path(folder)):
-                raise ManifestError(f"{folder}: no kustomization.yaml in this folder")
-            out += _built(folder)
-        if chart is not None:
-            out += render(chart)
-    except (ChoiceError, RenderError) as error:
+        return [*(manifest for path in paths for manifest in _read(path)), *(render(chart) if chart else ())]
+    except RenderError as error:
         raise ManifestError(str(error)) from None
-    return out
 
 
 def _read(path: str) -> list[Manifest]:
     if path == "-":
         return manifests_in(go_yaml.decode(sys.stdin.buffer.read()), "<stdin>")
-    if not Path(path).exists():
-        raise ManifestError(f"{path}: no such file or folder")
-    return _read_folder(path) if Path(path).is_dir() else _read_file(Path(path), strict=True)
-
-
-def _read_file(file: Path, *, strict: bool) -> list[Manifest]:
     try:
-        text = go_yaml.decode(file.read_bytes())
+        return manifests_in(go_yaml.decode(Path(path).read_bytes()), str(Path(path)))
+    except FileNotFoundError:
+        raise ManifestError(f"{path}: no such file or folder") from None
     except OSError as error:
-        raise ManifestError(f"{file}: {error.strerror}") from None
-    return manifests_in(text, str(file), strict=strict)
-
-
-def _read_folder(path: str) -> list[Manifest]:
-    contents = contents_of(Path(path))
-    out: list[Manifest] = []
-    sets: dict[tuple[str, str, str], list[Path]] = {}
-    for file in contents.files:
-        for manifest in _read_file(file, strict=False):
-            out.append(manifest)
-            if (kind := manifest.obj.get("kind")) in ("StatefulSet", "Deployment"):
-                meta = manifest.obj["metadata"]
-                sets.setdefault((str(kind), str(meta.get("namespace")), str(meta.get("name"))), []).append(file)
-    if any(kind == "StatefulSet" for kind, _, _ in sets):
-        sets = {key: files for key, files in sets.items() if key[0] == "StatefulSet"}
-    choose_environment(Path(path), sets, contents.files)
-    for folder in contents.kustomizations:
-        out += _built(path if folder == Path(path) else str(folder))
-    for chart in contents.charts:
-        out += render(Chart(str(chart)))
-    if not (out or contents.files or contents.kustomizations or contents.charts):
-        raise ManifestError(f"{path}: no {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]} file in this folder")
-    why = "skipped, as by kubectl: its suffix is not in lower case"
-    return [*(Manifest(str(file), {}, f"{file}: {why}") for file in contents.unread), *out]
-
-
-def _built(folder: str) -> list[Manifest]:
-    return manifests_in(build_kustomization(folder), f"{folder} (kustomize)")
+        raise ManifestError(f"{path}: {error.strerror}") from None
 
 
 def with_values(manifests: Sequence[Manifest], chart: Chart, values: Obj) -> list[Manifest]:

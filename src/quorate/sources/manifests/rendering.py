@@ -355,11 +355,3 @@ def values_of(chart: Chart, subcharts: tuple[str, ...] = ()) -> Obj:
             for key in keys.split("."):
                 section = section.setdefault(key, {}) if isinstance(section, dict) else None
     return values
-
-
-def build_kustomization(folder: str) -> str:
-    """Return what `kubectl apply -k` would apply. Raises RenderError."""
-    try:
-        return run([*kustomize_command(), "--", folder], network=True)
-    except RenderError as error:
-        raise RenderError(f"{folder}: {error.reason}", error.next_step) from None

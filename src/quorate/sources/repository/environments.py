@@ -11,6 +11,8 @@ from quorate.model.custom_resources import looks_stateful
 from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
 from quorate.sources.repository.walk import Visit
 
+DEFAULT = "default"
+"""Beside other environments, that of what belongs to none of them, and of a chart with its own values."""
 UNREFERENCED = "unreferenced"
 """The environment of what no cluster, application or kustomization of the repository refers to."""
 MAX_SHARING = 8
@@ -61,7 +63,8 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
     for name, group in _split(strays).items():
         if any(v.not_judged or any(not m.skipped and is_workload(m.obj) for m in v.manifests) for v in group):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
-    return environments
+    is_nameless = len(environments) == 1 or DEFAULT in environments
+    return {name or ("" if is_nameless else DEFAULT): group for name, group in environments.items()}
 
 
 def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
@@ -73,13 +76,18 @@ def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
     for entry in entries:
         name = names.get(entry) or next((part for part in reversed(entry.parts) if part in known), "")
         is_plain = entry.visits[0].unit.origin != "rendered"
-        if known and not name and (not entry.keys or (is_plain and len(known) <= MAX_SHARING)):
+        is_shared = not entry.keys or (is_plain and len(known) <= MAX_SHARING)
+        if known and not name and is_shared:
             shared.append(entry)
             continue
+        name = name or (DEFAULT if known else "")
         if not entry.keys.isdisjoint(taken.get(name, ())):
             name = entry.visits[0].unit.name
         groups.setdefault(name, []).append(entry)
         taken.setdefault(name, set()).update(entry.keys)
+    if DEFAULT in groups:  # what could not be read is named once
+        groups[DEFAULT] += [entry for entry in shared if not any(visit.manifests for visit in entry.visits)]
+        shared = [entry for entry in shared if any(visit.manifests for visit in entry.visits)]
     return {name: [v for entry in (*shared, *group) for v in entry.visits] for name, group in sorted(groups.items())}
 
 
@@ -97,7 +105,7 @@ def _names_of_rivals(entries: Sequence[_Entry]) -> dict[_Entry, str]:
         for entry, path in zip(rivals, paths, strict=True):
             ends = range(start + 1, len(path))
             end = next((e for e in ends if sum(other[:e] == path[:e] for other in paths) == 1), len(path))
-            own = "/".join(part for part in path[start:end] if part != "overlays") or "default"
+            own = "/".join(part for part in path[start:end] if part != "overlays") or DEFAULT
             names[entry] = max(names.get(entry, ""), own, key=len)
     return names
 

@@ -17,7 +17,7 @@ import orjson
 
 from quorate.kube import Obj, go_yaml
 from quorate.model.fix import Fix
-from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, name_of
+from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, is_custom, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.chart_files import Files, mapping_in, write_files
 from quorate.sources.manifests.documents import ManifestError, manifests_in
@@ -78,6 +78,7 @@ class Overlay:
         self._reads: set[Path] = set()
         self._kustomizations: dict[Path, Obj] = {}
         self._files: dict[Path, bytes] = {}
+        self._resources: list[Path] = []
         self._included: dict[Path, tuple[str, str, Callable[[], list[Manifest]]]] = {}
         self._patches: list[tuple[str, Obj]] = []
         self._left_out: list[NotJudged] = []
@@ -173,6 +174,7 @@ class Overlay:
                     raise FileError("a remote component is not fetched", Fix("Copy it into the repository"))
                 return self._include(folder, name, place, lambda: _fetched(name, self._repository.options.offline))
             if not (path := self._repository.resolve(folder, name)).is_dir():
+                self._resources.append(path)
                 return self._file(folder, name)
         except FileError as error:
             self._leave_out(folder, name, place, error)
@@ -314,7 +316,7 @@ class Overlay:
         left_out, included = list(self._left_out), dict[Path, list[Manifest]]()
         for file, (name, place, make) in self._included.items():
             try:
-                included[file] = make()
+                included[file] = [manifest for manifest in make() if not self._is_also_written(manifest)]
             except RenderError as error:
                 included[file] = []
                 left_out.append(error.not_judged(name, place))
@@ -335,6 +337,14 @@ class Overlay:
                 raise RenderError(error.reason, error.next_step, worst) from None
             store(key, stored)
         return [*(self._located(obj, name, line, included) for obj, name, line in orjson.loads(stored)), *left_out]
+
+    def _is_also_written(self, manifest: Manifest) -> bool:
+        """We tell charts of common CRDs and kustomize does not, so people write such objects themselves."""
+        kind, name = manifest.obj["kind"], name_of(manifest.obj)
+        files = (file for file in self._resources if is_custom(manifest.obj) and kind in self._repository.kinds(file))
+        return any(
+            (m.obj["kind"], name_of(m.obj)) == (kind, name) for f in files for m in self._repository.manifests(f)
+        )
 
     def _relative(self, path: Path) -> str:
         return str(path)[len(str(self._repository.root)) :].lstrip(os.sep)

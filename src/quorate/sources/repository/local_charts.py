@@ -14,7 +14,7 @@ from quorate.sources.repository.units import Unit
 
 VALUES = r"(?:.*[-_./])?(?:values|env|envs|environments?|stages|clusters)[-_./].*ya?ml"
 """The path of a file of values, from the chart or from the folder that has both."""
-NO_ENVIRONMENT = r"(^|/)(templates|charts|crds|ci|tests?|examples?|files)/|secret|schema|example|sample|\.enc\."
+NO_ENVIRONMENT = r"^(templates|charts|crds|ci|tests?|files)/|secret|schema|example|sample|\.enc\."
 
 
 def chart_files(repository: Repository, folder: Path) -> frozenset[Path]:

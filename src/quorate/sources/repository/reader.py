@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from quorate.model.evidence import Evidence
-from quorate.model.manifests import Chart, RenderOptions
+from quorate.model.manifests import Chart, Manifest, RenderOptions
 from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.reader import evidence_of, read_manifests
 
@@ -37,7 +37,23 @@ def read_environments(
     from quorate.sources.repository.reading import Reading
 
     reading = Reading([*paths, *kustomizations], folders, source, namespace, options, on_progress)
-    return reading.environments(named, kustomizations, only)
+    found = reading.environments(named, kustomizations, only)
+    if not (found[0].documents or found[0].not_judged or only):
+        raise ManifestError(f"no Kubernetes object in {source}")
+    return found
+
+
+def read_documents(paths: Sequence[str]) -> list[Manifest]:
+    """Return the objects of files and folders that are applied together. Raises ManifestError unless that is all of them."""
+    given, *others = read_environments(paths)
+    if others:
+        raise ManifestError(
+            f"{given.source} has several environments, such as {given.environment}: give the folder of one"
+        )
+    places = {manifest.source for manifest in given.documents}
+    for item in (item for item in given.not_judged if item.stateful != "no" and item.place not in places):
+        raise ManifestError(f"{item.place}: {item.reason}")
+    return list(given.documents)
 
 
 def read_changed(

@@ -1,6 +1,7 @@
 """The files of a repository, and which of them an application has read. Nothing outside it can be read from here."""
 
 import os
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
@@ -232,10 +233,22 @@ def mappings_in(value: object) -> list[Obj]:
     return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
 
-def root_of(paths: Iterable[Path]) -> Path:
-    """Return the root of the Git repository that has these paths. Without one it is the folder that has them all, or
-    the working directory if they are in it.
+def root_of(paths: Sequence[Path]) -> Path:
+    """Return the root of the Git repository that has these paths.
+
+    Without one, it is the folder that has them and the bases and charts that they refer to, or else the working directory.
     """
     common = Path(os.path.commonpath([path if path.is_dir() else path.parent for path in paths]))
-    otherwise = Path.cwd() if common.is_relative_to(Path.cwd()) else common
-    return next((folder for folder in (common, *common.parents) if (folder / ".git").exists()), otherwise)
+    if root := next((folder for folder in (common, *common.parents) if (folder / ".git").exists()), None):
+        return root
+    anywhere, names = Repository(Path(common.anchor), paths, RenderOptions()), (*KUSTOMIZATIONS, CHART)
+    files = [file for file in anywhere.files if file.name in names]
+    for file in files:
+        with suppress(FileError):
+            folders = {
+                anywhere.resolve(file.parent, name) for name in re.findall(r"\.\./[\w./-]*", anywhere.text(file))
+            }
+            outer = (folder / name for folder in folders if not folder.is_relative_to(common) for name in names)
+            files += [found for found in outer if found not in files and os.path.isfile(found)]
+    common = Path(os.path.commonpath([common, *(file.parent for file in files)]))
+    return Path.cwd() if common.is_relative_to(Path.cwd()) else common

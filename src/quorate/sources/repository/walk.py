@@ -145,7 +145,7 @@ class Walk:
         environment = parent.environment if parent and unit.environment is None else unit.environment
         visit = Visit(unit, parent, environment, inputs)
         scope = visit.lineage[0].unit.name if environment is None else ""
-        key = (environment, scope, unit.name, found.reason if isinstance(found, NotJudged) else None)
+        key = (environment, scope, unit.name, unit.origin, found.reason if isinstance(found, NotJudged) else None)
         if key in self._seen:
             return
         self._seen.add(key)
