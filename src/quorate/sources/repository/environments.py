@@ -1,6 +1,7 @@
 """Sort what was rendered into environments. Entry points that define the same workload cannot be in one cluster."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import PurePath
@@ -17,6 +18,7 @@ UNREFERENCED = "unreferenced"
 """The environment of what no cluster, application or kustomization of the repository refers to."""
 MAX_SHARING = 8
 """With more environments than this, the folder is a collection of examples, and a workload beside them is judged once."""
+GENERIC = frozenset(("overlays", "overlay", "environments", "envs", "env", "clusters", "stages"))
 WORKLOADS = ("StatefulSet", "Deployment")
 OF_PODS = ("PodDisruptionBudget", "Service")
 
@@ -99,13 +101,12 @@ def _names_of_rivals(entries: Sequence[_Entry]) -> dict[_Entry, str]:
             by_key.setdefault(key, []).append(entry)
     names: dict[_Entry, str] = {}
     for rivals in dict.fromkeys(tuple(rivals) for rivals in by_key.values() if len(rivals) > 1):
-        paths = [entry.parts for entry in rivals]
-        start = next((i for i, parts in enumerate(zip(*paths, strict=False)) if len(set(parts)) > 1), None)
-        start = min(map(len, paths)) if start is None else start
+        common = GENERIC.union(set.intersection(*(set(entry.parts) for entry in rivals)))
+        paths = [[part for part in entry.parts if part not in common] for entry in rivals]
+        starts = Counter(tuple(path[: end + 1]) for path in paths for end in range(len(path)))
         for entry, path in zip(rivals, paths, strict=True):
-            ends = range(start + 1, len(path))
-            end = next((e for e in ends if sum(other[:e] == path[:e] for other in paths) == 1), len(path))
-            own = "/".join(part for part in path[start:end] if part != "overlays") or DEFAULT
+            end = next((end for end in range(1, len(path)) if starts[tuple(path[:end])] == 1), len(path))
+            own = "/".join(path[:end]) or DEFAULT
             names[entry] = max(names.get(entry, ""), own, key=len)
     return names
 

@@ -34,7 +34,8 @@ def folders(repository: Repository) -> Iterator[Unit]:
         if charts.isdisjoint(above):
             is_stray = not built.isdisjoint(above)
             read = partial(_without_patches if is_stray else read_files, repository, own)
-            yield Unit(name, name, read, frozenset(own), origin="stray" if is_stray else "plain")
+            reads = frozenset(file for file in own if repository.kinds(file))  # the others may be values of a chart
+            yield Unit(name, name, read, reads, origin="stray" if is_stray else "plain")
 
 
 def read_files(repository: Repository, files: Iterable[Path]) -> list[Manifest | NotJudged]:
