@@ -1,0 +1,255 @@
+"""The releases of helmfiles, in each of their environments. Helm renders each, as it does for helmfile."""
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from quorate.kube import Obj, go_yaml
+from quorate.kube.regexes import lazy_regex
+from quorate.model.command import command, quorate
+from quorate.model.fix import Fix
+from quorate.model.manifests import Chart, ChartReference, ValuesPlace
+from quorate.sources.manifests.fetching import VERSION
+from quorate.sources.manifests.programs import RenderError
+from quorate.sources.manifests.rendering import render
+from quorate.sources.repository.helmfile_states import DEFAULT, State, StateReader, completed, without_secrets
+from quorate.sources.repository.helmfile_templates import Templates
+from quorate.sources.repository.tree import FileError, Repository, mappings_in
+from quorate.sources.repository.units import Rendered, Tool, Unit
+from quorate.sources.repository.unknown_values import NEXT_STEP, decisive_unknown, is_stateful, without_unknown
+
+SUFFIXES = (".yaml", ".yml", ".gotmpl")
+STATE = lazy_regex(r"(?m)^(helmfiles|bases|releases):")
+RELEASE = lazy_regex(r"""(?m)^[ -]*\{? *name: *["']?([\w.-]+)["']? *(?:$|[,#])""")
+NOT_APPLIED = ("postRenderer", "transformers", "dependencies")
+"""Fields that change the output of a chart in ways that only helmfile knows."""
+
+
+def find(repository: Repository) -> Iterator[Unit]:
+    """Yield the releases of each helmfile that no other includes."""
+    candidates = {file: keys for file in repository.unclaimed() if (keys := _keys_of_state(repository, file))}
+    read: set[Path] = set()
+    taken: set[tuple[str | None, str]] = set()
+    for file in sorted(
+        candidates, key=lambda f: ("helmfiles" not in candidates[f], "bases" not in candidates[f], len(f.parts))
+    ):
+        if file not in read:
+            for unit in _units(repository, file):
+                if (unit.environment, unit.name) in taken:  # two helmfiles for different clusters
+                    unit = replace(unit, environment=f"{unit.environment} ({repository.shown(file)})")
+                taken.add((unit.environment, unit.name))
+                read |= unit.reads
+                yield unit
+
+
+def _keys_of_state(repository: Repository, file: Path) -> set[str]:
+    """A state file may have any name. Kustomizations have `bases`, too, and the values of some charts have `releases`."""
+    if not file.name.endswith(SUFFIXES) or file.name.lower().startswith(("values", "kustomization")):
+        return set()
+    with suppress(FileError):
+        if (keys := set(STATE.findall(text := repository.text(file)))) and not re.search("(?m)^kind:", text):
+            is_named = file.name.startswith("helmfile") or file.parent.name == "helmfile.d"
+            return keys if is_named or "helmfiles" in keys or re.search(r"\bchart:", text) else set()
+    return set()
+
+
+def _units(repository: Repository, root: Path) -> Iterator[Unit]:
+    """The environment `default` counts if it is the only one, or if it is written out."""
+    first = StateReader(repository, DEFAULT)
+    default_states = list(first.states(root))
+    shown = repository.shown(root.parent if root.parent.name == "helmfile.d" else root)
+    for name in sorted(first.environments) or [DEFAULT]:
+        reader = first if name == DEFAULT else StateReader(repository, name)
+        environment = shown if name == DEFAULT else name
+        for state in default_states if name == DEFAULT else list(reader.states(root)):
+            if isinstance(state, State):
+                yield from (replace(unit, environment=environment) for unit in _releases(reader, state))
+            else:
+                yield replace(_unreadable(reader, *state), environment=environment)
+        # Also what declares no release is no manifest.
+        yield Unit(
+            repository.shown(root), repository.shown(root), list, frozenset(first.reads | reader.reads), environment
+        )
+
+
+def _unreadable(reader: StateReader, file: Path, error: RenderError) -> Unit:
+    shown, reason = reader.repository.shown(file), error.reason
+    with suppress(FileError):
+        listed = re.search(r"(?ms)^releases:.*?(?=^\w|\Z)", reader.repository.text(file))
+        names = re.findall(r"(?m)^ {0,4}- +name: *[\"']?([\w.-]+)", listed[0] if listed else "")
+        reason += f" (releases: {', '.join(names)})" if names else ""
+    failure = RenderError(reason, error.next_step).not_judged(shown, shown)
+    return Unit(f"{shown} (helmfile)", shown, lambda: [failure], frozenset(reader.reads))
+
+
+def _releases(reader: StateReader, state: State) -> Iterator[Unit]:
+    used: set[str] = set()
+    for written in state.spec.get("releases") or ():
+        name, place = f"Release/{written.get('name')}", _place(reader.repository, written, used)
+        try:
+            own = replace(state, templates=Templates(reader.repository, set(state.templates.assumed)))
+            if release := completed(own, written):
+                name = "/".join(filter(None, ("Release", release["namespace"], release["name"])))
+                yield from _release(reader, own, release, name, place)
+        except (RenderError, AttributeError, LookupError, TypeError) as error:
+            cause = (
+                error if isinstance(error, RenderError) else RenderError("a field of the release has the wrong type")
+            )
+            yield Unit(name, place, [cause.not_judged(name, place)].copy, frozenset(reader.reads))
+
+
+def _place(repository: Repository, release: Obj, used: set[str]) -> str:
+    """Return the line with the release's name; the first line if a template has made the name."""
+    shown = repository.shown(release["file"])
+    with suppress(RenderError):
+        text = repository.text(release["file"])
+        for match in RELEASE.finditer(text, text.find("\nreleases:") + 1):
+            line = text.count("\n", 0, match.start()) + 1
+            if match[1] == release.get("name") and f"{shown}:{line}" not in used:
+                used.add(f"{shown}:{line}")
+                return f"{shown}:{line}"
+    return f"{shown}:1"
+
+
+def _release(reader: StateReader, state: State, release: Obj, name: str, place: str) -> Iterator[Unit]:
+    repository, defaults = reader.repository, state.spec.get("helmDefaults") or {}
+    chart = _chart(state, release)
+    folder = Path(chart.path).absolute()
+    if chart.path and folder.is_dir() and not (folder / "Chart.yaml").exists():
+        return  # manifests or a kustomization: they are found as such
+
+    def sources(key: str, handler: Obj = release) -> list[Any]:
+        entries = release.get(key) or ()
+        return [
+            s for e in entries for s in (reader.files(state, e, state.spec | handler) if isinstance(e, str) else [e])
+        ]
+
+    values, secrets = sources("values"), sources("secrets", {"missingFileHandler": "Warn"})
+    patches = [*sources("strategicMergePatches"), *sources("jsonPatches")]
+    if len(secrets) < len(release["secrets"]):
+        state.templates.assumed.add("a file under `secrets` is not in the repository: assumed to have only credentials")
+    chart = replace(
+        chart,
+        release=release["name"],
+        namespace=release["namespace"] or repository.namespace,
+        settings=_settings(release["set"]),
+        string_settings=_settings(release.get("setString")),
+        place=place,
+        values_at=_values_at(repository, release, values),
+    )
+
+    def text_of(source: Path | Obj) -> str:
+        is_file = isinstance(source, Path)
+        return without_secrets(state.templates.file(source, state.data(release)) if is_file else json.dumps(source))
+
+    def rendered() -> Rendered:
+        texts = tuple(map(text_of, (*values, *secrets)))
+        edits = [_patch(reader.mapping(text_of(source), state.file)) for source in patches]
+        manifests = render(
+            replace(chart, inline=texts, post_renderers=(json.dumps({"patches": edits}),) if edits else ())
+        )
+        reason, step = "", NEXT_STEP
+        for text in (text for text in texts if "unknown--" in text):
+            reason = reason or decisive_unknown(reader.mapping(text, state.file))
+        if foreign := [key for key in NOT_APPLIED if release.get(key) or defaults.get(key)] + _prepares(state, release):
+            whole = command(
+                "helmfile", "template", f=repository.shown(state.file), e=state.environment, l=f"name={chart.release}"
+            )
+            reason = f"only helmfile itself can apply its {foreign[0]}"
+            step = Fix(
+                "If you trust the repository, let helmfile render it", (whole | quorate("audit").followed_by("-"),)
+            )
+        if reason:
+            raise RenderError(reason, step, "yes" if any(is_stateful(m.obj) for m in manifests) else "maybe")
+        return without_unknown(manifests, [f"{place}: {note}" for note in sorted(state.templates.assumed)])
+
+    files = [source for source in (*values, *secrets, *patches) if isinstance(source, Path)]
+    files += repository.below(folder) if chart.path else ()
+    yield Unit(name, place, rendered, frozenset((*reader.reads, *files)))
+
+
+def _prepares(state: State, release: Obj) -> list[str]:
+    """Other hooks run after the chart has been rendered. These may create or change the files of a local chart."""
+    hooks = mappings_in([*(release.get("hooks") or ()), *(state.spec.get("hooks") or ())])
+    is_local = release["chart"].startswith(".") or (state.file.parent / release["chart"]).exists()
+    return ["prepare hook" for hook in hooks if is_local and "prepare" in (hook.get("events") or ())]
+
+
+def _chart(state: State, release: Obj) -> Chart:
+    repository, name, version = state.templates.repository, release["chart"], str(release["version"])
+    served = tuple(map(str, release.get("apiVersions") or state.spec.get("apiVersions") or ()))
+    options = replace(repository.options, api_versions=repository.options.api_versions + served)
+    if kubernetes := release.get("kubeVersion") or state.spec.get("kubeVersion"):
+        options = replace(options, kubernetes_version=options.kubernetes_version or str(kubernetes))
+    alias, _, rest = name.partition("/")
+    entry = next((entry for entry in mappings_in(state.spec.get("repositories")) if entry.get("name") == alias), None)
+    if name.startswith("oci://"):
+        url, _, rest = name.rpartition("/")
+    elif "://" in name or "::" in name:
+        raise RenderError(
+            f"its chart is neither in this repository nor in a chart repository: {name.rpartition('/')[2]}"
+        )
+    elif entry:
+        url = f"oci://{entry['url'].removeprefix('oci://')}" if entry.get("oci") else entry["url"]
+    elif alias in ("", ".", "..") or not rest or (state.file.parent / name).exists():
+        return Chart(repository.shown(repository.resolve(state.file.parent, name)), options=options)
+    else:
+        url = f"@{alias}"
+    rest, _, digest = rest.partition("@")
+    rest, _, tag = rest.partition(":")
+    version, _, pinned = (tag or version).partition("@")
+    lock = state.file.with_name(re.sub(r"(\.ya?ml)?(\.gotmpl)?$", ".lock", state.file.name, count=1))
+    if not VERSION.fullmatch(version) and lock.is_file():
+        locked = mappings_in(repository.mapping(lock).get("dependencies"))
+        version = next((str(d["version"]) for d in locked if (d["name"], d["repository"]) == (rest, url)), version)
+    is_plain = bool(release.get("plainHttp") or (entry or {}).get("plainHttp"))
+    return Chart("", reference=ChartReference(url, rest, version, digest or pinned, is_plain), options=options)
+
+
+def _settings(entries: Any) -> tuple[str, ...]:
+    """Return the arguments of --set. As helmfile does, leave out empty values. A file's content is unknown."""
+
+    def escaped(value: Any) -> str:
+        return re.sub("([{},])", r"\\\1", without_secrets(value if isinstance(value, str) else json.dumps(value)))
+
+    settings = []
+    for entry in entries or ():
+        if entry.get("value") not in (None, "") or entry.get("file"):
+            settings.append(f"{escaped(entry['name'])}={escaped(entry.get('value', 'ref+file://'))}")
+        elif entry.get("values"):
+            settings.append(f"{escaped(entry['name'])}={{{','.join(map(escaped, entry['values']))}}}")
+    return tuple(settings)
+
+
+def _patch(written: Obj) -> Obj:
+    """Return an entry of jsonPatches or strategicMergePatches as one of a kustomization's `patches`."""
+    if "target" in written:
+        return {"target": written["target"], "patch": json.dumps(written.get("patch"))}
+    return {
+        "patch": json.dumps(written),
+        "target": {"kind": written.get("kind"), "name": written.get("metadata", {}).get("name")},
+    }
+
+
+def _values_at(repository: Repository, release: Obj, values: list[Any]) -> ValuesPlace | None:
+    """Return the last of the values, if they are plain YAML that is written for this release."""
+    last = values[-1] if values else None
+    if isinstance(last, Path):
+        return None if last.suffix == ".gotmpl" else ValuesPlace(repository.shown(last))
+    with suppress(RenderError, ValueError):
+        for document in (
+            go_yaml.documents(repository.text(release["file"])) if release["file"].suffix != ".gotmpl" else ()
+        ):
+            for number, written in enumerate(mappings_in(document.value.get("releases"))):
+                own = written.get("values") or ()
+                if written.get("name") == release["name"] and own and own[-1] == last:
+                    path = ("releases", number, "values", len(own) - 1)
+                    return ValuesPlace(repository.shown(release["file"]), document.line, path)
+    return None
+
+
+HELMFILE = Tool(find)

@@ -1,0 +1,243 @@
+"""Read a helmfile for one environment: its parts, bases, nested helmfiles and release templates, as helmfile 1.5 does.
+
+A state file can name commands, so helmfile sees none without --allow-exec. It evaluates each template alone.
+"""
+
+import glob
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from functools import reduce
+from pathlib import Path
+from typing import Any
+
+from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import field_at
+from quorate.kube.regexes import lazy_regex
+from quorate.sources.manifests.programs import RenderError, run
+from quorate.sources.repository.helmfile_templates import NeedsExecError, Templates, user_variables
+from quorate.sources.repository.tree import Repository, mappings_in
+from quorate.sources.repository.unknown_values import placeholder
+
+DEFAULT = "default"
+MAX_STATES = 1000
+SECRET = lazy_regex(r"(?:secret)?ref\+\w+://[^\s\"',}]*|ENC\[\w+,[^\]]*\]")
+"""A reference of vals, or a value that SOPS has encrypted."""
+
+
+@dataclass(frozen=True, slots=True)
+class State:
+    """A state file with its bases. Each release has its file under the key `file`.
+
+    values   those of the environment, as templates see them
+    """
+
+    file: Path
+    environment: str
+    spec: Obj
+    values: Obj
+    templates: Templates
+
+    def data(self, release: Obj | None = None) -> Obj:
+        """Return what a template sees."""
+        data = {
+            "Environment": {"Name": self.environment, "Values": self.values, "KubeContext": ""},
+            "Namespace": self.spec.get("namespace", ""),
+            **dict.fromkeys(("Values", "StateValues"), self.values),
+        }
+        if release is None:
+            return data
+        fields = {
+            key: release.get(key[0].lower() + key[1:], "") for key in ("Name", "Namespace", "Chart", "KubeContext")
+        }
+        return data | {
+            "Release": fields | {"Labels": release.get("labels", {}), "ChartVersion": release.get("version", "")}
+        }
+
+
+@dataclass(slots=True)
+class StateReader:
+    """Reads for one environment.
+
+    reads         the files so far
+    environments  the names of all environments that they define
+    """
+
+    repository: Repository
+    environment: str
+    reads: set[Path] = field(default_factory=set)
+    environments: set[str] = field(default_factory=set)
+    count: int = 0
+
+    def states(
+        self, file: Path, given: Obj | None = None, selectors: Any = None
+    ) -> Iterator[State | tuple[Path, RenderError]]:
+        """Yield the file and those nested in it, or why one cannot be read. None for one that lacks the environment."""
+        try:
+            state = self._read(State(file, self.environment, {}, {}, Templates(self.repository)), file, given or {})
+            defined = state.spec.get("environments") or ()
+            if self.environment != DEFAULT and self.environment not in defined and (defined or not given):
+                return
+            nested = [
+                {"path": entry} if isinstance(entry, str) else entry for entry in state.spec.get("helmfiles") or ()
+            ]
+            children = [(entry, child) for entry in nested for child in self.files(state, entry["path"], state.spec)]
+            yield replace(state, spec=state.spec | {"selectors": selectors})
+            for entry, child in children:
+                values = self._values(state, entry.get("values"), {})
+                yield from self.states(child, values, entry.get("selectors", selectors))
+        except NeedsExecError as error:
+            yield from self._built(file) if self.repository.options.allow_exec and not given else [(file, error)]
+        except RenderError as error:
+            yield file, error
+        except (AttributeError, KeyError, TypeError, RecursionError):
+            yield file, RenderError("it is no valid helmfile: a field has the wrong type, or files include each other")
+
+    def _read(self, state: State, file: Path, given: Obj) -> State:
+        """Each part of a file sees the values of those before it, and replaces their lists. Those of bases are joined."""
+        self.reads.add(file)
+        self.count += 1
+        if self.count > MAX_STATES:
+            raise RenderError(f"it includes more than {MAX_STATES} files")
+        whole, values = {}, state.values
+        for text in self.repository.text(file).replace("\r\n", "\n").split("\n---\n"):
+            state = replace(state, values=merged(values, given))
+            if file.suffix == ".gotmpl":
+                text = state.templates.evaluate(text, file, state.data(), state.file.parent)
+            part = self.mapping(re.sub(r"(?m)^( +version: +)(\d+\.\d*0)$", r'\1"\2"', text), file)
+            part["releases"] = [release | {"file": file} for release in part.get("releases") or ()]
+            bases = [
+                self._read(state, f, given)
+                for name in part.pop("bases", None) or ()
+                for f in self.files(state, name, {})
+            ]
+            layers: list[Obj] = [*(base.spec for base in bases), part]
+            part = reduce(lambda old, new: merged(old, new, join=True), layers)
+            self.environments.update(map(str, part.get("environments") or ()))
+            own = field_at(part, "environments", self.environment)
+            entries = [*(own.get("values") or ()), *(own.get("secrets") or ())]
+            defaults = self._values(state, part.get("values"), part)
+            values = merged(merged(defaults, values), self._values(state, entries, part | own))
+            whole = merged(whole, {key: value for key, value in part.items() if value})
+        return replace(state, spec=whole, values=merged(values, given))
+
+    def _values(self, state: State, entries: Any, handler: Obj) -> Obj:
+        values: Obj = {}
+        for entry in entries or ():
+            for source in self.files(state, entry, handler) if isinstance(entry, str) else [entry]:
+                if isinstance(source, Path):
+                    self.reads.add(source)
+                    source = self.mapping(without_secrets(state.templates.file(source, state.data())), source)
+                values = merged(values, source)
+        return values
+
+    def files(self, state: State, pattern: str, handler: Obj) -> list[Path]:
+        """Return the files that a pattern names. `handler` may have a missingFileHandler. Raises RenderError."""
+        if "::" in pattern or "://" in pattern or pattern.endswith(".hcl"):
+            raise NeedsExecError(f"only helmfile itself can read {re.sub('://[^/]*@', '://', pattern)}")
+        path = self.repository.resolve(state.file.parent, pattern)
+        found = glob.glob(str(path.relative_to(self.repository.root)), root_dir=self.repository.root)
+        files = [self.repository.resolve(self.repository.root, name) for name in sorted(found)]
+        if not files and handler.get("missingFileHandler", "Error") == "Error":
+            raise RenderError(f"{self.repository.shown(path)} does not exist")
+        return [inner for file in files for inner in (sorted(file.glob("*.y*ml*")) if file.is_dir() else [file])]
+
+    def mapping(self, text: str, file: Path) -> Obj:
+        """Raises RenderError."""
+        try:
+            return dict(go_yaml.load(text) or {})
+        except (ValueError, TypeError) as error:
+            raise RenderError(f"{self.repository.shown(file)} has no YAML mapping: {error}") from None
+
+    def _built(self, file: Path) -> Iterator[State | tuple[Path, RenderError]]:
+        """Leave it all to helmfile, which also fetches remote files and runs `prepare` hooks."""
+        command = [
+            "helmfile",
+            "build",
+            f"--file={file}",
+            f"--environment={self.environment}",
+            "--allow-no-matching-release",
+        ]
+        try:
+            printed = run(command, cwd=file.parent, environment=user_variables(self.repository.options.offline))
+            for source, text in re.findall(r"(?ms)^#  Source: (.*?)\n(.*?)(?=^---$|\Z)", printed):
+                own, spec = file.parent / source, self.mapping(text, file) | {"defaultInherit": None}
+                spec["releases"] = [release | {"file": own} for release in mappings_in(spec.get("releases"))]
+                self.reads.add(own)
+                self.environments.update(spec.get("environments") or ())
+                yield State(own, self.environment, spec, spec.get("renderedvalues") or {}, Templates(self.repository))
+        except RenderError as error:
+            yield file, error
+
+
+def merged(old: Any, new: Any, *, join: bool = False) -> Any:
+    """Merge mappings at any depth. Other values replace the old ones; with `join`, lists are joined and null is nothing."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return old | {key: merged(old.get(key), value, join=join) for key, value in new.items()}
+    if join and isinstance(old, list) and isinstance(new, list):
+        return old + new
+    return old if join and new is None else new
+
+
+def without_secrets(text: str) -> str:
+    """Return a text of values with placeholders for secrets, and without the section that SOPS adds."""
+    return SECRET.sub(placeholder("secret"), re.sub(r"(?m)^sops:\n(?:[ \t].*\n?)*", "", text))
+
+
+def completed(state: State, release: Obj) -> Obj | None:
+    """Return a release with its templates applied and evaluated; None if it is not installed. Raises RenderError."""
+    default = state.spec.get("defaultInherit") or []
+    own = mappings_in(release.get("inherit"))
+    names = [name for name in ([default] if isinstance(default, str) else default) if {"template": name} not in own]
+    release = _inherited(state, release | {"inherit": [*({"template": name} for name in names), *own]}, [])
+    release["labels"] = (release.get("labels") or {}) | (state.spec.get("commonLabels") or {})
+
+    def evaluated(value: Any) -> Any:
+        if isinstance(value, dict):
+            return {key: evaluated(item) for key, item in value.items()}
+        if isinstance(value, list):
+            return list(map(evaluated, value))
+        is_template = isinstance(value, str)
+        return state.templates.evaluate(value, state.file, state.data(release)) if is_template else value
+
+    for key in ("name", "namespace", "labels", "chart", "version", "installedTemplate", "secrets"):
+        release[key] = evaluated(release.get(key) or "") or release.get(key) or ""
+    release["namespace"] = state.spec.get("namespace") or release["namespace"]
+    if not _is_installed(state, release):
+        return None
+    values = [evaluated(entry) if isinstance(entry, str) else entry for entry in release.get("values") or ()]
+    release["values"] = [*evaluated(release.get("valuesTemplate") or []), *values]
+    release["set"] = [*evaluated(release.get("setTemplate") or []), *(release.get("set") or ())]
+    return release
+
+
+def _inherited(state: State, release: Obj, path: list[str]) -> Obj:
+    """Lists are joined. Of other fields the first template's counts, even against the release's own."""
+    layers = []
+    for entry in mappings_in(release.get("inherit")):
+        path.append(name := entry["template"])
+        if name not in field_at(state.spec, "templates") or len(path) > 100:
+            raise RenderError(f"the release template {name} does not exist, or inherits from itself")
+        template = _inherited(state, state.spec["templates"][name], path)
+        layers.append({key: value for key, value in template.items() if key not in (entry.get("except") or ())})
+    result: Obj = {}
+    for key, value in (item for layer in (*layers, release) for item in layer.items()):
+        old = result.get(key)
+        result[key] = value if old in (None, "") else old + value if isinstance(old, list) else merged(value, old)
+    return result
+
+
+def _is_installed(state: State, release: Obj) -> bool:
+    labels = {"chart": release["chart"].rpartition("/")[2], **{key: release[key] for key in ("name", "namespace")}}
+    labels |= release["labels"] or {}
+    terms = [re.findall(r"([^,=!]+)(!?)=([^,]*)", selector) for selector in state.spec.get("selectors") or ()]
+    if terms and not any(all((str(labels.get(k)) == v) != bool(no) for k, no, v in group) for group in terms):
+        return False
+    if condition := release.get("condition"):
+        *keys, last = condition.split(".")
+        if keys[-1] not in field_at(state.values, *keys[:-1]):
+            raise RenderError(f"the values of the environment have no {'.'.join(keys)} for its condition")
+        if field_at(state.values, *keys).get(last) is not True:
+            return False
+    installed = release["installedTemplate"].strip() or release.get("installed", True)
+    return str(installed).lower() not in ("false", "no", "off")
