@@ -122,6 +122,9 @@ def values_in(evidence: Evidence) -> Obj:
 
 def test_each_environment_has_what_helmfile_itself_renders() -> None:
     environments = read(LAYERED)
+    assert [m.obj["metadata"]["name"] for m in environments.pop("other/helmfile.yaml").manifests] == [
+        "without-environments"
+    ]
     assert list(environments) == ["dev", "prod"]
     for name, evidence in environments.items():
         real = subprocess.run(

@@ -294,7 +294,7 @@ def _pull_command(reference: ChartReference, added: str = "") -> Command:
 
 def _next_step(reference: ChartReference, options: RenderOptions, reason: str) -> Fix:
     folder = options.chart_folders[0] if options.chart_folders else "chart-archives"
-    pull = command("mkdir", folder, p=True) & _pull_command(reference).map(_without_password).followed_by("-d", folder)
+    pull = Command(("mkdir", "-p", folder)) & _pull_command(reference).map(_without_password).followed_by("-d", folder)
     if reason.endswith("helm is not in PATH"):
         return Fix("Install helm (https://helm.sh/docs/intro/install)")
     if re.search(r"\b40[13]\b|nauthorized|denied|credential|helm repo add", reason):

@@ -58,22 +58,25 @@ def _keys_of_state(repository: Repository, file: Path) -> set[str]:
 
 
 def _units(repository: Repository, root: Path) -> Iterator[Unit]:
-    """The environment `default` counts if it is the only one, or if it is written out."""
-    first = StateReader(repository, DEFAULT)
-    default_states = list(first.states(root))
+    """Unless the environment `default` is written out, it counts only for the files that have no other."""
+    default = StateReader(repository, DEFAULT)
+    default_states = list(default.states(root))
+    readers = [StateReader(repository, name) for name in sorted(default.environments - {DEFAULT})]
+    states = [(reader, state) for reader in readers for state in reader.states(root)]
+    covered = {state.file for _, state in states if DEFAULT not in default.environments}
+    states += [(default, state) for state in default_states if state.file not in covered]
     shown = repository.shown(root.parent if root.parent.name == "helmfile.d" else root)
-    for name in sorted(first.environments) or [DEFAULT]:
-        reader = first if name == DEFAULT else StateReader(repository, name)
-        environment = shown if name == DEFAULT else name
-        for state in default_states if name == DEFAULT else list(reader.states(root)):
-            if isinstance(state, State):
-                yield from (replace(unit, environment=environment) for unit in _releases(reader, state))
-            else:
-                yield replace(_unreadable(reader, *state), environment=environment)
-        # Also what declares no release is no manifest.
-        yield Unit(
-            repository.shown(root), repository.shown(root), list, frozenset(first.reads | reader.reads), environment
+    for reader, state in states:
+        environment = shown if reader is default else reader.environment
+        units = (
+            list(_releases(reader, state))
+            if isinstance(state, State)
+            else [_unreadable(reader, state.file, state.error)]
         )
+        # A file without releases is no manifest either.
+        name = repository.shown(state.file)
+        for unit in units or [Unit(name, name, list, frozenset(reader.reads))]:
+            yield replace(unit, environment=environment)
 
 
 def _unreadable(reader: StateReader, file: Path, error: RenderError) -> Unit:
@@ -143,8 +146,8 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
     )
 
     def text_of(source: Path | Obj) -> str:
-        is_file = isinstance(source, Path)
-        return without_secrets(state.templates.file(source, state.data(release)) if is_file else json.dumps(source))
+        text = state.templates.file(source, state.data(release)) if isinstance(source, Path) else json.dumps(source)
+        return without_secrets(text)
 
     def rendered() -> Rendered:
         texts = tuple(map(text_of, (*values, *secrets)))
@@ -252,4 +255,4 @@ def _values_at(repository: Repository, release: Obj, values: list[Any]) -> Value
     return None
 
 
-HELMFILE = Tool(find)
+TOOL = Tool(find)

@@ -26,6 +26,14 @@ SECRET = lazy_regex(r"(?:secret)?ref\+\w+://[^\s\"',}]*|ENC\[\w+,[^\]]*\]")
 
 
 @dataclass(frozen=True, slots=True)
+class Unreadable:
+    """A state file, and why it cannot be read."""
+
+    file: Path
+    error: RenderError
+
+
+@dataclass(frozen=True, slots=True)
 class State:
     """A state file with its bases. Each release has its file under the key `file`.
 
@@ -69,14 +77,13 @@ class StateReader:
     environments: set[str] = field(default_factory=set)
     count: int = 0
 
-    def states(
-        self, file: Path, given: Obj | None = None, selectors: Any = None
-    ) -> Iterator[State | tuple[Path, RenderError]]:
+    def states(self, file: Path, given: Obj | None = None, selectors: Any = None) -> Iterator[State | Unreadable]:
         """Yield the file and those nested in it, or why one cannot be read. None for one that lacks the environment."""
         try:
             state = self._read(State(file, self.environment, {}, {}, Templates(self.repository)), file, given or {})
             defined = state.spec.get("environments") or ()
             if self.environment != DEFAULT and self.environment not in defined and (defined or not given):
+                self.reads.remove(file)  # it may be run by itself
                 return
             nested = [
                 {"path": entry} if isinstance(entry, str) else entry for entry in state.spec.get("helmfiles") or ()
@@ -87,11 +94,14 @@ class StateReader:
                 values = self._values(state, entry.get("values"), {})
                 yield from self.states(child, values, entry.get("selectors", selectors))
         except NeedsExecError as error:
-            yield from self._built(file) if self.repository.options.allow_exec and not given else [(file, error)]
+            yield from (
+                self._built(file) if self.repository.options.allow_exec and not given else [Unreadable(file, error)]
+            )
         except RenderError as error:
-            yield file, error
+            yield Unreadable(file, error)
         except (AttributeError, KeyError, TypeError, RecursionError):
-            yield file, RenderError("it is no valid helmfile: a field has the wrong type, or files include each other")
+            reason = "it is no valid helmfile: a field has the wrong type, or files include each other"
+            yield Unreadable(file, RenderError(reason))
 
     def _read(self, state: State, file: Path, given: Obj) -> State:
         """Each part of a file sees the values of those before it, and replaces their lists. Those of bases are joined."""
@@ -111,8 +121,7 @@ class StateReader:
                 for name in part.pop("bases", None) or ()
                 for f in self.files(state, name, {})
             ]
-            layers: list[Obj] = [*(base.spec for base in bases), part]
-            part = reduce(lambda old, new: merged(old, new, join=True), layers)
+            part = reduce(_joined, [*(base.spec for base in bases), part])
             self.environments.update(map(str, part.get("environments") or ()))
             own = field_at(part, "environments", self.environment)
             entries = [*(own.get("values") or ()), *(own.get("secrets") or ())]
@@ -149,7 +158,7 @@ class StateReader:
         except (ValueError, TypeError) as error:
             raise RenderError(f"{self.repository.shown(file)} has no YAML mapping: {error}") from None
 
-    def _built(self, file: Path) -> Iterator[State | tuple[Path, RenderError]]:
+    def _built(self, file: Path) -> Iterator[State | Unreadable]:
         """Leave it all to helmfile, which also fetches remote files and runs `prepare` hooks."""
         command = [
             "helmfile",
@@ -167,7 +176,7 @@ class StateReader:
                 self.environments.update(spec.get("environments") or ())
                 yield State(own, self.environment, spec, spec.get("renderedvalues") or {}, Templates(self.repository))
         except RenderError as error:
-            yield file, error
+            yield Unreadable(file, error)
 
 
 def merged(old: Any, new: Any, *, join: bool = False) -> Any:
@@ -177,6 +186,10 @@ def merged(old: Any, new: Any, *, join: bool = False) -> Any:
     if join and isinstance(old, list) and isinstance(new, list):
         return old + new
     return old if join and new is None else new
+
+
+def _joined(old: Obj, new: Obj) -> Obj:
+    return dict(merged(old, new, join=True))
 
 
 def without_secrets(text: str) -> str:
@@ -212,7 +225,6 @@ def completed(state: State, release: Obj) -> Obj | None:
 
 
 def _inherited(state: State, release: Obj, path: list[str]) -> Obj:
-    """Lists are joined. Of other fields the first template's counts, even against the release's own."""
     layers = []
     for entry in mappings_in(release.get("inherit")):
         path.append(name := entry["template"])
@@ -220,11 +232,7 @@ def _inherited(state: State, release: Obj, path: list[str]) -> Obj:
             raise RenderError(f"the release template {name} does not exist, or inherits from itself")
         template = _inherited(state, state.spec["templates"][name], path)
         layers.append({key: value for key, value in template.items() if key not in (entry.get("except") or ())})
-    result: Obj = {}
-    for key, value in (item for layer in (*layers, release) for item in layer.items()):
-        old = result.get(key)
-        result[key] = value if old in (None, "") else old + value if isinstance(old, list) else merged(value, old)
-    return result
+    return reduce(_joined, (*layers, release))
 
 
 def _is_installed(state: State, release: Obj) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from quorate.sources.repository import argo, flux
+from quorate.sources.repository import argo, flux, helmfile
 from quorate.sources.repository.jsonnet import programs
 from quorate.sources.repository.kustomize import overlays
 from quorate.sources.repository.local_charts import local_charts
@@ -19,4 +19,4 @@ def _overlays_and_folders(repository: Repository) -> Iterator[Unit]:
     yield from folders(repository)
 
 
-TOOLS = (flux.TOOL, argo.TOOL, Tool(programs), Tool(_overlays_and_folders), Tool(local_charts))
+TOOLS = (flux.TOOL, helmfile.TOOL, argo.TOOL, Tool(programs), Tool(_overlays_and_folders), Tool(local_charts))
