@@ -311,7 +311,7 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         supported = "note" if proof.is_harmless else proof.at_most
         proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
     given, workload = scope.evidence, scope.workload(finding.workload)
-    if workload is not None and workload.made_from:
+    if workload is not None and workload.translation is not None:
         finding = for_resource(finding, given.translations)
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) and not finding.fix.edits else proof
     severity = mildest(finding.severity, check_named(finding.check).severity, supported)

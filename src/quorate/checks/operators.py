@@ -31,8 +31,13 @@ def operator_setting(scope: Scope) -> Iterator[Finding]:
     with the pod, a schedule that counts from seconds, a PodDisruptionBudget that blocks every drain.
     """
     for translation in (t for t in scope.evidence.translations if t.ref.namespace == scope.namespace):
-        for mistake in translation.operator.mistakes:
-            yield from (_finding(translation, mistake, own) for own in mistake.instances(translation.variables))
+        yield from mistakes_in(translation)
+
+
+def mistakes_in(translation: Translation) -> Iterator[Finding]:
+    """Yield the findings about one resource, each with its place. Raises TemplateError."""
+    for mistake in translation.operator.mistakes:
+        yield from (_finding(translation, mistake, own) for own in mistake.instances(translation.variables))
 
 
 def _finding(translation: Translation, mistake: Mistake, variables: Variables) -> Finding:
@@ -41,6 +46,8 @@ def _finding(translation: Translation, mistake: Mistake, variables: Variables) -
     old, operator = translation.written_in(mistake.written_in, variables), translation.operator
     new = with_fields(old, mistake.set, variables)
     return Finding(
+        check=OPERATOR_SETTING,
+        place=old.source,
         subject=ObjectRef.of(old.obj),
         workload=translation.ref,
         field=field,

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.kube import Obj
+from quorate.kube.api_resources import by_kind
 from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER, PROVISIONED_BY, SELECTED_NODE
 from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.objects import metadata_of
@@ -13,6 +14,8 @@ from quorate.model.workload import namespace_of
 
 NOT_REHEARSED = frozenset({"Event", "Node", "CSINode", "VolumeAttachment", "Lease", "CertificateSigningRequest"})
 """Kinds that describe the cluster from which the objects come. The simulated cluster has its own."""
+KEPT_OF_OPERATORS = ("StatefulSet", "Deployment", "PodDisruptionBudget", "Service", "ConfigMap", "Secret")
+"""No operator runs in the simulated cluster that would create them again."""
 SERVICE_FIELDS = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort")
 """Addresses that the API server has allocated."""
 JOB_LABELS = ("controller-uid", "job-name", "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name")
@@ -52,8 +55,11 @@ def _is_live(obj: Obj) -> bool:
 def _is_created_again(obj: Obj, services: set[tuple[str, str]]) -> bool:
     """Whether a controller creates the object. `services`: those whose endpoints a controller writes."""
     meta = obj["metadata"]
-    if any(ref.get("controller") for ref in meta.get("ownerReferences") or () if isinstance(ref, dict)):
-        return True
+    for ref in (ref for ref in meta.get("ownerReferences") or () if isinstance(ref, dict) and ref.get("controller")):
+        return (
+            obj["kind"] not in KEPT_OF_OPERATORS
+            or by_kind(str(ref.get("apiVersion")), str(ref.get("kind"))) is not None
+        )
     match obj["kind"]:
         case "Endpoints":
             return (namespace_of(obj), name_of(obj)) in services

@@ -22,8 +22,8 @@ from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import name_of
 from quorate.model.manifests import Manifest, latest
-from quorate.model.operators.equivalent_sets import with_equivalent_sets
-from quorate.model.operators.translation import translate, with_made_objects
+from quorate.model.operators.equivalent_sets import as_operated, with_equivalent_sets
+from quorate.model.operators.translation import Translation, in_place_of_resources, translate
 from quorate.model.references import DRIVER, in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import is_rehearsed, shared_claim
@@ -138,6 +138,7 @@ class PreparedManifests:
     latest     the manifests as they were given, each object once
     skipped    the place of a document that is not an object; "" if there is none
     warnings   what was changed or left out
+    translations  of operators' resources; `manifests` has what is made of them
     """
 
     manifests: tuple[Manifest, ...]
@@ -145,6 +146,7 @@ class PreparedManifests:
     latest: tuple[Manifest, ...]
     skipped: str
     warnings: tuple[str, ...]
+    translations: tuple[Translation, ...] = ()
 
 
 def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLUSTER) -> PreparedManifests:
@@ -152,7 +154,7 @@ def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLU
     successors, retired = read_as_successors([m for m in manifests if not m.skipped])
     latest_manifests, replaced = latest(successors)
     translations = translate(latest_manifests)[0]
-    with_sets, equivalent = with_equivalent_sets(with_made_objects(latest_manifests, translations))
+    with_sets, equivalent = with_equivalent_sets(in_place_of_resources(as_operated(latest_manifests), translations))
     given, left_out = to_manifests(with_sets)
     given, moved = in_common_namespace(given)
     running = frozenset(m.source for m in latest_manifests if m.obj["metadata"].get("uid"))
@@ -187,4 +189,6 @@ def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLU
         *requirements.warnings,
     )
     skipped = next((m.source for m in manifests if m.skipped), "")
-    return PreparedManifests(requirements.manifests, factory, tuple(latest_manifests), skipped, warnings)
+    return PreparedManifests(
+        requirements.manifests, factory, tuple(latest_manifests), skipped, warnings, tuple(translations)
+    )

@@ -12,13 +12,13 @@ from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import name_of, status_of, uid_of
+from quorate.kube.objects import annotations_of, name_of, status_of, uid_of
 from quorate.kube.pod import is_ready, node_of
 from quorate.kube.stateful_sets import partition_of
 from quorate.kube.times import parse_duration
 from quorate.model.redaction import redact
 from quorate.model.wording import join_words, verb
-from quorate.model.workload import claims_of
+from quorate.model.workload import NOT_APPLICABLE, claims_of
 from quorate.simulator.nodes.simulated.annotations import HUNG
 from quorate.simulator.world import World
 
@@ -168,8 +168,9 @@ class DrillRunner:
         self._watches_restarts = False
 
     def run(self, drill: Drill) -> DrillLog:
+        self.log.skipped = annotations_of(self.workload.obj).get(NOT_APPLICABLE + drill.name, "")
         try:
-            self.play(drill.steps)
+            self.play(() if self.log.skipped else drill.steps)
         except StepError as error:
             self.log.timeouts.append(str(error))
         except NotApplicableError as error:

@@ -32,6 +32,8 @@ SETTINGS = "quorate.dev/settings"
 """Annotation on a workload: settings of its software, e.g. "takeover=10s,start=30s"."""
 MADE_FROM = "quorate.dev/made-from"
 """Annotation on what an operator would create: its custom resource, e.g. "Cluster/invoices". Only a translation sets it."""
+NOT_APPLICABLE = "not-applicable.quorate.dev/"
+"""Annotations on what an operator would create: after the slash the name of a drill, as the value why it does not apply."""
 REHEARSED = "rehearsal.quorate.dev/rehearsed"
 """Annotation on a Deployment whose pods are members in a simulation."""
 

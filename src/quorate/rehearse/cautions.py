@@ -12,6 +12,7 @@ from quorate.checks.budgets.coverage import budget_selects_nothing, budgets_over
 from quorate.checks.budgets.selection import selects_any
 from quorate.checks.check import MALFORMED_ERRORS
 from quorate.checks.network.services import bootstrap_deadlock, headless_service_missing, service_not_headless
+from quorate.checks.operators import mistakes_in
 from quorate.checks.placement.spread import spread_selects_nothing
 from quorate.checks.resources import BUDGETS, SERVICES, VOLUMES
 from quorate.checks.scope import Scope, scopes_of
@@ -21,6 +22,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.manifests import Manifest
+from quorate.model.operators.translation import Translation
 from quorate.sources.manifests.reader import evidence_of
 
 CHECKS = (
@@ -45,6 +47,15 @@ def cautions(manifests: Sequence[Manifest], applications: Sequence[Application])
                 checked += (f for f in check.run(scope) if _is_worth_a_warning(f, scope))
         found += [*checked, *_idle_budgets(scope, {f.subject for f in checked})]
     return tuple(replace(f, severity="warning", simulation=None, place=evidence.places[f.subject]) for f in found)
+
+
+def operator_cautions(translations: Sequence[Translation]) -> list[Finding]:
+    """Return the settings of operators' resources that do harm, each a warning with its place."""
+    found: list[Finding] = []
+    for translation in translations:
+        with suppress(*MALFORMED_ERRORS):  # an audit names such objects
+            found += (replace(f, severity="warning") for f in mistakes_in(translation) if f.severity != "note")
+    return found
 
 
 def warning_text(finding: Finding) -> str:

@@ -1,23 +1,52 @@
 """Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
-
+from collections.abc import Callable
+from collections.abc import Collection
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
+from dataclasses import dataclass
+from dataclasses import field
+from dataclasses import replace
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
-from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
+from quorate.drills.nothing_to_rehearse import NothingToRehearseError
+from quorate.drills.nothing_to_rehearse import nothing_to_rehearse
 from quorate.drills.preparation import PreparedManifests
 from quorate.drills.timeline import Timeline
-from quorate.drills.trial import NO_RECORDING, DrillResult, Mapper, Recording, Trial, drill_tasks, run_drill
-from quorate.drills.verdict import Outcome, severity
+from quorate.drills.trial import DrillResult
+from quorate.drills.trial import Mapper
+from quorate.drills.trial import NO_RECORDING
+from quorate.drills.trial import Recording
+from quorate.drills.trial import Trial
+from quorate.drills.trial import drill_tasks
+from quorate.drills.trial import run_drill
+from quorate.drills.verdict import Outcome
+from quorate.drills.verdict import severity
 from quorate.model.application import Application
-from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
+from quorate.model.finding import Finding
+from quorate.model.finding import NO_FIX
+from quorate.model.finding import Simulated
+from quorate.model.finding import by_severity
 from quorate.model.fix import ObjectRef
-from quorate.model.not_judged import Judged, NotJudged, exit_code, merge_environments
-from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
-from quorate.rehearse.cautions import cautions, warning_text
-from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
+from quorate.model.not_judged import Judged
+from quorate.model.not_judged import NotJudged
+from quorate.model.not_judged import exit_code
+from quorate.model.not_judged import merge_environments
+from quorate.model.operators.translation import Translation
+from quorate.model.workload import Judgement
+from quorate.model.workload import NO_JUDGEMENT
+from quorate.model.workload import is_rehearsed
+from quorate.model.workload import title_of
+from quorate.rehearse.cautions import cautions
+from quorate.rehearse.cautions import operator_cautions
+from quorate.rehearse.cautions import warning_text
+from quorate.rehearse.fix_evaluation import EvaluatedFix
+from quorate.rehearse.fix_evaluation import FixEvaluation
+from quorate.rehearse.fix_evaluation import evaluate_fixes
+from quorate.rehearse.operator_fixes import for_resources
+from typing import Any
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from quorate.drills.alerts.report import AlertReport, DrillKey
@@ -36,6 +65,7 @@ class Report:
     samples          metrics of the drills that ran, if they were requested
     alerts           the alerts that would fire; None if no rules were given
     cautions         findings about the manifests that no drill shows; `warnings` has them as text
+    translations     of the resources from which operators make workloads
     """
 
     seed: int
@@ -50,6 +80,7 @@ class Report:
     samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
     alerts: "AlertReport | None" = None
     cautions: tuple[Finding, ...] = ()
+    translations: tuple[Translation, ...] = ()
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -59,7 +90,8 @@ class Report:
     def finding_of(self, outcome: Outcome) -> Finding:
         """Return a failed or degraded drill as a finding, with the most effective fix that improves its verdict."""
         workload = next(a for a in self.workloads if a.title == outcome.workload).workloads[0]
-        subject = ObjectRef(workload.kind, workload.namespace, workload.name)
+        kind, _, name = (workload.made_from or f"{workload.kind}/{workload.name}").partition("/")
+        subject = ObjectRef(kind, workload.namespace, name)
         fixes = [(f.proposal.fix, c.after) for f in self.fixes for c in f.improvements if c.concerns(outcome)]
         fix, after = fixes[0] if fixes else (NO_FIX, "")
         return Finding(
@@ -163,19 +195,19 @@ def rehearse_prepared(
         results.append(result)
         on_progress(f"{len(results)} of {len(tasks)} drills done")
     outcomes, trial = tuple(r.outcome for r in results), Trial(make_world, judgement)
-    found = cautions(manifests, deployed.workloads)
+    found = (*cautions(manifests, deployed.workloads), *operator_cautions(prepared.translations))
+    fixes = evaluate_fixes(trial, deployed, manifests, drills, outcomes, mapper, on_progress) if prove else None
     return Report(
         seed=seed,
         workloads=deployed.workloads,
         warnings=(*prepared.warnings, *deployed.warnings, *map(warning_text, found)),
         outcomes=outcomes,
         sources=tuple(m.source for m in manifests),
-        fix_evaluation=evaluate_fixes(trial, deployed, manifests, drills, outcomes, mapper, on_progress)
-        if prove
-        else None,
+        fix_evaluation=fixes and for_resources(fixes, prepared.translations),
         trace=tuple(line for r in results for line in r.trace),
         timelines=tuple(r.timeline for r in results if r.timeline is not None),
         places={title_of(m.obj): m.source for m in manifests if is_rehearsed(m.obj)},
         samples={(r.outcome.workload, r.outcome.drill): r.samples for r in results if r.samples is not None},
         cautions=found,
+        translations=prepared.translations,
     )

@@ -115,6 +115,8 @@ class Target:
 
     def immutable(self) -> str:
         """Say how to apply a change that Kubernetes allows only for a new StatefulSet. Its pods run on meanwhile."""
+        if self.workload.made_from:
+            return "Its operator makes the StatefulSet"
         delete = command_for(Delete(ObjectRef.of(self.obj), orphan=True))
         return f"The field is immutable: run {delete}, then apply the manifest"
 

@@ -6,17 +6,20 @@ StatefulSet. A StatefulSet with the same names, ordinals, claims and rules stand
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.objects import annotations_of, controller_of, labels_of, spec_of, status_of
+from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, spec_of, status_of, with_spec
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
+from quorate.kube.stateful_sets import is_on_delete
 from quorate.model.fix import new_object
 from quorate.model.manifests import Manifest, name_of
-from quorate.model.workload import namespace_of
+from quorate.model.workload import budgets_for, namespace_of, pod_labels
+from quorate.software.operator_entry import operator_of_pods
 
 SET_FIELDS = (
     "replicas",
@@ -107,6 +110,43 @@ def _as_stateful_set(manifest: Manifest) -> Manifest:
         return manifest
     spec = {k: v for k, v in spec_of(obj).items() if k in SET_FIELDS}
     return Manifest(manifest.source, {**obj, "apiVersion": "apps/v1", "kind": "StatefulSet", "spec": spec})
+
+
+def as_operated(manifests: Sequence[Manifest]) -> list[Manifest]:
+    """Return the manifests with what known operators have really made changed so that it behaves as with its operator."""
+    sets = [m.obj for m in manifests if m.obj["kind"] == "StatefulSet"]
+    out = []
+    for manifest in manifests:
+        obj = manifest.obj
+        with suppress(KeyError, TypeError, AttributeError, ValueError):  # the API server reports what is wrong
+            if obj["kind"] == "PodDisruptionBudget":
+                obj = _without_role(obj, sets)
+            elif obj["kind"] == "StatefulSet" and is_on_delete(obj):
+                obj = _with_rolling_update(obj)
+        out.append(manifest if obj is manifest.obj else replace(manifest, obj=obj))
+    return out
+
+
+def _with_rolling_update(obj: Obj) -> Obj:
+    """With OnDelete the operator replaces the pods itself, and waits for each."""
+    operator = operator_of_pods(pod_labels(obj))
+    if operator is None or not operator.behaviour.updates:
+        return obj
+    first, *others = obj["spec"]["template"]["spec"]["containers"]
+    probe = {"readinessProbe": operator.behaviour.waits_for} if operator.behaviour.waits_for else {}
+    template = {"spec": {"containers": [{**probe, **first}, *others]}}
+    return apply_merge_patch(obj, {"spec": {"updateStrategy": None, "template": template}})
+
+
+def _without_role(obj: Obj, sets: Sequence[Obj]) -> Obj:
+    """Let the budget of a primary select all members: the operator moves that role before the pod is evicted."""
+    labels = field_at(obj, "spec", "selector", "matchLabels")
+    others = {key: value for key, value in labels.items() if "role" not in key.lower()}
+    if others == labels or (operator := operator_of_pods(others)) is None or not operator.behaviour.switchover:
+        return obj
+    widened = with_spec(obj, selector={"matchLabels": others})
+    is_of_role = any(budgets_for([widened], s) and not budgets_for([obj], s) for s in sets)
+    return widened if is_of_role else obj
 
 
 def _groups(manifests: Sequence[Manifest]) -> list[Group]:

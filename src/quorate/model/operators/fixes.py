@@ -35,7 +35,7 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
     edits: list[Edit] = []
     notes: dict[str, None] = {}
     for change in fix.edits:
-        origin = _covered(change, translations) if isinstance(change, Create) else origin_of(change.ref, translations)
+        origin = next(_changed_products(change, translations), None)
         patches, own = _patches(change, *origin) if origin is not None else ([], [])
         if origin is not None and not patches and (own or isinstance(change, Patch)):
             operator = origin[0].operator
@@ -52,6 +52,7 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
 
 def for_resource(finding: Finding, translations: Sequence[Translation]) -> Finding:
     """Return a finding about made objects as one about their resource: with its name, field and fix."""
+    finding = replace(finding, fix=as_resource_fix(finding.fix, translations))
     if workload := origin_of(finding.workload, translations):
         assumed = [f"assumed: {text}" for text, checks in workload[0].assumed.items() if finding.check in checks]
         finding = replace(
@@ -59,7 +60,6 @@ def for_resource(finding: Finding, translations: Sequence[Translation]) -> Findi
             workload=workload[0].ref,
             severity=mildest(finding.severity, "warning") if assumed else finding.severity,
             evidence=(*finding.evidence, *assumed),
-            fix=as_resource_fix(finding.fix, translations),
         )
     if (origin := origin_of(finding.subject, translations)) is None:
         return finding
@@ -118,10 +118,13 @@ def _sets(translation: Translation) -> list[Product]:
     return [p for p in translation.products if p.obj["kind"] == "StatefulSet"]
 
 
-def _covered(change: Create, translations: Sequence[Translation]) -> tuple[Translation, Product] | None:
-    """Return the first made set whose pods a new PodDisruptionBudget selects."""
-    found = ((t, p) for t in translations if not t.is_running for p in _sets(t))
-    return next((pair for pair in found if budgets_for([change.obj], pair[1].obj)), None)
+def _changed_products(change: Edit, translations: Sequence[Translation]) -> Iterator[tuple[Translation, Product]]:
+    """Yield the products that an edit changes or that stand for its real object, and the sets that a new budget selects."""
+    for translation in translations:
+        if isinstance(change, Create):
+            yield from ((translation, p) for p in _sets(translation) if budgets_for([change.obj], p.obj))
+        else:
+            yield from ((translation, p) for p in translation.products if _is(p.obj, change.ref))
 
 
 def _patches(change: Edit, translation: Translation, product: Product) -> tuple[list[Edit], list[str]]:

@@ -15,7 +15,15 @@ from quorate.model.fix import Fix, ObjectRef, new_object
 from quorate.model.manifests import Manifest, is_custom, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.model.operators.equivalent_sets import with_equivalent_sets
-from quorate.model.workload import JUDGED_AS, MADE_FROM, SETTINGS, namespace_field, namespace_of, pod_labels
+from quorate.model.workload import (
+    JUDGED_AS,
+    MADE_FROM,
+    NOT_APPLICABLE,
+    SETTINGS,
+    namespace_field,
+    namespace_of,
+    pod_labels,
+)
 from quorate.software.operator_entry import Made, MadeSet, Operator, Related, Remark, operators
 from quorate.software.templates import TemplateError, Variables, render
 
@@ -94,10 +102,12 @@ def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[No
     return translations, [*not_judged, *_orphans(custom, [m for m, _ in known])]
 
 
-def with_made_objects(manifests: Sequence[Manifest], translations: Iterable[Translation]) -> list[Manifest]:
-    """Return the manifests, then what operators make of them. An object that is among the manifests is not made again."""
+def in_place_of_resources(manifests: Sequence[Manifest], translations: Sequence[Translation]) -> list[Manifest]:
+    """Return the manifests with what operators make in place of their resources. An object that is there is not made again."""
     given = {_identity(m.obj) for m in manifests}
-    return [*manifests, *(m for t in translations for m in t.made if _identity(m.obj) not in given)]
+    resources = {id(m) for t in translations for m in (t.resource, *t.related) if is_custom(m.obj)}
+    made = (m for t in translations for m in t.made if _identity(m.obj) not in given)
+    return [*(m for m in manifests if id(m) not in resources), *made]
 
 
 def is_made_by(operator: Operator, resource: Obj, workload: Obj) -> bool:
@@ -190,6 +200,7 @@ def _stateful_set(operator: Operator, entry: MadeSet, variables: Variables) -> O
     }
     settings = ",".join(f"{key}={value}" for key, value in (render(entry.settings, variables) or {}).items())
     notes = {JUDGED_AS: render(entry.software, variables), SETTINGS: settings or None}
+    notes |= {NOT_APPLICABLE + id: why for id, why in operator.behaviour.not_applicable.items()}
     notes |= {k: v for k, v in annotations_of(variables["resource"]).items() if k.startswith("quorate.dev/")}
     obj = new_object("apps/v1", "StatefulSet", name)
     for patch in ({"metadata": {"annotations": notes}, "spec": spec}, {"spec": render(entry.spec, variables) or {}}):

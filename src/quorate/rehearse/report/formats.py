@@ -14,6 +14,7 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
 from quorate.model.command import quorate
 from quorate.model.fix import Edit
+from quorate.model.operators.translation import is_made_by
 from quorate.model.wording import plural, short_duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
@@ -211,18 +212,31 @@ def _application(application: Application, report: Report, format: str) -> Secti
     sets = application.workloads
     title = f"{application.title}: {plural(application.replicas, 'member')}"
     title += f" of {join_words(s.name for s in sets)}" if len(sets) > 1 else ""
+    title += f", made from {sets[0].made_from}" if sets[0].made_from else ""
     title += f"; seed {report.seed}" if application is report.workloads[0] else ""
     drills = [
         (o, t) for o, t in zip_longest(report.outcomes, report.timelines) if o and o.workload == application.title
     ]
     outcomes = [outcome for outcome, _ in drills]
-    blocks = [Paragraph(f"judged as: {application.judged_as}"), _table(outcomes)]
+    blocks = [Paragraph(f"judged as: {application.judged_as}{_operator(application, report)}"), _table(outcomes)]
     if format == "markdown":
         blocks[1] = _table([outcome for outcome in outcomes if outcome.verdict in ("fail", "degraded")])
         blocks.append(Section(f"All drills of {application.title}: {_counts(outcomes)}", [_table(outcomes)], "closed"))
     elif format == "html":
         blocks += [Figure("legend.html"), *(_drill_section(outcome, timeline, report) for outcome, timeline in drills)]
     return Section(title, blocks)
+
+
+def _operator(application: Application, report: Report) -> str:
+    """Return a sentence on what its operator does itself; "" if it has none that is described."""
+    found = (
+        t.operator for t in report.translations if is_made_by(t.operator, t.resource.obj, application.workloads[0].obj)
+    )
+    if (operator := next(found, None)) is None:
+        return ""
+    switchover, updates = operator.behaviour.switchover, operator.behaviour.updates
+    does = filter(None, (switchover and "switches over before a drain", updates and f"updates {updates}"))
+    return f". Operator: {'; '.join((f'{operator.name} {operator.version}', *does))}"
 
 
 def _table(outcomes: Sequence[Outcome]) -> Block:

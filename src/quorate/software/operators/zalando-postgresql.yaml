@@ -133,6 +133,7 @@ mistakes:
 behaviour:
   switchover: true
   updates: the replicas one at a time, then a switchover, then the former primary
+  waits-for: {httpGet: {path: /readiness, port: 8008}}
   not-applicable:
     budget-blocks: the operator moves the primary, also a single one
     readiness-probe-missing: the operator asks Patroni before it replaces the next pod
