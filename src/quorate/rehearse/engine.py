@@ -1,52 +1,25 @@
 """Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
 
-from collections.abc import Callable
-from collections.abc import Collection
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import field
-from dataclasses import replace
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any
+
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
-from quorate.drills.nothing_to_rehearse import NothingToRehearseError
-from quorate.drills.nothing_to_rehearse import nothing_to_rehearse
+from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.preparation import PreparedManifests
 from quorate.drills.timeline import Timeline
-from quorate.drills.trial import DrillResult
-from quorate.drills.trial import Mapper
-from quorate.drills.trial import NO_RECORDING
-from quorate.drills.trial import Recording
-from quorate.drills.trial import Trial
-from quorate.drills.trial import drill_tasks
-from quorate.drills.trial import run_drill
-from quorate.drills.verdict import Outcome
-from quorate.drills.verdict import severity
+from quorate.drills.trial import NO_RECORDING, DrillResult, Mapper, Recording, Trial, drill_tasks, run_drill
+from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
-from quorate.model.finding import Finding
-from quorate.model.finding import NO_FIX
-from quorate.model.finding import Simulated
-from quorate.model.finding import by_severity
+from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
 from quorate.model.fix import ObjectRef
-from quorate.model.not_judged import Judged
-from quorate.model.not_judged import NotJudged
-from quorate.model.not_judged import exit_code
-from quorate.model.not_judged import merge_environments
+from quorate.model.not_judged import Judged, NotJudged, exit_code, merge_environments
 from quorate.model.operators.translation import Translation
-from quorate.model.workload import Judgement
-from quorate.model.workload import NO_JUDGEMENT
-from quorate.model.workload import is_rehearsed
-from quorate.model.workload import title_of
-from quorate.rehearse.cautions import cautions
-from quorate.rehearse.cautions import operator_cautions
-from quorate.rehearse.cautions import warning_text
-from quorate.rehearse.fix_evaluation import EvaluatedFix
-from quorate.rehearse.fix_evaluation import FixEvaluation
-from quorate.rehearse.fix_evaluation import evaluate_fixes
+from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
+from quorate.rehearse.cautions import cautions, operator_cautions, warning_text
+from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
 from quorate.rehearse.operator_fixes import for_resources
-from typing import Any
-from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from quorate.drills.alerts.report import AlertReport, DrillKey

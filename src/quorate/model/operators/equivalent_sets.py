@@ -128,14 +128,16 @@ def as_operated(manifests: Sequence[Manifest]) -> list[Manifest]:
 
 
 def _with_rolling_update(obj: Obj) -> Obj:
-    """With OnDelete the operator replaces the pods itself, and waits for each."""
+    """With OnDelete the operator replaces the pods itself, also broken ones, and waits for each."""
     operator = operator_of_pods(pod_labels(obj))
     if operator is None or not operator.behaviour.updates:
         return obj
     first, *others = obj["spec"]["template"]["spec"]["containers"]
     probe = {"readinessProbe": operator.behaviour.waits_for} if operator.behaviour.waits_for else {}
     template = {"spec": {"containers": [{**probe, **first}, *others]}}
-    return apply_merge_patch(obj, {"spec": {"updateStrategy": None, "template": template}})
+    return apply_merge_patch(
+        obj, {"spec": {"updateStrategy": None, "podManagementPolicy": "Parallel", "template": template}}
+    )
 
 
 def _without_role(obj: Obj, sets: Sequence[Obj]) -> Obj:

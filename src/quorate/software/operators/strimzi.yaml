@@ -64,8 +64,8 @@ variables:
     pod: ${spec.zookeeper.template.pod}
   brokers: ${groups.filter(g, "broker" in g.roles).map(g, int(g.fields.replicas)).sum()}
   by_topics: ${!("default.replication.factor" in config) && size(topics) > 0}
-  factor: '${by_topics ? topics.map(t, int(t.spec.replicas)).min() : int(config[?"default.replication.factor"].orValue(1))}'
-  in_sync: ${int(config[?"min.insync.replicas"].orValue(1))}
+  factor: '${by_topics ? topics.map(t, int(t.spec.replicas)).min() : int(config[?"default.replication.factor"].orValue(dyn(1)))}'
+  in_sync: ${int(config[?"min.insync.replicas"].orValue(dyn(1)))}
 
 not-judged:
 - if: ${size(pools) == 0 && (spec.kafka.replicas == 0 || !has_zookeeper)}

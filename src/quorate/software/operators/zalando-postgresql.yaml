@@ -61,7 +61,6 @@ sets:
   replicas: ${instances}
   software: patroni
   spec:
-    podManagementPolicy: OrderedReady
     persistentVolumeClaimRetentionPolicy:
       if: ${config.enable_persistent_volume_claim_deletion == "true"}
       whenDeleted: Delete
