@@ -91,7 +91,9 @@ class AuditedWorkload(Workload):
 
     @cached_property
     def operator_entry(self) -> Operator | None:
-        """What is known of the operator that makes it, by the labels of its pods."""
+        """What is known of the operator that makes it: by its resource, or by the labels of its pods."""
+        if self.translation is not None:
+            return self.translation.operator
         return operator_of_pods(self.pod_labels) if self.operator else None
 
     @cached_property

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from typing import Annotated, Any, Literal
@@ -11,6 +12,7 @@ import msgspec
 from quorate.kube import Obj
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.config import Field, Section, Text, documents
+from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.software.templates import (
     EXPRESSION,
     FOR_EACH,
@@ -132,7 +134,7 @@ class Behaviour(Section):
 
 
 class Operator(Section, kw_only=True):
-    """One kind of custom resource. All its pods have `labels`, and the resource's name in `name_label`."""
+    """One kind of custom resource. All its pods have `labels`, and the resource's name in `name_label`, if any."""
 
     name: Text
     version: Text
@@ -140,7 +142,7 @@ class Operator(Section, kw_only=True):
     group: Text
     kind: Text
     versions: tuple[Text, ...]
-    name_label: Text
+    name_label: str = ""
     labels: dict[str, str] = msgspec.field(default_factory=dict)
     defaults: Obj = msgspec.field(default_factory=dict)
     related: dict[str, Related] = msgspec.field(default_factory=dict)
@@ -156,7 +158,20 @@ class Operator(Section, kw_only=True):
 
 def parse(file: str, content: bytes) -> tuple[Operator, ...]:
     """Return the kinds that a file describes, one in each document. Raises ConfigError, with file and line."""
-    return tuple(document.read(Operator) for document in documents(content, file))
+    return tuple(top.read(Operator) for top in whole_documents(content, file))
+
+
+def whole_documents(content: str | bytes, file: str) -> list[Field]:
+    """Return the documents of a file. One with `like: KIND` is a merge patch of an earlier one. Raises ConfigError."""
+    whole: list[Field] = []
+    for top in documents(content, file):
+        if (like := top["like"]).is_set:
+            base = next((one.value for one in whole if one["kind"].value == like.value), None)
+            if base is None:
+                raise like.error("no earlier document of this file has this kind")
+            top = replace(top, value=apply_merge_patch(base, {**top.value, "like": None}))
+        whole.append(top)
+    return whole
 
 
 def check_expressions(top: Field) -> None:

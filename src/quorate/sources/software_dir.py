@@ -9,10 +9,10 @@ from typing import Any, get_args, get_origin
 from msgspec import Struct, structs
 
 from quorate.errors import ConfigError
-from quorate.kube.config import Field, document, documents
+from quorate.kube.config import Field, document
 from quorate.software import entry
 from quorate.software.entry import Entry, Software
-from quorate.software.operator_entry import Operator, check_expressions
+from quorate.software.operator_entry import Operator, check_expressions, whole_documents
 from quorate.software.recognition import SettingError, number_of
 
 OPERATORS = "operators"
@@ -30,7 +30,7 @@ def read(folders: Iterable[Path]) -> tuple[Software, ...]:
 def read_operators(folders: Iterable[Path]) -> tuple[Operator, ...]:
     """Return the operators in their subfolders `operators`. Raises ConfigError, with file and line."""
     files = (file for folder in folders for file in _yaml_files(folder / OPERATORS))
-    tops = [top for file in files for top in documents(_content(file), str(file))]
+    tops = [top for file in files for top in whole_documents(_content(file), str(file))]
     found = tuple(top.read(Operator) for top in tops)
     for top in tops:
         check_expressions(top)

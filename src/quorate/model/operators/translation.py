@@ -111,9 +111,11 @@ def in_place_of_resources(manifests: Sequence[Manifest], translations: Sequence[
 
 
 def is_made_by(operator: Operator, resource: Obj, workload: Obj) -> bool:
-    """Whether the pods of a workload have the labels that the operator gives to those of this resource."""
+    """Whether a workload is translated from this resource, or its pods have the labels that the operator gives to its own."""
     labels = pod_labels(workload)
     is_named = labels.get(operator.name_label) == name_of(resource) and operator.labels.items() <= labels.items()
+    if mark := annotations_of(workload).get(MADE_FROM):
+        is_named = mark == f"{resource['kind']}/{name_of(resource)}"
     return is_named and namespace_of(workload) == namespace_of(resource)
 
 
@@ -189,7 +191,8 @@ def _related(
 
 def _stateful_set(operator: Operator, entry: MadeSet, variables: Variables) -> Obj:
     name = render(entry.name, variables)
-    labels = {**operator.labels, operator.name_label: variables["name"], **(render(entry.labels, variables) or {})}
+    named = {operator.name_label: variables["name"]} if operator.name_label else {}
+    labels = {**operator.labels, **named, **(render(entry.labels, variables) or {})}
     spec = {
         "replicas": render(entry.replicas, variables),
         "serviceName": name,

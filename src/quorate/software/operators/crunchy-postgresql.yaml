@@ -19,6 +19,8 @@ defaults:
     backups: {pgbackrest: {repos: [{name: "", schedules: {}}]}}
 
 variables:
+  is_stopped: ${spec.shutdown}
+  deletes_claims: true
   patroni: ${spec.patroni.dynamicConfiguration}
   is_synchronous: ${patroni.synchronous_mode != null && !(patroni.synchronous_mode in [dyn(false), dyn("off")])}
   members: ${spec.instances.map(i, int(i.replicas)).sum()}
@@ -49,12 +51,12 @@ sets:
   variables:
     instance: ${group.fields}
   name: ${group.name}
-  replicas: '${spec.shutdown ? 0 : instance.replicas}'
+  replicas: '${is_stopped ? 0 : instance.replicas}'
   labels: ${group.pods}
   software: patroni
   spec:
     serviceName: ${name}-pods
-    persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
+    persistentVolumeClaimRetentionPolicy: {if: "${deletes_claims}", whenDeleted: Delete}
   overrides:
   - for-each: {labels: ["${spec.metadata.labels}", "${instance.metadata.labels}", {postgres-operator.crunchydata.com/data: postgres}]}
     spec: {template: {metadata: {labels: "${labels}"}}}
@@ -117,3 +119,17 @@ mistakes:
 
 behaviour:
   updates: the replicas one at a time, then a switchover, then the former primary
+---
+like: PostgresCluster
+name: Percona Operator for PostgreSQL
+version: 3.0.0
+source: >-
+  read in github.com/percona/percona-postgresql-operator, which makes a PostgresCluster of it and has a fork of Crunchy's
+  controller: ToCrunchy in pkg/apis/pgv2.percona.com/v2/perconapgcluster_types.go; percona/controller/pgcluster/finalizer.go
+group: pgv2.percona.com
+kind: PerconaPGCluster
+versions: [v2]
+defaults: {spec: {pause: false}}
+variables:
+  is_stopped: ${spec.pause}
+  deletes_claims: ${resource.metadata.?finalizers.orValue([]).exists(f, f == "percona.com/delete-pvc")}
