@@ -460,6 +460,12 @@
 - id: cloudnativepg
   image: ghcr.io/cloudnative-pg/postgresql:17.2
   command: /controller/manager instance run
+- id: dragonfly
+  image: docker.dragonflydb.io/dragonflydb/dragonfly:v1.39.0
+  command: dragonfly --admin_port=9999 --admin_nopass
+- id: mariadb-replication
+  image: mariadb:11.8.8
+  env: {MARIADB_REPL_ENABLED: "true"}
 - id: influxdb-enterprise
   image: influxdb:1.11-data
   env: {INFLUXDB_ENTERPRISE_LICENSE_KEY: x}

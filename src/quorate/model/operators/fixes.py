@@ -77,7 +77,8 @@ def _written_field(field: str, product: Product) -> str:
         own = f"{entry.of.removeprefix('/').replace('/', '.')}."
         if own.startswith(f"{field}.") or f"{field}.".startswith(own):
             with suppress(TemplateError):
-                return dotted(render(next(iter(entry.set)), product.variables))
+                for variables in entry.instances(product.variables):
+                    return dotted(render(next(iter(entry.set)), variables))
     return ""
 
 

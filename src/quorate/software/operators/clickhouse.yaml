@@ -158,7 +158,7 @@ sets:
       /spec/defaults/templates/podTemplate: default
       /spec/templates/podTemplates: [{name: default, podDistribution: [{type: ShardAntiAffinity}]}]
   - of: /spec/template/spec/topologySpreadConstraints
-    if: ${group.template_index >= 0}
+    if: ${group.template_index >= 0 && size(groups) == 1}
     set: {"/spec/templates/podTemplates/${group.template_index}/spec/topologySpreadConstraints": "${value}"}
 
 objects:

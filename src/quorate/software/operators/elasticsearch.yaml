@@ -63,7 +63,7 @@ sets:
     # Each node set has a Service of its own. A common one says that they are one cluster.
     serviceName: ${name}-es-transport
     # Before a scale-down deletes PVCs, the operator moves their data away.
-    persistentVolumeClaimRetentionPolicy: {if: '${spec.volumeClaimDeletePolicy != "DeleteOnScaledownOnly"}', whenDeleted: Delete}
+    persistentVolumeClaimRetentionPolicy: {whenDeleted: '${spec.volumeClaimDeletePolicy == "DeleteOnScaledownOnly" ? "Retain" : "Delete"}'}
     template:
       metadata:
         labels:
@@ -146,6 +146,11 @@ assumed:
   text: no enterprise license, with which the operator makes a PodDisruptionBudget for each role
 
 mistakes:
+- if: ${has_default_budget && size(single_roles) > 0}
+  field: spec.nodeSets
+  message: only one of its ${nodes} nodes has the role ${single_roles.join(", ")}, so the operator's PodDisruptionBudget blocks each drain
+  why: the operator allows no eviction of any pod while a single master, data or ingest node could be lost, also if the cluster is green
+  fix: give the role to more nodes; three for master
 - for-each: {pool: "${pools}"}
   if: >-
     ${size(pool.set.volumeClaimTemplates) == 0 && pool.roles.exists(r, r.startsWith("data"))

@@ -53,8 +53,13 @@ sets:
   - {of: /spec/template/spec/nodeSelector, set: {"/spec/pools/${pool_index}/nodeSelector": "${value}"}}
   - of: /spec/template/spec/topologySpreadConstraints
     set: {"/spec/pools/${pool_index}/topologySpreadConstraints": "${value}"}
-  - {of: /spec/template/spec/containers/0/readinessProbe, set: {/spec/readiness: "${value}"}}
-  - {of: /spec/template/spec/containers/0/livenessProbe, set: {/spec/liveness: "${value}"}}
+  - of: /spec/template/spec/containers
+    set: {/spec/readiness: "${value[0].?readinessProbe}", /spec/liveness: "${value[0].?livenessProbe}"}
+
+assumed:
+- if: ${!has(spec.readiness) && spec.pools.exists(pool, pool.servers > 1)}
+  text: a server needs some seconds to join the others; the operator sets no probe that waits for that
+  checks: [readiness-probe-missing]
 
 backups: []
 

@@ -82,10 +82,10 @@ sets:
   - {of: /spec/template/spec/nodeSelector, set: {"/spec/nodePools/${pool_index}/nodeSelector": "${value}"}}
   - of: /spec/template/spec/topologySpreadConstraints
     set: {"/spec/nodePools/${pool_index}/topologySpreadConstraints": "${value}"}
-  # Budgets of several pools would each allow an eviction. One over all of them is an object of its own.
+  # One over several pools is an object of its own.
   - of: PodDisruptionBudget
-    if: ${size(spec.nodePools) == 1}
-    set: {/spec/nodePools/0/pdb: {enable: true, maxUnavailable: 1}}
+    if: ${size(spec.nodePools) == 1 || (domain + "/opensearch-nodepool") in value.spec.selector.?matchLabels.orValue({})}
+    set: {"/spec/nodePools/${pool_index}/pdb": {enable: true, maxUnavailable: 1}}
 
 objects:
 - for-each: {pool: "${spec.nodePools}"}

@@ -88,8 +88,7 @@ sets:
     serviceName: ${name}-${part.replset}
     podManagementPolicy: OrderedReady
     persistentVolumeClaimRetentionPolicy:
-      if: ${resource.metadata.?finalizers.orValue([]).exists(f, f.endsWith("delete-psmdb-pvc"))}
-      whenDeleted: Delete
+      whenDeleted: '${resource.metadata.?finalizers.orValue([]).exists(f, f.endsWith("delete-psmdb-pvc")) ? "Delete" : "Retain"}'
     updateStrategy: {if: '${spec.updateStrategy == "OnDelete"}', type: OnDelete}
     template: {metadata: {labels: "${fields.?labels}"}}
   pod:

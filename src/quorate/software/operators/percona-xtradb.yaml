@@ -60,8 +60,7 @@ sets:
   spec:
     podManagementPolicy: OrderedReady
     persistentVolumeClaimRetentionPolicy:
-      if: ${resource.metadata.?finalizers.orValue([]).exists(f, f.endsWith("delete-pxc-pvc"))}
-      whenDeleted: Delete
+      whenDeleted: '${resource.metadata.?finalizers.orValue([]).exists(f, f.endsWith("delete-pxc-pvc")) ? "Delete" : "Retain"}'
     updateStrategy: {if: '${spec.updateStrategy == "OnDelete"}', type: OnDelete}
     template: {metadata: {labels: "${pxc.?labels}"}}
   pod:

@@ -45,7 +45,7 @@ sets:
   replicas: ${spec.replicas}
   labels: ${own}
   software: ${software}
-  # The real Service is shared by all resources of the kind in a namespace. Members of one would be taken for one group.
+  # The real Service is shared by all resources of the kind in a namespace, which are not one application.
   spec:
     podManagementPolicy: ${spec.podManagementPolicy}
     updateStrategy: ${spec.?updateStrategy}
@@ -89,10 +89,22 @@ sets:
   - spec: {template: {spec: {containers: ["${spec.containers.filter(c, c.name == program)}"]}}}
   fixes:
   - {of: /spec/replicas, set: {/spec/replicas: "${value}"}}
-  - {of: /spec/template/spec/affinity, set: {/spec/affinity: "${value}"}}
+  - {of: /spec/template/spec/affinity, if: "${spec.shards <= 1}", set: {/spec/affinity: "${value}"}}
+  # All shards get the same rule, so it cannot name one.
+  - of: /spec/template/spec/affinity
+    if: ${spec.shards > 1}
+    set:
+      /spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution:
+      - ${spec.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution}
+      - topologyKey: kubernetes.io/hostname
+        labelSelector: {matchLabels: {app.kubernetes.io/name: prometheus, prometheus: "${name}"}}
+        matchLabelKeys: [operator.prometheus.io/shard]
   - {of: /spec/template/spec/nodeSelector, set: {/spec/nodeSelector: "${value}"}}
-  - {of: /spec/template/spec/topologySpreadConstraints, set: {/spec/topologySpreadConstraints: "${value}"}}
+  - {of: /spec/template/spec/topologySpreadConstraints, if: "${spec.shards <= 1}", set: {/spec/topologySpreadConstraints: "${value}"}}
   - {of: /spec/template/spec/terminationGracePeriodSeconds, set: {/spec/terminationGracePeriodSeconds: "${value}"}}
+  - of: /spec/template/spec/containers
+    if: ${size(spec.containers) == 0}
+    set: {/spec/containers: [{name: "${program}", readinessProbe: "${value[0].?readinessProbe}"}]}
   - of: /spec/persistentVolumeClaimRetentionPolicy
     if: ${resource.kind != "ThanosRuler"}
     set: {/spec/persistentVolumeClaimRetentionPolicy: "${value}"}

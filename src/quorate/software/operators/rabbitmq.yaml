@@ -80,6 +80,11 @@ sets:
   - {of: /spec/podManagementPolicy, set: {/spec/override/statefulSet/spec/podManagementPolicy: "${value}"}}
   - {of: /spec/updateStrategy, set: {/spec/override/statefulSet/spec/updateStrategy: "${value}"}}
 
+assumed:
+- if: ${spec.replicas > 1}
+  text: pods that stop at the same moment all pass the operator's preStop hook, which waits while a queue would lose its quorum
+  checks: [budget-missing]
+
 backups: []
 
 mistakes:

@@ -40,7 +40,7 @@ sets:
   labels: {app.kubernetes.io/component: "${role}"}
   software: '${is_redis ? null : dyn("redis-sentinels")}'
   spec:
-    persistentVolumeClaimRetentionPolicy: {if: "${is_redis && has_claim && !spec.redis.storage.keepAfterDeletion}", whenDeleted: Delete}
+    persistentVolumeClaimRetentionPolicy: {whenDeleted: '${spec.redis.storage.keepAfterDeletion ? "Retain" : "Delete"}', if: "${is_redis && has_claim}"}
   pod:
     priorityClassName: ${fields.?priorityClassName}
     nodeSelector: ${fields.?nodeSelector}

@@ -65,9 +65,10 @@ sets:
       # Sentinels only watch what is recognised, whatever the image is called.
       image: '${size(sentinels) > 0 ? "quay.io/opstree/redis" : spec.kubernetesConfig.image}'
       resources: ${part.fields.?resources.or(spec.kubernetesConfig.?resources)}
-      # They stand for redis.conf.
+      # They stand for redis.conf, and for the operator's repairs.
       env:
       - {if: "${has_claim}", name: REDIS_AOF_ENABLED, value: "yes"}
+      - {if: '${resource.kind == "RedisCluster"}', name: AFTER_A_FULL_STOP, value: the operator runs cluster meet}
       - if: ${size(configurations) > 0}
         name: REDIS_CONF
         value: "\n${configurations[0].data.transformList(file, text, string(text)).join('\\n')}"
@@ -203,6 +204,3 @@ mistakes:
   field: spec.persistenceEnabled
   message: spec.storage.volumeClaimTemplate is ignored without persistenceEnabled, so the data is in no volume
   fix: create a cluster with persistenceEnabled, and move the data to it
-behaviour:
-  not-applicable:
-    restart-all: the operator introduces the members to each other again, which is not simulated
