@@ -104,7 +104,7 @@ class Patch:
         """Return the patch that makes `new` of `old`: a strategic merge patch, or a merge patch for a custom resource."""
         resource = api_resources.by_kind(new["apiVersion"], new["kind"])
         if resource is None:
-            return cls(ObjectRef.of(new), _merge_difference(old, new), old=old, new=new)
+            return cls(ObjectRef.of(new), merge_difference(old, new), old=old, new=new)
         return cls(ObjectRef.of(new), strategic_difference(resource.type, old, new), "strategic", old=old, new=new)
 
 
@@ -497,10 +497,9 @@ def _have_different_names(items: Sequence[Any]) -> bool:
     return len(set(map(item_name, items)) - {""}) == len(items)
 
 
-def _merge_difference(old: Any, new: Any) -> Any:
+def merge_difference(old: Any, new: Any) -> Any:
+    """Return the JSON merge patch that makes `new` of `old`."""
     if not (isinstance(old, dict) and isinstance(new, dict)):
         return new
     removed = {key: None for key in old if key not in new}
-    return removed | {
-        key: _merge_difference(old.get(key), value) for key, value in new.items() if old.get(key) != value
-    }
+    return removed | {key: merge_difference(old.get(key), value) for key, value in new.items() if old.get(key) != value}
