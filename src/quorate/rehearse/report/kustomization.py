@@ -7,9 +7,9 @@ from quorate.kube.objects import name_of
 from quorate.model.fix import Edit
 from quorate.model.manifests import Manifest
 from quorate.model.workload import namespace_of
-from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.fix_evaluation import EvaluatedFix
 from quorate.rehearse.fixes import strategic_patch
+from quorate.sources.chart_values.candidates import merged
 
 KUSTOMIZATION = "kustomization.yaml"
 MANIFESTS = "manifests.yaml"

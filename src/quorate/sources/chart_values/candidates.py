@@ -42,7 +42,7 @@ def words_of(*names: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(word.lower() for word in words if len(word) > 2))
 
 
-def distance(keys: Iterable[str], words: Collection[str]) -> int:
+def _distance(keys: Iterable[str], words: Collection[str]) -> int:
     """Return a number that is lower for keys that are called like a component."""
     return sum(-1 if _is_named(key, words) else 1 for key in keys)
 
@@ -69,12 +69,14 @@ class _Way:
 class TemplateValues:
     """Finds values for a field among what one template writes.
 
-    values    those of the chart with those of the user
-    words     what the container and the component are called, the most telling first
-    members   the number of pods of the workload
+    mentioned   the paths of all values that it reads
+    values      those of the chart with those of the user
+    words       what the container and the component are called, the most telling first
+    members     the number of pods of the workload
     """
 
     outputs: Value
+    mentioned: Collection[Keys]
     values: Obj
     words: Sequence[str]
     members: int
@@ -93,6 +95,14 @@ class TemplateValues:
         else:
             found = self._solved(ways, known=len(min((k.conditions for k in kinds), key=len, default=())))
         return [merged(nested(path, value) for path, value in settings.items()) for settings in found]
+
+    def usual(self, field: Field) -> list[Obj]:
+        """Return values by their usual names, among those that the template reads; among all if it computes its whole object."""
+        paths = filter(None, (self.keys_of(Path(("Values", *keys))) for keys in self.mentioned))
+        keys = merged(nested(path, {}) for path in sorted(paths))
+        is_computed = not any(output.keys == ("kind",) for output in self.outputs)
+        value = merge_difference(field.old, field.new)
+        return usual_values(field.name, value, merge(keys, self.values) if is_computed else keys, self.words)
 
     def _limits(self, field: Field) -> list[_Way]:
         """One eviction at a time can be said in two ways. A chart may have only one of them, or a default for the other."""
@@ -185,7 +195,7 @@ class TemplateValues:
     def _solved(self, ways: Iterable[_Way], known: int = 0) -> list[Settings]:
         """`known`: so many of the outermost conditions hold, as the object is there."""
         found = [s for way in ways if (s := self._solve(way, known)) and any(self._at(k) != v for k, v in s.items())]
-        return sorted(found, key=lambda s: (_size(s), min(distance(keys[:-1], self.words) for keys in s)))
+        return sorted(found, key=lambda s: (_size(s), min(_distance(keys[:-1], self.words) for keys in s)))
 
     def _solve(self, way: _Way, known: int) -> Settings | None:
         """Return its values, after those that make its conditions hold; None if no value does."""
@@ -275,7 +285,7 @@ def usual_values(field: str, value: Any, chart_values: Obj, words: Collection[st
     for path, section in _sections(chart_values):
         for number, shape in enumerate(shapes().get(field, [{field: "$"}])):
             if shape.keys() <= section.keys():
-                ranked.append(((distance(path, words), _unknown_keys(shape, section), number), path, shape))
+                ranked.append(((_distance(path, words), _unknown_keys(shape, section), number), path, shape))
     ranked.sort(key=lambda entry: entry[0])
     return [nested(path, _filled(shape, value)) for _, path, shape in ranked]
 

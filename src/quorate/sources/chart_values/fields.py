@@ -29,6 +29,10 @@ class Field:
     new: Any = field(default=None, compare=False)
 
     @property
+    def owner(self) -> tuple[str, str]:
+        return self.kind, self.object_name
+
+    @property
     def name(self) -> str:
         """What keys.yaml calls it."""
         return "budget" if self.kind == BUDGET else self.path[-1] if self.path else self.kind

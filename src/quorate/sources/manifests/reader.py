@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from quorate.errors import UsageError
-from quorate.kube import Obj, go_yaml
+from quorate.kube import go_yaml
 from quorate.kube.api_resources import resource_of
 from quorate.kube.indexer import Indexer
 from quorate.kube.objects import spec_of, with_spec
@@ -115,14 +115,6 @@ def _read(path: str) -> list[Manifest]:
         raise ManifestError(f"{path}: no such file or folder") from None
     except OSError as error:
         raise ManifestError(f"{path}: {error.strerror}") from None
-
-
-def with_values(manifests: Sequence[Manifest], chart: Chart, values: Obj) -> list[Manifest]:
-    """Return the manifests with those of this chart rendered again, with these values added. Raises ManifestError."""
-    try:
-        return [*(m for m in manifests if m.chart != chart), *render(chart, values)]
-    except RenderError as error:
-        raise ManifestError(str(error)) from None
 
 
 def check_complete(manifests: Sequence[Manifest]) -> None:

@@ -1,45 +1,53 @@
 """Render a chart with the user's helm, in a copy that has its dependencies. The result is cached by content."""
 
-import json
-import os
-import re
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
-from tempfile import TemporaryDirectory
-from typing import Any
-
-import orjson
-
 from quorate.kube import Obj
-from quorate.kube.api_resources import built_in_resources, resource_of
+from quorate.kube.api_resources import built_in_resources
+from quorate.kube.api_resources import resource_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import is_namespaced
-from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
+from quorate.model.manifests import Chart
+from quorate.model.manifests import ChartReference
+from quorate.model.manifests import HELM_HOOK
+from quorate.model.manifests import Manifest
 from quorate.software.configuration import names_server
-from quorate.software.servers import WITHOUT_DATA, usual_ports
-from quorate.sources.manifests.chart_files import (
-    Files,
-    Package,
-    all_files,
-    dependencies_in,
-    mapping_in,
-    read_file,
-    read_package,
-    subchart,
-    unpacked,
-    within,
-    write_files,
-)
-from quorate.sources.manifests.documents import ManifestError, manifests_in
-from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart
-from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
-from quorate.system.cache import cache_key, load, store
+from quorate.software.servers import WITHOUT_DATA
+from quorate.software.servers import usual_ports
+from quorate.sources.manifests.chart_files import Files
+from quorate.sources.manifests.chart_files import Package
+from quorate.sources.manifests.chart_files import all_files
+from quorate.sources.manifests.chart_files import dependencies_in
+from quorate.sources.manifests.chart_files import mapping_in
+from quorate.sources.manifests.chart_files import read_file
+from quorate.sources.manifests.chart_files import read_package
+from quorate.sources.manifests.chart_files import subchart
+from quorate.sources.manifests.chart_files import unpacked
+from quorate.sources.manifests.chart_files import within
+from quorate.sources.manifests.chart_files import write_files
+from quorate.sources.manifests.documents import ManifestError
+from quorate.sources.manifests.documents import manifests_in
+from quorate.sources.manifests.fetching import NO_PLUGINS
+from quorate.sources.manifests.fetching import VERSION
+from quorate.sources.manifests.fetching import fetch_chart
+from quorate.sources.manifests.programs import RenderError
+from quorate.sources.manifests.programs import Stateful
+from quorate.sources.manifests.programs import kustomize_command
+from quorate.sources.manifests.programs import locate
+from quorate.sources.manifests.programs import run
+from quorate.system.cache import cache_key
+from quorate.system.cache import load
+from quorate.system.cache import store
+from tempfile import TemporaryDirectory
+from typing import Any
+import json
+import orjson
+import os
+import re
 
 KUBERNETES_VERSION = "1.36.0"
 """What charts see as .Capabilities.KubeVersion by default: the version that the rehearsal simulates."""
-VALUE = lazy_regex(r"\.Values\.([\w.]*\w)")
-"""A value to which a template refers."""
 BIG_SCHEMA = lazy_regex(r"^( +)openAPIV3Schema:\n(?:\1 .*\n|\n){300,}+", re.MULTILINE)
 STORAGE = lazy_regex(r"statefulset|volumeclaim|storageclass|persistence")
 """Every chart that can create a stateful workload has one of these words in lower case, or the name of a server."""
@@ -82,6 +90,14 @@ def release_name(chart: Chart) -> str:
 def files_of(chart: Chart) -> Files:
     """Return the files of a chart, with its dependencies. Raises RenderError."""
     return unpacked(_LoadedChart(chart).load())
+
+
+def values_given(chart: Chart) -> list[bytes]:
+    """Return the texts of a release's values, the weakest first. Raises RenderError."""
+    loaded = _LoadedChart(chart)
+    if chart.default_values:
+        loaded.load()
+    return [*loaded.default_values(), *map(loaded.values_file, chart.values), *map(str.encode, chart.inline)]
 
 
 class _LoadedChart:
@@ -338,20 +354,3 @@ def _persists(values: Any) -> bool:
         if is_on or (value and re.fullmatch("existingClaim|volumeClaimTemplates?", key)):
             return True
     return any(map(_persists, values.values()))
-
-
-def values_of(chart: Chart, subcharts: tuple[str, ...] = ()) -> Obj:
-    """Return the chart's own values.yaml, or that of a subchart by the names under which each has the next.
-
-    Keys that only the templates name are {}. Raises RenderError.
-    """
-    files = files_of(chart)
-    for name in subcharts:
-        files = unpacked(subchart(files, name))
-    values = mapping_in(files.get("values.yaml", b""))
-    for template in (content for file, content in sorted(files.items()) if file.startswith("templates/")):
-        for keys in VALUE.findall(template.decode("utf-8", "replace")):
-            section: Any = values
-            for key in keys.split("."):
-                section = section.setdefault(key, {}) if isinstance(section, dict) else None
-    return values
