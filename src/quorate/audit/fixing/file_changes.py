@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from quorate.audit.engine import BUILT, STDIN, is_written
+from quorate.audit.engine import BUILT, STDIN
+from quorate.audit.fixing.places import file_and_line
 from quorate.audit.fixing.yaml_edits import EditError, Editor, Style, canonical, document_spans, parse, style_of
 from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, documents
@@ -104,12 +105,6 @@ def _with_document(text: str, obj: Obj, style: Style) -> str:
 
 
 # The file in which each change of a fix is made, and why some have none.
-
-
-def file_and_line(place: str) -> tuple[str, int] | None:
-    """Return ("k8s/db.yaml", 12) for "k8s/db.yaml:12"; None for what was rendered, piped or read from a cluster."""
-    file, _, line = place.rpartition(":")
-    return (file, int(line)) if is_written(place) else None
 
 
 def why_without_file(finding: Finding, given: Evidence) -> str:

@@ -109,6 +109,70 @@ def document_spans(text: str) -> Iterator[tuple[int, int, bool]]:
     yield start, len(text), False
 
 
+Key = str | int
+"""A key of a map; the position or the name of an item of a list."""
+
+
+def _document_at(text: str, line: int) -> tuple[Node, str, int] | None:
+    """Return the document that has this line or follows it: (its root, its text, the line on which that begins)."""
+    first, done = 1, 0
+    for start, end, _ in document_spans(text):
+        first, done, part = first + text.count("\n", done, start), start, text[start:end]
+        if first + part.rstrip().count("\n") >= line and re.search(r"(?m)^\s*[^\s#]", part):
+            return parse(part), part, first
+    return None
+
+
+def _child(node: Node, key: Key) -> tuple[Node, Node] | None:
+    """Return (what begins the entry or item, its value)."""
+    for number, item in enumerate(node.children if node.kind == "list" else ()):
+        named = (_child(item, "metadata") or (item, item))[1]
+        if key == number or ((name := _child(named, "name")) and name[1].text == key):
+            return item, item
+    return next((entry for entry in reversed(node.entries) if entry[0].text == key), None)
+
+
+def line_of(text: str, line: int, path: Sequence[Key]) -> tuple[int, int]:
+    """Follow a path in the document at a line, also into a text of YAML. Return (how many keys are there, the last one's line).
+
+    Raises EditError.
+    """
+    if (document := _document_at(text, line)) is None:
+        return 0, line
+    node, part, first = document
+    for depth, key in enumerate(path):
+        if node.style == "|":
+            more, inner = line_of(node.text, 1, path[depth:])
+            return depth + more, line + inner if more else line
+        if (child := _child(node, key)) is None:
+            return depth, line
+        node, line = child[1], first + part.count("\n", 0, child[0].start)
+    return len(path), line
+
+
+def path_at(text: str, line: int, key: str) -> tuple[int, tuple[Key, ...]]:
+    """Return (the line of a document, the path of the text under `key` in its list item that has this line, else ())."""
+    if (document := _document_at(text, line)) is None:
+        return line, ()
+    root, part, first = document
+    for name, items in root.entries:
+        for number, item in enumerate(items.children if items.kind == "list" else ()):
+            if first + part.count("\n", 0, item.start) <= line <= first + part.count("\n", 0, item.end):
+                path = (name.text, number, key) if _child(item, key) else (name.text, number)
+                return first + part.count("\n", 0, root.start), path
+    return line, ()
+
+
+def value_in(text: str, line: int, path: Sequence[Key]) -> Any:
+    """Return the value at a path in the document at a line; None if there is none. Text counts as YAML. Raises YamlError."""
+    value = go_yaml.load(document[1]) if (document := _document_at(text, line)) else None
+    for key in path:
+        parts = dict(enumerate(value)) if isinstance(value, list) else value
+        value = parts.get(key) if isinstance(parts, dict) else None
+        value = go_yaml.load(value) if isinstance(value, str) else value
+    return value
+
+
 def line_start(text: str, offset: int) -> int:
     return text.rfind("\n", 0, offset) + 1
 

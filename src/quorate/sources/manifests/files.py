@@ -4,8 +4,8 @@ import codecs
 import os
 import stat
 import tempfile
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -14,6 +14,26 @@ from quorate.system.files import move_into_place
 
 ENCODINGS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", b"": "utf-8"}
 """By byte-order mark."""
+
+
+_edited: dict[str, bytes] = {}
+"""By real path."""
+
+
+def read_bytes(path: Path) -> bytes:
+    """Return the content of a file of manifests or values, or what `as_if_written` has for it. Raises OSError."""
+    edited = _edited.get(os.path.realpath(path)) if _edited else None
+    return path.read_bytes() if edited is None else edited
+
+
+@contextmanager
+def as_if_written(contents: Mapping[Path, bytes]) -> Iterator[None]:
+    """Let all threads read these contents in place of those of the files. So edits are tried before a file is touched."""
+    _edited.update((os.path.realpath(path), content) for path, content in contents.items())
+    try:
+        yield
+    finally:
+        _edited.clear()
 
 
 class ManifestFileError(QuorateError):

@@ -1,0 +1,125 @@
+"""Where the user makes a fix: in the manifest, in the kustomize patch that sets the field, or in the values of a chart."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from quorate.audit.engine import is_written
+from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, path_at, value_in
+from quorate.kube.go_yaml import YamlError, decode
+from quorate.model import discovery
+from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.fix import Edit, ObjectRef, item_name
+from quorate.model.manifests import Manifest, ValuesPlace
+from quorate.sources.manifests.files import read_bytes
+
+Texts = Callable[[str], str]
+"""Returns the text of a file."""
+
+
+def file_and_line(place: str) -> tuple[str, int] | None:
+    """Return ("k8s/db.yaml", 12) for "k8s/db.yaml:12"; None for what was rendered, piped or read from a cluster."""
+    file, _, line = place.rpartition(":")
+    return (file, int(line)) if is_written(place) else None
+
+
+def manifest_of(change: Edit | None, finding: Finding, given: Evidence) -> Manifest | None:
+    """Return the object that an edit changes; for a new object, or without an edit, the one that the finding is about."""
+    own = finding.workload or finding.subject
+    refs = [own, finding.subject] if change is None else [finding.subject, own]
+    if change is not None and change.old is not None:
+        ref = ObjectRef.of(change.old)
+        refs = [ref, *(replace(ref, namespace=name) for name in (own.namespace, ""))]
+    return next(filter(None, (discovery.manifest_of(given, ref) for ref in refs)), None)
+
+
+def changed_paths(old: Any, new: Any) -> Iterator[tuple[Key, ...]]:
+    """Yield the paths of what differs. An item of a list is given by its name, or else by its position."""
+    if isinstance(new, list) and isinstance(old, list) and len(old) == len(new):
+        old, new = ({item_name(item) or number: item for number, item in enumerate(items)} for items in (old, new))
+    if isinstance(new, dict) and new:
+        old = old if isinstance(old, dict) else {}
+        for key in new | old:
+            yield from ((key, *rest) for rest in changed_paths(old.get(key), new.get(key)))
+    elif old != new:
+        yield ()
+
+
+def patch_with(manifest: Manifest, paths: Sequence[tuple[Key, ...]], texts: Texts) -> tuple[ValuesPlace, int] | None:
+    """Return the last kustomize patch that sets one of these fields, and how many of their keys lead to what it holds.
+
+    That is 0 for a strategic merge patch. Of a JSON patch the place is that of the operation's value.
+    """
+    for file, line in filter(None, map(file_and_line, reversed(manifest.patches))):
+        line, inline = path_at(texts(file), line, "patch")
+        patch = value_in(texts(file), line, inline)
+        if isinstance(patch, dict) and any(_sets(patch, path) for path in paths):
+            return ValuesPlace(file, line, inline), 0
+        for number, operation in reversed(list(enumerate(patch))) if isinstance(patch, list) else ():
+            keys = pointer_keys(operation)
+            if "value" in operation and any(_leads_to(keys, path, manifest.obj) for path in paths):
+                return ValuesPlace(file, line, (*inline, number, "value")), len(keys)
+    return None
+
+
+def pointer_keys(operation: Any) -> list[str]:
+    return [key.replace("~1", "/").replace("~0", "~") for key in str(operation.get("path")).split("/")[1:]]
+
+
+def _sets(tree: Any, path: Sequence[Key]) -> bool:
+    """Whether a patch has a value at the path, or a list or scalar above it, which replaces that of the base."""
+    if isinstance(tree, list) and path and all(map(item_name, tree)):
+        tree = {item_name(item): item for item in tree}
+    return not path or not isinstance(tree, dict) or (path[0] in tree and _sets(tree[path[0]], path[1:]))
+
+
+def _leads_to(keys: Sequence[str], path: Sequence[Key], tree: Any) -> bool:
+    for key, step in zip(keys, path, strict=False):
+        parts = dict(enumerate(tree)) if isinstance(tree, list) else tree if isinstance(tree, dict) else {}
+        own = int(key) if isinstance(tree, list) and key.isdigit() else key
+        tree = parts.get(own)
+        if step != own and not (isinstance(own, int) and step == item_name(tree)):
+            return False
+    return len(keys) <= len(path)
+
+
+def with_lines(findings: Sequence[Finding], given: Evidence) -> list[Finding]:
+    """Return the findings, each with the line that its fix changes as its place, or the nearest that is written yet."""
+    texts = cache(lambda file: decode(read_bytes(Path(file))) if Path(file).is_file() else "")
+    placed = list(findings)
+    for number, finding in enumerate(findings if not given.is_live else ()):
+        with suppress(OSError, EditError, YamlError):
+            placed[number] = _with_line(finding, given, texts)
+    return placed
+
+
+def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
+    offer, change = finding.fix.values, next((c for c in finding.fix.edits if c.old is not None), None)
+    manifest = manifest_of(change, finding, given) if change else discovery.manifest_of(given, finding.subject)
+    paths: list[tuple[Key, ...]] = []
+    if offer is not None and offer.values:
+        at, paths = offer.at, list(changed_paths(None, offer.values))
+    elif manifest is None or (found := file_and_line(manifest.source)) is None:
+        return finding
+    elif manifest.chart is not None:
+        at = manifest.chart.values_at
+    else:
+        at = ValuesPlace(*found)
+        if change is not None:
+            paths = list(changed_paths(change.old, change.new))
+        elif not finding.fix.edits:  # else a new object goes beside this one
+            keys = re.findall(r"[^.\[\]]+", finding.field)
+            paths = [tuple(int(key) if key.isdecimal() else key for key in keys)]
+        if patch := patch_with(manifest, paths, texts):
+            at, paths = patch[0], [path[patch[1] :] for path in paths]
+            steps = (replace(s, place=f"{at.file}:{at.line}") if s is change else s for s in finding.fix.steps)
+            finding = replace(finding, fix=replace(finding.fix, steps=tuple(steps)))
+    if at is None or not texts(at.file):
+        return finding
+    _, line = max((line_of(texts(at.file), at.line, (*at.path, *p)) for p in paths or [()]), key=lambda pair: pair[0])
+    return replace(finding, place=f"{at.file}:{line}")
