@@ -1,9 +1,18 @@
 """What other commands may use of `audit`: to run one, and what it reads from a cluster."""
 
-from collections.abc import Callable, Sequence
-
-from quorate.audit.configuration import Configuration, configured, read_configuration
-from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
+from collections.abc import Callable
+from collections.abc import Sequence
+from quorate.audit.baseline import Baseline
+from quorate.audit.baseline import with_baseline
+from quorate.audit.configuration import Configuration
+from quorate.audit.configuration import configured
+from quorate.audit.configuration import read_configuration
+from quorate.audit.engine import AuditResult
+from quorate.audit.engine import audit
+from quorate.audit.engine import combined
+from quorate.audit.engine import ignore_progress
+from quorate.audit.fixing.places import with_lines
+from quorate.audit.fixing.values import with_values
 from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
@@ -21,16 +30,20 @@ def run_audit(
     configuration: Configuration | None = None,
     *,
     jobs: int | None = None,
+    baseline: Baseline | None = None,
     on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:
     """Run these checks, by default all, on one environment or several. Raises WorkerError.
 
-    With a configuration, annotations that ignore findings count too.
+    With a configuration, annotations that ignore findings count too. For what a baseline accepts no values of charts are
+    looked for.
     """
     environments = [given] if isinstance(given, Evidence) else given
     with workers(jobs) as mapper:
         return combined(
-            audit_each(environments, load() if checks is None else checks, configuration, mapper, on_progress)
+            audit_each(
+                environments, load() if checks is None else checks, configuration, mapper, on_progress, baseline or {}
+            )
         )
 
 
@@ -40,6 +53,7 @@ def audit_each(
     configuration: Configuration | None,
     mapper: Mapper,
     on_progress: Callable[[str], None],
+    baseline: Baseline,
 ) -> list[AuditResult]:
     """Return a result for each environment. They share the workers, and through the cache their simulations."""
     results, step = [], ""
@@ -50,5 +64,8 @@ def audit_each(
     for number, given in enumerate(environments, 1):
         step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
         result = audit(given, checks, CachingSimulator, mapper, tell)
-        results.append(result if configuration is None else configured(result, given, configuration))
+        result = result if configuration is None else configured(result, given, configuration)
+        shown = {f.key for f in with_baseline(result, baseline, None).findings}
+        findings = with_values(result.findings, given, shown, tell)
+        results.append(replace(result, findings=tuple(with_lines(findings, given))))
     return results

@@ -15,7 +15,8 @@ from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix
 from quorate.rehearse.fixes import Proposal
 from quorate.rehearse.report.advice import what_to_do
-from quorate.sources.manifests.reader import read_manifests, with_values
+from quorate.sources.chart_values.search import ValuesSearch
+from quorate.sources.manifests.reader import read_manifests
 
 pytestmark = pytest.mark.skipif(shutil.which("helm") is None, reason="no helm here")
 NO_BUDGET = Path(__file__).parents[3] / "examples" / "spoiled" / "etcd-no-budget.yaml"
@@ -42,7 +43,7 @@ def write_chart(folder: Path, name: str, template: str, values: str = VALUES) ->
 
 
 def rehearsed(chart: Chart, values: dict | None = None, drill: str = "node-drain") -> Report:
-    manifests = with_values(read_manifests([], chart=chart), chart, values or {})
+    manifests = ValuesSearch(chart).with_values(read_manifests([], chart=chart), values or {})
     return rehearse_manifests(manifests, [d for d in drills() if d.name == drill], seed=0, jobs=1)
 
 
@@ -84,7 +85,7 @@ def test_the_values_of_a_subchart_stand_under_its_alias(tmp_path: Path) -> None:
 def test_a_value_that_does_not_help_is_not_offered(tmp_path: Path, template: str) -> None:
     fix = fix_of(Chart(str(write_chart(tmp_path / "db", "db", template))))
     assert fix.values.values == {} and fix.patches == fix.proposal.fix.edits
-    assert fix.values.heading == "chart db has no known value for this"
+    assert fix.values.heading == "chart db has no known value for this: change its templates"
 
 
 @pytest.mark.parametrize("replicas", [3, 4])

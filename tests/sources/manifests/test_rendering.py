@@ -1,20 +1,24 @@
 """Kustomizations and charts, built with the user's tools, and the values that a chart has."""
 
-import json
-import pickle
-import shutil
-import tarfile
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
-
-import pytest
-
 from quorate.kube import go_yaml
-from quorate.model.manifests import Chart, ChartReference, RenderOptions
+from quorate.model.manifests import Chart
+from quorate.model.manifests import ChartReference
+from quorate.model.manifests import RenderOptions
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.reader import ManifestError, read_manifests
-from quorate.sources.manifests.rendering import release_name, render, values_of, without_big_schemas
+from quorate.sources.manifests.reader import ManifestError
+from quorate.sources.manifests.reader import read_manifests
+from quorate.sources.manifests.rendering import files_of
+from quorate.sources.manifests.rendering import release_name
+from quorate.sources.manifests.rendering import render
+from quorate.sources.manifests.rendering import without_big_schemas
+from typing import Any
+import json
+import pickle
+import pytest
+import shutil
+import tarfile
 
 pytestmark = pytest.mark.skipif(not shutil.which("helm"), reason="helm is not installed")
 
@@ -84,30 +88,13 @@ def pack(chart: Path, archive: Path) -> None:
         tar.add(chart, "packed")
 
 
-@pytest.mark.parametrize("packed", [False, True])
-def test_values_of_a_chart_and_of_a_subchart_by_its_alias(tmp_path: Path, packed: bool) -> None:
-    dependencies = "dependencies: [{name: db, alias: store}, {name: mq}]"
-    shop = write_chart(tmp_path / "shop", "shop", "replicas: 2\nstore: {replicas: 1}", dependencies)
-    write_chart(shop / "charts" / "mq", "mq", "")
-    pack(write_chart(tmp_path / "db", "db", "pod: {name: x}"), shop / "charts" / "db-1.0.0.tgz")
-    path = shop
-    if packed:
-        path = tmp_path / "shop-1.0.0.tgz"
-        pack(shop, path)
-    chart = Chart(str(path))
-    assert values_of(chart) == {"replicas": 2, "store": {"replicas": 1}, "pod": {"affinity": {}}}
-    assert values_of(chart, ("store",)) == {"replicas": {}, "pod": {"name": "x", "affinity": {}}}
-    assert values_of(chart, ("mq",)) == {"replicas": {}, "pod": {"affinity": {}}}
-    assert values_of(chart, ("other",)) == {}
-
-
 def test_an_archive_is_read_within_a_limit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("quorate.sources.manifests.chart_files.MAX_CHART", 1 << 20)
     (tmp_path / "values.yaml").write_text("#" * (2 << 20))
     with tarfile.open(tmp_path / "db.tgz", "w:gz") as archive:
         archive.add(tmp_path / "values.yaml", "db/values.yaml")
     with pytest.raises(RenderError, match="expands to more than 1 MB"):
-        values_of(Chart(str(tmp_path / "db.tgz")))
+        files_of(Chart(str(tmp_path / "db.tgz")))
 
 
 # What a repository declares

@@ -1,53 +1,37 @@
 """Finds the fixes of an audit that hold together, writes them into its files, and says what was done."""
 
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import replace
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from difflib import unified_diff
 from itertools import groupby
 from pathlib import Path
+
 from quorate.audit.api import run_audit
-from quorate.audit.baseline import Baseline
-from quorate.audit.baseline import with_baseline
+from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration
 from quorate.audit.engine import AuditResult
-from quorate.audit.fixing.file_changes import why_without_file
-from quorate.audit.fixing.file_changes import with_fixes
+from quorate.audit.fixing.file_changes import why_without_file, with_fixes
 from quorate.audit.fixing.places import file_and_line
 from quorate.audit.fixing.yaml_edits import EditError
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.scope import scopes_of
-from quorate.checks.trial import Simulator
-from quorate.checks.trial import built_in_drill
-from quorate.checks.trial import trial_objects
+from quorate.checks.trial import Simulator, built_in_drill, trial_objects
 from quorate.drills.drill_file import default_drills
 from quorate.drills.errors import RehearsalError
 from quorate.drills.trial import Mapper
-from quorate.drills.verdict import severity
-from quorate.drills.verdict import verdict_texts
+from quorate.drills.verdict import severity, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence
-from quorate.model.finding import Finding
-from quorate.model.finding import is_at_least
+from quorate.model.finding import Finding, is_at_least
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
-from quorate.report.document import Block
-from quorate.report.document import Item
-from quorate.report.document import Paragraph
-from quorate.sources.manifests.files import ManifestFile
-from quorate.sources.manifests.files import ManifestFileError
-from quorate.sources.manifests.files import read_for_writing
-from quorate.sources.manifests.files import replace_texts
-from quorate.sources.manifests.reader import ManifestError
-from quorate.sources.manifests.reader import evidence_of
-from quorate.sources.manifests.reader import manifests_in
+from quorate.report.document import Block, Item, Paragraph
+from quorate.sources.manifests.files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
+from quorate.sources.manifests.reader import ManifestError, evidence_of, manifests_in
 from quorate.system.workers import workers
-import re
 
 # What fixes make worse together: findings that appear, and drills that end worse.
 

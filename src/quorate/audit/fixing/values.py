@@ -1,6 +1,6 @@
 """Gives the fixes of objects that a chart renders as its values. The check itself confirms them on what helm renders then."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -19,10 +19,12 @@ from quorate.sources.manifests.programs import side_by_side
 from quorate.sources.manifests.reader import evidence_of
 
 
-def with_values(findings: Sequence[Finding], given: Evidence, on_progress: Callable[[str], None]) -> list[Finding]:
-    """Return the findings, with `Fix.values` for those whose edits all concern one chart."""
+def with_values(
+    findings: Sequence[Finding], given: Evidence, shown: Container[str], on_progress: Callable[[str], None]
+) -> list[Finding]:
+    """Return the findings, with `Fix.values` for those whose keys are `shown` and whose edits all concern one chart."""
     by_chart: dict[Chart, list[Finding]] = {}
-    for finding in findings:
+    for finding in (f for f in findings if f.key in shown):
         owners = (manifest_of(change, finding, given) for change in finding.fix.edits)
         if len(charts := {m and m.chart for m in owners}) == 1 and (chart := charts.pop()):
             by_chart.setdefault(chart, []).append(finding)

@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, reduce
 from importlib import resources
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
@@ -84,25 +84,43 @@ class TemplateValues:
     def candidates(self, field: Field) -> list[Obj]:
         """Return values, the fewest first."""
         is_new = field.old is None and (not field.path or field.kind == BUDGET)
-        kinds = [_Way({}, o.conditions) for o in self.outputs if o.keys == ("kind",) and o.term == field.kind]
-        if is_new and not kinds:
-            return []
-        ways = self._limits(field) if field.kind == BUDGET else [] if is_new else self._ways(field)
-        if is_new:
-            # Many charts have one template for several objects: each has its own condition around all its lines.
-            own = [kind + way for kind in kinds for way in ways if _starts_with(way.conditions, kind.conditions)]
-            found = self._solved(own) + self._solved(kinds)
-        else:
-            found = self._solved(ways, known=len(min((k.conditions for k in kinds), key=len, default=())))
+        found: list[Settings] = []
+        starts = [number for number, output in enumerate(self.outputs) if output.keys == ("kind",)]
+        for start, end in pairwise([*starts, len(self.outputs)]):
+            if self.outputs[start].term != field.kind:
+                continue
+            # Many charts have one template for several objects: each has its own conditions around all its lines.
+            kind = self.outputs[start].conditions
+            own = [o for o in self.outputs[start:end] if _starts_with(o.conditions, kind)]
+            if is_new:
+                found += replace(self, outputs=own)._settings(field) + self._solved([_Way({}, kind)])
+            else:  # they hold, as the object is there
+                outputs = [o._replace(conditions=o.conditions[len(kind) :]) for o in own]
+                found += replace(self, outputs=outputs)._settings(field)
+        found = found or ([] if is_new else self._settings(field))
         return [merged(nested(path, value) for path, value in settings.items()) for settings in found]
+
+    def _settings(self, field: Field) -> list[Settings]:
+        if field.kind == BUDGET or not field.path:
+            return self._solved(self._limits(field)) if field.path else []
+        found = self._solved(self._inner(field.path, field.name, field.old, field.new))
+        for depth in range(len(field.path) - 1, -1, -1) if not field.container else ():
+            # Some charts merge a value into the spec of the pod, or into the whole object.
+            rest = nested(field.path[depth:], merge_difference(field.old, field.new))
+            written = self._written(field.path[:depth], "")
+            found += self._solved(_Way({p: rest}, o.conditions) for o, p in written if o.keys == field.path[:depth])
+        return found
 
     def usual(self, field: Field) -> list[Obj]:
         """Return values by their usual names, among those that the template reads; among all if it computes its whole object."""
         paths = filter(None, (self.keys_of(Path(("Values", *keys))) for keys in self.mentioned))
         keys = merged(nested(path, {}) for path in sorted(paths))
         is_computed = not any(output.keys == ("kind",) for output in self.outputs)
+        if field.kind == BUDGET and not is_computed:
+            return []
         value = merge_difference(field.old, field.new)
-        return usual_values(field.name, value, merge(keys, self.values) if is_computed else keys, self.words)
+        keys = merge(keys, self.values) if is_computed else keys
+        return [_known_part(values, keys) for values in usual_values(field.name, value, keys, self.words)]
 
     def _limits(self, field: Field) -> list[_Way]:
         """One eviction at a time can be said in two ways. A chart may have only one of them, or a default for the other."""
@@ -124,15 +142,6 @@ class TemplateValues:
                 ways.append(_Way(removed | {(*path, key): value for key, value in limits.items()}, output.conditions))
         return ways
 
-    def _ways(self, field: Field) -> list[_Way]:
-        ways = self._inner(field.path, field.name, field.old, field.new)
-        for depth in range(len(field.path) - 1, -1, -1) if not field.container else ():
-            # Some charts merge a value into the spec of the pod, or into the whole object.
-            rest = nested(field.path[depth:], merge_difference(field.old, field.new))
-            written = self._written(field.path[:depth], "")
-            ways += [_Way({p: rest}, o.conditions) for o, p in written if o.keys == field.path[:depth]]
-        return ways
-
     def _inner(self, path: Keys, name: str, old: Any, new: Any) -> list[_Way]:
         """Return ways to write a part of the field `name`: as a whole, by a switch, or key by key."""
         ways = self._direct(path, name, old, new)
@@ -148,8 +157,9 @@ class TemplateValues:
         return ways + switches + ([reduce(_Way.__add__, parts)] if parts else [])
 
     def _best(self, path: Keys, name: str, old: Any, new: Any) -> _Way | None:
-        costs = ((self._solve(way, 0), way) for way in self._inner(path, name, old, new))
-        return min(((len(s), way) for s, way in costs if s), key=lambda pair: pair[0], default=(0, None))[1]
+        """Conditions are solved last, as the values of other keys may meet them."""
+        ways = [way for way in self._inner(path, name, old, new) if way.settings or self._solve(way)]
+        return min(ways, key=self._rank, default=None)
 
     def _direct(self, path: Keys, name: str, old: Any, new: Any) -> list[_Way]:
         ways = []
@@ -192,15 +202,24 @@ class TemplateValues:
     def _at(self, keys: Keys) -> Any:
         return value_at(self.values, keys)
 
-    def _solved(self, ways: Iterable[_Way], known: int = 0) -> list[Settings]:
-        """`known`: so many of the outermost conditions hold, as the object is there."""
-        found = [s for way in ways if (s := self._solve(way, known)) and any(self._at(k) != v for k, v in s.items())]
-        return sorted(found, key=lambda s: (_size(s), min(_distance(keys[:-1], self.words) for keys in s)))
+    def _solved(self, ways: Iterable[_Way]) -> list[Settings]:
+        """Conditions may be misread, so values whose conditions no value meets are still tried last."""
+        found = (self._solve(way) or way.settings for way in sorted(ways, key=self._rank))
+        return [settings for settings in found if any(self._at(keys) != new for keys, new in settings.items())]
 
-    def _solve(self, way: _Way, known: int) -> Settings | None:
+    def _rank(self, way: _Way) -> tuple[object, ...]:
+        solved = self._solve(way)
+        return any(keys[0] not in self.values for keys in way.settings), not solved, self._cost(solved or way.settings)
+
+    def _cost(self, settings: Settings) -> tuple[int, int, int]:
+        """Keys that values.yaml does not name are often deprecated."""
+        unknown = sum(_unknown_keys(nested(keys, None), self.values) for keys in settings)
+        return _size(settings), unknown, min((_distance(keys[:-1], self.words) for keys in settings), default=0)
+
+    def _solve(self, way: _Way) -> Settings | None:
         """Return its values, after those that make its conditions hold; None if no value does."""
         switches: Settings = {}
-        for value, is_true in reversed(way.conditions[known:]):
+        for value, is_true in reversed(way.conditions):
             if (needed := self._making(value, is_true, switches | way.settings)) is None:
                 return None
             switches = needed | switches
@@ -209,7 +228,7 @@ class TemplateValues:
     def _making(self, value: Value, is_true: bool, settings: Settings) -> Settings | None:
         """Return the further values that make an expression true or false. What is not understood needs none."""
         terms = [None if o.keys else o.term for o in value]
-        return _either([self._making_term(term, is_true, settings) for term in terms], needs_all=not is_true)
+        return self._either([self._making_term(term, is_true, settings) for term in terms], needs_all=not is_true)
 
     def _making_term(self, term: object, is_true: bool, settings: Settings) -> Settings | None:
         if isinstance(term, Logic):
@@ -217,7 +236,7 @@ class TemplateValues:
                 return self._making_equal(term.arguments, is_true == (term.function == "eq"), settings)
             is_true = is_true != (term.function in ("not", "empty"))
             each = [self._making(argument, is_true, settings) for argument in term.arguments]
-            return _either(each, needs_all=is_true == (term.function == "and"))
+            return self._either(each, needs_all=is_true == (term.function == "and"))
         if not (keys := self.keys_of(term)):
             return {}
         current = self._with(settings, keys)
@@ -242,20 +261,19 @@ class TemplateValues:
             return None
         return {paths[0]: {"true": True, "false": False}.get(texts[0], texts[0])}
 
+    def _either(self, options: Sequence[Settings | None], *, needs_all: bool) -> Settings | None:
+        possible = [option for option in options if option is not None]
+        if needs_all or not options:
+            return {k: v for option in possible for k, v in option.items()} if len(possible) == len(options) else None
+        return min(possible, key=self._cost, default=None)
+
     def _with(self, settings: Settings, keys: Keys) -> Any:
         own = (nested(path, value) for path, value in settings.items() if path[0] == keys[0])
         return value_at(merged(({keys[0]: self.values.get(keys[0])}, *own)), keys)
 
 
-def _either(options: Sequence[Settings | None], *, needs_all: bool) -> Settings | None:
-    possible = [option for option in options if option is not None]
-    if needs_all or not options:
-        return {k: v for option in possible for k, v in option.items()} if len(possible) == len(options) else None
-    return min(possible, key=len, default=None)
-
-
 def _starts_with(conditions: Conditions, outer: Conditions) -> bool:
-    return len(conditions) >= len(outer) and all(a[0] is b[0] for a, b in zip(conditions, outer, strict=False))
+    return [(id(value), is_true) for value, is_true in conditions[: len(outer)]] == [(id(v), t) for v, t in outer]
 
 
 def _text(value: Any) -> str:
@@ -311,6 +329,13 @@ def _unknown_keys(shape: Any, section: Any) -> int:
     if not isinstance(section, dict):
         return len(shape)
     return sum(1 if key not in section else _unknown_keys(inner, section[key]) for key, inner in shape.items())
+
+
+def _known_part(values: Any, section: Any) -> Any:
+    """Leave out the scalars that the chart does not name beside those that it does: it would ignore them."""
+    if not (isinstance(values, dict) and isinstance(section, dict) and values.keys() & section.keys()):
+        return values
+    return {k: _known_part(v, section.get(k)) for k, v in values.items() if k in section or isinstance(v, dict)}
 
 
 def _filled(shape: Any, value: Any) -> Any:

@@ -1,6 +1,6 @@
-# What charts call the fields that a fix changes: the values that set each field. Of those with keys that a chart has, the
+# What charts usually call the fields that a fix changes. These are for charts that are not at hand, and for templates that
+# compute their objects. A field without an entry is called as in Kubernetes. Of the values with keys that a chart has, the
 # ones that fit it best are tried first, then in this order.
-# "$name" stands for a key that is called like the component.
 # "$" is the field's new value, "$.a" a part of it, and "$yaml" its YAML as text, for charts that evaluate it as a template.
 
 budget:
@@ -17,13 +17,6 @@ budget:
 replicas:
 - replicaCount: $
 - replicas: $
-- replicas: {$name: $}
-
-podManagementPolicy:
-- podManagementPolicy: $
-
-updateStrategy:
-- updateStrategy: $
 
 persistentVolumeClaimRetentionPolicy:
 - persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: $.whenScaled}
@@ -82,16 +75,19 @@ readinessProbe:
 - readinessProbe: {enabled: true}
 - customReadinessProbe: $
 - readinessProbe: $
+- probes: {readiness: {enabled: true, custom: true, spec: $}}
 
 startupProbe:
 - startupProbe: {enabled: true, periodSeconds: $.periodSeconds, failureThreshold: $.failureThreshold}
 - customStartupProbe: $
 - startupProbe: $
+- probes: {startup: {enabled: true, custom: true, spec: $}}
+
+livenessProbe:
+- livenessProbe: $
+- probes: {liveness: {spec: $}}
 
 imagePullPolicy:
 - image: {pullPolicy: $}
 - imagePullPolicy: $
 - pullPolicy: $
-
-publishNotReadyAddresses:
-- publishNotReadyAddresses: $

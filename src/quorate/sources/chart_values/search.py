@@ -4,6 +4,7 @@ import os
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import takewhile
 from pathlib import Path
 
 from quorate.kube import Obj
@@ -129,7 +130,7 @@ class ValuesSearch:
         if owner is None:
             names = [n for n, text in files.items() if n.startswith("templates/") and field.kind.encode() in text]
             # The template of a new object is likely to be called like that of its workload, or to be in its folder.
-            names.sort(key=lambda name: -len(os.path.commonprefix([name, f"templates/{template}"])))
+            names.sort(key=lambda name: -sum(takewhile(bool, map(str.__eq__, name, f"templates/{template}"))))
             texts = [*(files[name] for name in names), *texts]
         members = spec_of(workload.obj).get("replicas")
         readers = [self._reader(text, values, words, members if isinstance(members, int) else 1) for text in texts]

@@ -22,7 +22,7 @@ TOKEN = lazy_regex(rf'{STRING}|\)[\w.]*|:=|[(|=]|[^\s()|,:="`]+')
 KEY = lazy_regex(r"^( *(?:- +)?)([\w./-]+):(?: +|$)")
 FLOW_KEY = lazy_regex(r"[{,] *([\w./-]+): *([\w.-]*)")
 PASSING = lazy_regex(
-    r"(must)?(to|from)(yaml|json|string)\w*|n?indent|s?quote|int(64)?|default|coalesce|required|(must)?merge\w*|deepcopy"
+    r"(must)?(to|from)(yaml|json|string)\w*|n?indent|s?quote|int(64)?|default|coalesce|required|(must)?merge\w*|(must)?deepcopy"
     r"|omit|pick|concat|append|uniq|compact|trim\w*|lower|upper|print|add1?"
 )
 """Functions whose result is as good as their arguments."""
@@ -132,7 +132,9 @@ class _Reading:
         key = name, frozenset((o.term, o.keys) for o in dot if isinstance(o.term, Path | str))
         if key not in self.results:
             self.calling.add(name)
-            self.results[key] = _distinct(_Frame(self, dot).run(self.templates.named(name)))
+            outputs = _Frame(self, dot).run(self.templates.named(name))
+            # A library writes the same keys for each kind of workload, on other conditions.
+            self.results[key] = outputs if any(o.keys == ("kind",) for o in outputs) else _distinct(outputs)
             self.calling.remove(name)
         return list(self.results[key])
 
@@ -140,7 +142,7 @@ class _Reading:
         """Return what stands under these keys."""
         for key in keys:
             self.steps += len(value)
-            inner = [o._replace(keys=o.keys[1:]) for o in value if o.keys and (o.keys[0] == key or ANY == key)]
+            inner = [o._replace(keys=o.keys[1:]) for o in value if o.keys and (o.keys[0] == key or key == ANY)]
             paths = {o.term.keys: o for o in reversed(value) if not o.keys and isinstance(o.term, Path)}
             self.mentioned.update((*path, key) for path in paths)
             value = inner + [o._replace(term=Path((*path, key))) for path, o in reversed(paths.items())]
@@ -212,7 +214,7 @@ class _Frame:
         names, tokens = _declared(block.tokens)
         value = self._pipeline(iter(tokens))
         own = self.reading.get(value, [ANY]) if block.keyword == "range" else value
-        bound = dict.fromkeys(names, [Output(None)]) | dict.fromkeys(names[-1:], own)
+        bound = {name: [Output(None)] for name in names} | dict.fromkeys(names[-1:], own)
         for nodes, is_true in ((block.body, True), (block.otherwise, False)):
             self.variables = variables.new_child(bound | ({"": own} if is_true and block.keyword != "if" else {}))
             self.conditions = conditions if block.keyword == "range" else (*conditions, (value, is_true))

@@ -6,8 +6,9 @@ import pytest
 import yaml
 
 from quorate.model.manifests import Manifest
-from quorate.rehearse.chart_values.candidates import candidates, known_charts, known_values_for, release_of, shapes
+from quorate.rehearse.chart_values.known_charts import known_charts, known_values_for, release_of
 from quorate.rehearse.fixes import combine
+from quorate.sources.chart_values.candidates import shapes, usual_values
 
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
 LABELS = {"helm.sh/chart": "etcd-12.0.1", "app.kubernetes.io/managed-by": "Helm", "app.kubernetes.io/instance": "db"}
@@ -59,34 +60,29 @@ def test_every_known_chart_has_values_for_budgets_or_placement() -> None:
     fields = {"budget": {}, "topologySpreadConstraints": [{}]}
     for name, charts in known_charts().items():
         for chart in charts:
-            found = [c for field, value in fields.items() for c in candidates(field, value, chart.keys, ())]
+            found = [c for field, value in fields.items() for c in usual_values(field, value, chart.keys, ())]
             assert found, name
 
 
 def test_the_keys_of_the_component_come_first() -> None:
     chart = {"primary": {"affinity": {}}, "replica": {"affinity": {}, "podAntiAffinityPreset": "soft"}, "affinity": {}}
-    assert candidates("affinity", {"a": 1}, chart, {"replica"})[:3] == [
+    assert usual_values("affinity", {"a": 1}, chart, {"replica"})[:3] == [
         {"replica": {"podAntiAffinityPreset": "hard"}},
         {"replica": {"affinity": {"a": 1}}},
         {"replica": {"affinity": "a: 1\n"}},
     ]
 
 
-def test_a_key_can_be_the_name_of_the_component() -> None:
-    chart = {"pod": {"replicas": {"exporter": 1, "server": 2}}}
-    assert candidates("replicas", 3, chart, {"server"})[-1] == {"pod": {"replicas": {"server": 3}}}
-
-
 def test_a_shape_is_preferred_whose_keys_the_chart_names() -> None:
     as_mapping = {"topologySpreadConstraints": {"maxSkew": 1, "topologyKey": "", "whenUnsatisfiable": ""}}
     value = [{"maxSkew": 1, "labelSelector": {}}]
-    (first, *_) = candidates("topologySpreadConstraints", value, as_mapping, ())
+    (first, *_) = usual_values("topologySpreadConstraints", value, as_mapping, ())
     assert first["topologySpreadConstraints"]["whenUnsatisfiable"] == "DoNotSchedule"
-    assert candidates("topologySpreadConstraints", value, {"topologySpreadConstraints": []}, ())[0] == {
+    assert usual_values("topologySpreadConstraints", value, {"topologySpreadConstraints": []}, ())[0] == {
         "topologySpreadConstraints": value
     }
 
 
 def test_a_chart_that_names_no_key_for_a_field_has_no_value() -> None:
     assert shapes().keys() >= {"budget", "affinity", "replicas"}
-    assert candidates("replicas", 3, {"image": {"tag": ""}}, ()) == []
+    assert usual_values("replicas", 3, {"image": {"tag": ""}}, ()) == []
