@@ -1,16 +1,11 @@
 """What other commands may use of `audit`: to run one, and what it reads from a cluster."""
 
-from collections.abc import Callable
-from collections.abc import Sequence
-from quorate.audit.baseline import Baseline
-from quorate.audit.baseline import with_baseline
-from quorate.audit.configuration import Configuration
-from quorate.audit.configuration import configured
-from quorate.audit.configuration import read_configuration
-from quorate.audit.engine import AuditResult
-from quorate.audit.engine import audit
-from quorate.audit.engine import combined
-from quorate.audit.engine import ignore_progress
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from quorate.audit.baseline import Baseline, with_baseline
+from quorate.audit.configuration import Configuration, configured, read_configuration
+from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
 from quorate.audit.fixing.places import with_lines
 from quorate.audit.fixing.values import with_values
 from quorate.audit.reading import read_cluster

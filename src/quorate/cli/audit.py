@@ -1,40 +1,30 @@
 """quorate audit: find the known mistakes of stateful workloads, and prove each by simulating it."""
 
 from __future__ import annotations
+
+import shutil
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
-from quorate.cli.inputs import Source
-from quorate.cli.inputs import monitoring_options
-from quorate.cli.inputs import source_options
-from quorate.cli.inputs import suggesting_this_command
-from quorate.cli.options import Typed
-from quorate.cli.options import all_namespaces
-from quorate.cli.options import cache_option
-from quorate.cli.options import config_option
-from quorate.cli.options import output_option
-from quorate.cli.options import read_configuration
-from quorate.cli.options import software_option
-from quorate.cli.options import worker_options
-from quorate.cli.parsing import PATH
-from quorate.cli.parsing import command
-from quorate.cli.parsing import flag
-from quorate.cli.parsing import option
-from quorate.cli.parsing import refuse_if
-from quorate.cli.parsing import repeatable
+from typing import TYPE_CHECKING
+
+from quorate.cli.inputs import Source, monitoring_options, source_options, suggesting_this_command
+from quorate.cli.options import (
+    Typed,
+    all_namespaces,
+    cache_option,
+    config_option,
+    output_option,
+    read_configuration,
+    software_option,
+    worker_options,
+)
+from quorate.cli.parsing import PATH, command, flag, option, refuse_if, repeatable
 from quorate.errors import UsageError
 from quorate.model.command import Command
-from quorate.model.finding import SEVERITIES
-from quorate.model.finding import Severity
-from quorate.report.output import echo
-from quorate.report.output import print_data
-from quorate.report.output import print_diff
-from quorate.report.output import progress
-from quorate.report.output import show
-from quorate.report.output import warn_of_some
+from quorate.model.finding import SEVERITIES, Severity
+from quorate.report.output import echo, print_data, print_diff, progress, show, warn_of_some
 from quorate.report.terminal import UNLIMITED
-from typing import TYPE_CHECKING
-import shutil
 
 if TYPE_CHECKING:
     from quorate.audit.baseline import Baseline

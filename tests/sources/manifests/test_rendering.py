@@ -1,24 +1,20 @@
 """Kustomizations and charts, built with the user's tools, and the values that a chart has."""
 
-from dataclasses import replace
-from pathlib import Path
-from quorate.kube import go_yaml
-from quorate.model.manifests import Chart
-from quorate.model.manifests import ChartReference
-from quorate.model.manifests import RenderOptions
-from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.reader import ManifestError
-from quorate.sources.manifests.reader import read_manifests
-from quorate.sources.manifests.rendering import files_of
-from quorate.sources.manifests.rendering import release_name
-from quorate.sources.manifests.rendering import render
-from quorate.sources.manifests.rendering import without_big_schemas
-from typing import Any
 import json
 import pickle
-import pytest
 import shutil
 import tarfile
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate.kube import go_yaml
+from quorate.model.manifests import Chart, ChartReference, RenderOptions
+from quorate.sources.manifests.programs import RenderError
+from quorate.sources.manifests.reader import ManifestError, read_manifests
+from quorate.sources.manifests.rendering import files_of, release_name, render, without_big_schemas
 
 pytestmark = pytest.mark.skipif(not shutil.which("helm"), reason="helm is not installed")
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.audit.engine import is_written
-from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, path_at, value_in
+from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, value_in
 from quorate.kube.go_yaml import YamlError, decode
 from quorate.model import discovery
 from quorate.model.evidence import Evidence
@@ -55,20 +55,35 @@ def patch_with(manifest: Manifest, paths: Sequence[tuple[Key, ...]], texts: Text
 
     That is 0 for a strategic merge patch. Of a JSON patch the place is that of the operation's value.
     """
-    for file, line in filter(None, map(file_and_line, reversed(manifest.patches))):
-        line, inline = path_at(texts(file), line, "patch")
-        patch = value_in(texts(file), line, inline)
+    for at in reversed([at for place in manifest.patches for at in _patches_at(place, manifest, texts)]):
+        patch = value_in(texts(at.file), at.line, at.path)
         if isinstance(patch, dict) and any(_sets(patch, path) for path in paths):
-            return ValuesPlace(file, line, inline), 0
+            return at, 0
         for number, operation in reversed(list(enumerate(patch))) if isinstance(patch, list) else ():
             keys = pointer_keys(operation)
-            if "value" in operation and any(_leads_to(keys, path, manifest.obj) for path in paths):
-                return ValuesPlace(file, line, (*inline, number, "value")), len(keys)
+            if keys and "value" in operation and any(_leads_to(keys, path, manifest.obj) for path in paths):
+                return replace(at, path=(*at.path, number, "value")), len(keys)
     return None
 
 
+def _patches_at(place: str, manifest: Manifest, texts: Texts) -> Iterator[ValuesPlace]:
+    """A place without a line is a kustomization that has the patches inline."""
+    from quorate.sources.repository.kustomize import may_target
+
+    if found := file_and_line(place):
+        yield ValuesPlace(*found)
+        return
+    for number, entry in enumerate(value_in(texts(place), 1, ("patches",)) or ()):
+        patch = value_in(texts(place), 1, path := ("patches", number, "patch"))
+        named = {"kind": patch.get("kind"), "name": item_name(patch)} if isinstance(patch, dict) else {}
+        if patch and may_target(entry.get("target") or named, manifest.obj):
+            yield ValuesPlace(place, 1, path)
+
+
 def pointer_keys(operation: Any) -> list[str]:
-    return [key.replace("~1", "/").replace("~0", "~") for key in str(operation.get("path")).split("/")[1:]]
+    """Return the keys of the path of an operation of a JSON patch."""
+    pointer = str(operation.get("path")) if isinstance(operation, dict) else ""
+    return [key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:]]
 
 
 def _sets(tree: Any, path: Sequence[Key]) -> bool:

@@ -150,19 +150,6 @@ def line_of(text: str, line: int, path: Sequence[Key]) -> tuple[int, int]:
     return len(path), line
 
 
-def path_at(text: str, line: int, key: str) -> tuple[int, tuple[Key, ...]]:
-    """Return (the line of a document, the path of the text under `key` in its list item that has this line, else ())."""
-    if (document := _document_at(text, line)) is None:
-        return line, ()
-    root, part, first = document
-    for name, items in root.entries:
-        for number, item in enumerate(items.children if items.kind == "list" else ()):
-            if first + part.count("\n", 0, item.start) <= line <= first + part.count("\n", 0, item.end):
-                path = (name.text, number, key) if _child(item, key) else (name.text, number)
-                return first + part.count("\n", 0, root.start), path
-    return line, ()
-
-
 def value_in(text: str, line: int, path: Sequence[Key]) -> Any:
     """Return the value at a path in the document at a line; None if there is none. Text counts as YAML. Raises YamlError."""
     value = go_yaml.load(document[1]) if (document := _document_at(text, line)) else None

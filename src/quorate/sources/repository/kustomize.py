@@ -398,7 +398,7 @@ class Overlay:
 
     def _located(self, obj: Obj, name: str, line: int, included: dict[Path, list[Manifest]]) -> Manifest:
         file = self._repository.root / name
-        patches = tuple(dict.fromkeys(place for place, target in self._patches if _may_target(target, obj)))
+        patches = tuple(dict.fromkeys(place for place, target in self._patches if may_target(target, obj)))
         if file in included:
             written = _written(obj, included[file]) or Manifest("", obj)
             return replace(written, obj=obj, source=written.source or self._included[file][1], patches=patches)
@@ -417,7 +417,7 @@ def _written(obj: Obj, candidates: Sequence[Manifest]) -> Manifest | None:
     return max((m for m in candidates if m.obj["kind"] == obj["kind"]), key=likeness, default=None)
 
 
-def _may_target(target: Obj, obj: Obj) -> bool:
+def may_target(target: Obj, obj: Obj) -> bool:
     """Selectors of labels and annotations are not evaluated, and of a regular expression only its plain beginning."""
     name = re.split(r"[^\w-]", str(target.get("name") or ""))[0]
     return target.get("kind") in (None, "", obj["kind"]) and name in name_of(obj)
