@@ -1,50 +1,40 @@
 """Render a chart with the user's helm, in a copy that has its dependencies. The result is cached by content."""
 
+import json
+import os
+import re
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
-from quorate.kube import Obj
-from quorate.kube.api_resources import built_in_resources
-from quorate.kube.api_resources import resource_of
-from quorate.kube.regexes import lazy_regex
-from quorate.model.evidence import is_namespaced
-from quorate.model.manifests import Chart
-from quorate.model.manifests import ChartReference
-from quorate.model.manifests import HELM_HOOK
-from quorate.model.manifests import Manifest
-from quorate.software.configuration import names_server
-from quorate.software.servers import WITHOUT_DATA
-from quorate.software.servers import usual_ports
-from quorate.sources.manifests.chart_files import Files
-from quorate.sources.manifests.chart_files import Package
-from quorate.sources.manifests.chart_files import all_files
-from quorate.sources.manifests.chart_files import dependencies_in
-from quorate.sources.manifests.chart_files import mapping_in
-from quorate.sources.manifests.chart_files import read_file
-from quorate.sources.manifests.chart_files import read_package
-from quorate.sources.manifests.chart_files import subchart
-from quorate.sources.manifests.chart_files import unpacked
-from quorate.sources.manifests.chart_files import within
-from quorate.sources.manifests.chart_files import write_files
-from quorate.sources.manifests.documents import ManifestError
-from quorate.sources.manifests.documents import manifests_in
-from quorate.sources.manifests.fetching import NO_PLUGINS
-from quorate.sources.manifests.fetching import VERSION
-from quorate.sources.manifests.fetching import fetch_chart
-from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.programs import Stateful
-from quorate.sources.manifests.programs import kustomize_command
-from quorate.sources.manifests.programs import locate
-from quorate.sources.manifests.programs import run
-from quorate.system.cache import cache_key
-from quorate.system.cache import load
-from quorate.system.cache import store
 from tempfile import TemporaryDirectory
 from typing import Any
-import json
+
 import orjson
-import os
-import re
+
+from quorate.kube import Obj
+from quorate.kube.api_resources import built_in_resources, resource_of
+from quorate.kube.regexes import lazy_regex
+from quorate.model.evidence import is_namespaced
+from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
+from quorate.software.configuration import names_server
+from quorate.software.servers import WITHOUT_DATA, usual_ports
+from quorate.sources.manifests.chart_files import (
+    Files,
+    Package,
+    all_files,
+    dependencies_in,
+    mapping_in,
+    read_file,
+    read_package,
+    subchart,
+    unpacked,
+    within,
+    write_files,
+)
+from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart
+from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
+from quorate.system.cache import cache_key, load, store
 
 KUBERNETES_VERSION = "1.36.0"
 """What charts see as .Capabilities.KubeVersion by default: the version that the rehearsal simulates."""
