@@ -2,6 +2,7 @@
 
 import json
 import shlex
+import shutil
 from collections.abc import Callable
 from pathlib import Path
 
@@ -184,3 +185,28 @@ def test_what_a_folder_holds_beside_manifests_is_named(audit: Audit) -> None:
     write("k8s/t.yaml", {"apiVersion": "template.openshift.io/v1", "kind": "Template", "metadata": {"name": "t"}})
     code, out, err = audit("k8s")
     assert code == 1 and "k8s/budget.YAML" in out and "k8s/t.yaml:1: the objects in this OpenShift" in err
+
+
+def test_ignore_rules_and_baselines_tell_environments_apart(audit: Audit) -> None:
+    def failing(arguments: str = "") -> list[list[str]]:
+        return [f["environments"] for f in json.loads(audit(f". -o json {arguments}")[1])["findings"]]
+
+    write("k8s/kustomization.yaml", {"resources": ["db.yaml"]})
+    for name in ("prod", "test"):
+        write(f"{name}/kustomization.yaml", {"resources": ["../k8s"]})
+    if not (shutil.which("kustomize") or shutil.which("kubectl")):
+        pytest.skip("needs kustomize or kubectl")
+    assert failing() == [["prod", "test"]]
+    assert audit(". --only test --write-baseline known.json")[0] == 0 and failing("--baseline known.json") == [["prod"]]
+    assert audit(". --only prod --write-baseline known.json")[0] == 0 and failing("--baseline known.json") == []
+    write(".quorate.yaml", {"audit": {"ignore": [{"environment": "pr*", "reason": "not live yet"}]}})
+    assert failing() == [["test"]]
+
+
+@pytest.mark.parametrize("command", [["inventory"], ["checklist", "production"]])
+@pytest.mark.usefixtures("audit")
+def test_other_commands_name_what_was_not_judged(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+    write("m.yaml", {"apiVersion": "x.io/v1", "kind": "MongoDB", "metadata": {"name": "m"}, "spec": {"replicas": 3}})
+    with pytest.raises(SystemExit) as end:
+        main([*command, "m.yaml"])
+    assert end.value.code == 2 and "MongoDB/m at m.yaml:1" in capsys.readouterr().out

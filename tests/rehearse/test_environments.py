@@ -1,0 +1,116 @@
+"""A repository is rehearsed application by application, equal ones once, and none ends the run."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path, PurePath
+from typing import Any
+from xml.etree.ElementTree import fromstring
+
+import pytest
+from tests.audit.results import budget, stateful_set
+
+from quorate.cli.main import main
+from quorate.drills.cluster import ClusterOptions
+from quorate.drills.drill_file import drill_named
+from quorate.drills.errors import RehearsalError
+from quorate.kube import Obj
+from quorate.model.evidence import Evidence
+from quorate.model.manifests import Chart, Manifest
+from quorate.rehearse.api import Rehearser, rehearse_manifests
+from quorate.rehearse.report.overview import rehearsal_formats
+from quorate.sources.manifests.reader import evidence_of
+
+DRILLS = [drill_named("node-drain")]
+REHEARSE = partial(rehearse_manifests, drills=DRILLS, seed=0, prove=False, jobs=1)
+REFUSED = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {"replica": "x"}}
+UNKNOWN = {"apiVersion": "db.example.com/v1", "kind": "MongoDB", "metadata": {"name": "m"}, "spec": {"replicas": 3}}
+
+
+def environment(name: str, *objects: Obj, chart: Chart | None = None) -> Evidence:
+    manifests = [Manifest(f"{obj['metadata']['name']}.yaml:1", obj, chart=chart) for obj in objects]
+    return replace(evidence_of(manifests, "."), environment=name)
+
+
+def changed(obj: Obj, **spec: Any) -> Obj:
+    return {**obj, "spec": {**obj["spec"], **spec}}
+
+
+def test_equal_applications_are_rehearsed_once_and_in_every_format() -> None:
+    same = [stateful_set("logs"), budget("logs"), stateful_set("db"), REFUSED]
+    result = Rehearser(REHEARSE).apart([environment("prod", *same, budget("db")), environment("test", *same)])
+    assert [(part.judged[0].ref.name, part.environments) for part in result.parts] == [
+        ("db", ("prod",)),
+        ("logs", ("prod", "test")),
+        ("db", ("test",)),
+    ]
+    formats = rehearsal_formats(result, DRILLS, ("fail",), (PurePath(), PurePath()))
+    assert "fail    statefulset/db    db.yaml:1    node-drain in test; none in prod\n" in formats.render("table")
+    data = json.loads(formats.render("json"))
+    assert [(d["verdict"], d["environments"]) for d in data["drills"]][1:] == [
+        ("pass", ["prod", "test"]),
+        ("fail", ["test"]),
+    ]
+    assert [s.get("name") for s in fromstring(formats.render("junit")) if s.get("failures") == "1"] == [
+        "prod/db in test"
+    ]
+    (found,) = json.loads(formats.render("sarif"))["runs"][0]["results"]
+    assert found["properties"]["environments"] == ["test"] and data["exitCode"] == 1
+
+
+@pytest.mark.parametrize("chart", [None, Chart("umbrella")])
+def test_an_application_that_cannot_be_deployed_is_named_and_the_others_are_judged(chart: Chart | None) -> None:
+    broken, off = changed(stateful_set("bad"), selector=None), changed(stateful_set("off"), replicas=0)
+    result = Rehearser(REHEARSE).apart([environment("", stateful_set(), budget(), broken, off, REFUSED, chart=chart)])
+    assert [w.ref.name for w in result.judged] == ["db"] and result.exit_code() == 2
+    assert {n.name: n.stateful for n in result.not_judged} == {
+        "StatefulSet/prod/bad": "yes",
+        "StatefulSet/prod/off": "no",
+    }
+    assert "selector" in result.not_judged[-1].reason
+
+
+def test_an_unexpected_error_is_no_pass() -> None:
+    def rehearse(manifests: Sequence[Manifest], **_: Any) -> Any:
+        raise ZeroDivisionError("oh")
+
+    (entry,) = Rehearser(rehearse).apart([environment("", stateful_set())]).not_judged
+    assert entry.is_blocking and "ZeroDivisionError" in entry.reason
+
+
+def test_workloads_that_share_a_budget_share_a_cluster() -> None:
+    both = changed(budget(), selector={})
+    (part,) = Rehearser(REHEARSE).apart([environment("", stateful_set("a"), stateful_set("b"), both)]).parts
+    assert [w.ref.name for w in part.judged] == ["a", "b"]
+
+
+def test_replicas_concern_the_application_that_they_name() -> None:
+    given = [environment("", stateful_set("a"), stateful_set("b"))]
+    result = Rehearser(REHEARSE, cluster=ClusterOptions(replicas={"prod/b": 1})).apart(given)
+    assert [part.report.workloads[0].replicas for part in result.parts] == [3, 1]
+    for name in ("", "c"):
+        with pytest.raises(RehearsalError, match="--replicas"):
+            Rehearser(REHEARSE, cluster=ClusterOptions(replicas={name: 1})).apart(given)
+
+
+@pytest.mark.parametrize("command", [["audit", "--check=budget-missing"], ["rehearse", "--drill=pod-delete"]])
+def test_an_unknown_database_fails_both_commands_until_it_is_accepted(
+    command: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def run(*more: str) -> tuple[object, str]:
+        with pytest.raises(SystemExit) as end:
+            main([*command, "all.json", *more])
+        return end.value.code, capsys.readouterr().out
+
+    monkeypatch.chdir(tmp_path)
+    Path("all.json").write_text(
+        json.dumps({"apiVersion": "v1", "kind": "List", "items": [stateful_set(), budget(), UNKNOWN]})
+    )
+    for format in ("table", "json", "yaml", "markdown", "junit", "sarif"):
+        code, out = run("-o", format)
+        assert code == 2 and "MongoDB/" in out
+    assert run("--fail-on", "never")[0] == 0
+    Path(".quorate.yaml").write_text("accept-not-judged: [{name: MongoDB/*, reason: a demo}]")
+    code, out = run()
+    assert code == 0 and "a demo (.quorate.yaml:1)" in out
