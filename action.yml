@@ -15,6 +15,9 @@ inputs:
       The step fails from this on, or never. For rehearse fail (the default) or degraded; for audit error (the default),
       warning or note
     default: ""
+  options:
+    description: Further arguments, one per line, such as --only=production or --charts-dir=charts
+    default: ""
   baseline:
     description: For audit, a file of `quorate audit --write-baseline`; only new findings count
     default: ""
@@ -51,12 +54,14 @@ runs:
     env:
       COMMAND: ${{ inputs.command }}
       PATHS: ${{ inputs.paths }}
+      OPTIONS: ${{ inputs.options }}
       DRILLS: ${{ inputs.drills }}
       FAIL_ON: ${{ inputs.fail-on }}
     run: |
       if [ "$COMMAND" != rehearse ]; then echo "command must be rehearse or audit" >&2; exit 2; fi
       arguments=(-o markdown --fail-on "${FAIL_ON:-fail}")
       for drill in $DRILLS; do arguments+=(--drill "$drill"); done
+      while IFS= read -r word; do [ -z "$word" ] || arguments+=("$word"); done <<< "$OPTIONS"
       arguments+=(--)
       while IFS= read -r path; do [ -z "$path" ] || arguments+=("$path"); done <<< "$PATHS"
       code=0
@@ -70,6 +75,7 @@ runs:
     env:
       PATHS: ${{ inputs.paths }}
       FAIL_ON: ${{ inputs.fail-on }}
+      OPTIONS: ${{ inputs.options }}
       BASELINE: ${{ inputs.baseline }}
       SARIF_FILE: ${{ inputs.sarif-file }}
     run: |
@@ -78,6 +84,7 @@ runs:
       arguments=(--fail-on "${FAIL_ON:-error}" --report "$summary")
       if [ -n "$SARIF_FILE" ]; then arguments+=(--report "$SARIF_FILE"); fi
       if [ -n "$BASELINE" ]; then arguments+=(--baseline "$BASELINE"); fi
+      while IFS= read -r word; do [ -z "$word" ] || arguments+=("$word"); done <<< "$OPTIONS"
       paths=()
       while IFS= read -r path; do [ -z "$path" ] || paths+=("$path"); done <<< "$PATHS"
       # Without paths it would audit the cluster of the runner's kubeconfig.

@@ -9,7 +9,8 @@ from typing import Any
 from xml.etree.ElementTree import fromstring
 
 import pytest
-from tests.audit.results import budget, stateful_set
+from tests.audit.results import budget
+from tests.audit.results import stateful_set as without_probe
 
 from quorate.cli.main import main
 from quorate.drills.cluster import ClusterOptions
@@ -31,6 +32,13 @@ UNKNOWN = {"apiVersion": "db.example.com/v1", "kind": "MongoDB", "metadata": {"n
 def environment(name: str, *objects: Obj, chart: Chart | None = None) -> Evidence:
     manifests = [Manifest(f"{obj['metadata']['name']}.yaml:1", obj, chart=chart) for obj in objects]
     return replace(evidence_of(manifests, "."), environment=name)
+
+
+def stateful_set(name: str = "db", namespace: str = "prod") -> Obj:
+    obj = without_probe(name, namespace)
+    obj["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"httpGet": {"path": "/readyz", "port": 2379}}
+    obj["spec"]["podManagementPolicy"] = "Parallel"
+    return obj
 
 
 def changed(obj: Obj, **spec: Any) -> Obj:
@@ -69,6 +77,15 @@ def test_an_application_that_cannot_be_deployed_is_named_and_the_others_are_judg
         "StatefulSet/prod/off": "no",
     }
     assert "selector" in result.not_judged[-1].reason
+
+
+def test_another_namespace_is_the_same_application_only_in_another_environment() -> None:
+    given = [
+        environment("prod", stateful_set("db", "a"), stateful_set("db", "b")),
+        environment("test", stateful_set("db", "c")),
+    ]
+    parts = Rehearser(REHEARSE).apart(given).parts
+    assert [[w.ref.namespace for w in part.judged] for part in parts] == [["a", "c"], ["b"]]
 
 
 def test_an_unexpected_error_is_no_pass() -> None:

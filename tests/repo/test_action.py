@@ -59,6 +59,14 @@ def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_
     assert "budget-missing" in alerts and "spread-missing" not in alerts
 
 
+@pytest.mark.parametrize(("options", "code"), [("", 2), ("--fail-on=never\n", 0)])
+@pytest.mark.parametrize("step", [REHEARSE, AUDIT])
+def test_what_was_not_judged_fails_the_step(tmp_path: Path, step: dict[str, Any], options: str, code: int) -> None:
+    (tmp_path / "m.yaml").write_text("{apiVersion: x.io/v1, kind: MongoDB, metadata: {name: m}, spec: {replicas: 3}}")
+    done = run(step, {"paths": str(tmp_path / "m.yaml"), "sarif-file": "", "options": options}, tmp_path)
+    assert done.returncode == code and "MongoDB/m" in (tmp_path / "summary.md").read_text()
+
+
 @pytest.mark.parametrize(
     ("step", "inputs"), [(AUDIT, {"paths": "\n"}), (REHEARSE, {"command": "audits", "paths": "k8s"})]
 )

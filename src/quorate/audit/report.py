@@ -269,7 +269,7 @@ def skipped_line(result: AuditResult) -> str:
 def summary_line(report: Report) -> str:
     """Return the last line: the counts."""
     result = report.result
-    severities = Counter(f.severity for f in result.findings)
+    severities = Counter(row.finding.severity for row in rows_of(report))
     parts = [", ".join(plural(severities[s], s) for s in SEVERITIES if severities[s])]
     if result.not_judged and not (result.judged or result.findings):
         parts = ["Nothing was judged"]

@@ -39,7 +39,9 @@ only if its harm was played. To ignore one, annotate its object with
 audit.quorate.dev/ignore.CHECK: REASON, or add a rule to .quorate.yaml.
 
 Examples:
-  quorate audit k8s/                            manifests
+  quorate audit .                               a repository: every application in every environment
+  quorate audit . --only production --offline   one environment; charts only from the cache
+  quorate audit k8s/db.yaml                     manifests
   quorate audit -k k8s/overlays/prod            a kustomization
   quorate audit --chart my-kafka -f prod.yaml   a Helm chart with these values
   quorate audit -n prod                         a namespace of kubectl's current cluster; it is only read
@@ -53,8 +55,9 @@ Examples:
   quorate audit k8s/ --baseline known.json      only new findings count
   quorate audit --policies > policies.yaml      apply these, and the cluster warns of some of these mistakes itself
 
-Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 a check that could have found it could not tell,
-or the input cannot be used.
+Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 a stateful workload was not judged, or the input
+cannot be used. What may hide a finding, such as a chart that was not rendered or a check that could not tell, makes it 2
+unless it is 1. The report says how to accept in .quorate.yaml that something is not judged.
 """
 
 
@@ -87,7 +90,7 @@ def _check_ids(_: Typed) -> list[str]:
     metavar="FILE",
     help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
 )
-@flag("-v", "--verbose", help="Show the evidence, and every fix.")
+@flag("-v", "--verbose", help="Show every finding with its evidence and fix, and every warning.")
 @config_option
 @option("--baseline", type=PATH, metavar="FILE", help="Count only findings that this baseline does not have.")
 @option("--write-baseline", type=PATH, metavar="FILE", help="Accept the present findings: write them to this baseline.")

@@ -15,7 +15,7 @@ Examples:
   quorate inventory --dump ./dump               a dump: folder, archive or file
   quorate inventory k8s/                        as far as manifests show it
 
-Exit code: 0 the inventory is complete, 2 workloads could not be read.
+Exit code: 0 the inventory is complete, 2 workloads could not be read, or what may hide one was not rendered.
 """
 
 

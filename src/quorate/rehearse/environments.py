@@ -1,5 +1,6 @@
 """Rehearses a whole input: files in one simulated cluster, each application of a repository in one of its own."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -50,10 +51,13 @@ class Rehearser:
     def apart(self, environments: Sequence[Evidence]) -> Rehearsal:
         """Rehearse each application by itself, equal ones once. Raises RehearsalError if there is none, and WorkerError."""
         not_judged = [entry for given in environments for entry in not_judged_in(given)]
-        equal: dict[str, list[tuple[Evidence, Group]]] = {}
+        equal: dict[object, list[tuple[Evidence, Group]]] = {}
         for given in environments:
+            tenants = Counter[str]()  # equal ones within an environment each need their own fix
             for group in _groups(given, not_judged):
-                equal.setdefault(repr((group.refs, [m.obj for m in group.manifests])), []).append((given, group))
+                text = _content(group) + (group.refs[0].namespace if self.cluster.replicas else "")
+                tenants[text] += 1
+                equal.setdefault((text, tenants[text]), []).append((given, group))
         if not equal and not not_judged:
             documents = [m for given in environments for m in given.documents]
             skipped = next((m.source for m in documents if m.skipped), "")
@@ -113,6 +117,12 @@ def _groups(given: Evidence, not_judged: list[NotJudged]) -> Iterator[Group]:
             yield from groups_of(scope)
         except Exception as error:
             not_judged.append(_failed(given, ObjectRef("Namespace", "", scope.namespace), error))
+
+
+def _content(group: Group) -> str:
+    """Return a text that is the same for groups that differ only in their namespace."""
+    objects = ({**m.obj, "metadata": {**m.obj["metadata"], "namespace": ""}} for m in group.manifests)
+    return repr([obj for obj in objects if obj["kind"] != "Namespace"])
 
 
 def _with_charts(given: Evidence, group: Group) -> tuple[Sequence[Manifest], Callable[..., Sequence[Manifest]]]:
