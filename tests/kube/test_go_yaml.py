@@ -179,3 +179,7 @@ def test_a_short_text_can_be_added_to_a_file() -> None:
     assert dump({"a": 1, "b": 2}, short=True) == "a: 1\nb: 2\n"
     assert dump({"script": "a\nb\n"}) == "script: |\n  a\n  b\n"
     assert yaml.safe_load(dump({"a": "on", "b": "22:30"})) == {"a": "on", "b": "22:30"}
+
+
+def test_an_anchor_may_be_defined_again() -> None:
+    assert load("[&a 1, *a, &a [2], *a]") == [1, 1, [2], [2]]

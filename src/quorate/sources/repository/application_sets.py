@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
+from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -95,7 +96,7 @@ class ApplicationSet:
         names |= {f"{key}Normalized": _normalized(name) for key, name in names.items()}
         prefix = spec.get("pathParamPrefix")
         if self.is_go:
-            row = {"path": {"path": str(folder), "segments": list(folder.parts), **names}}
+            row: Obj = {"path": {"path": str(folder), "segments": list(folder.parts), **names}}
         else:
             row = {
                 "path": str(folder),
@@ -154,10 +155,12 @@ class ApplicationSet:
     def _filled(self, jobs: Sequence[tuple[Any, Obj]]) -> list[Any]:
         """Return each value with its parameters put into all its texts. Go templates take one run of helm."""
         if not self.is_go:
-            return [_mapped(value, lambda text, row=row: _replaced(text, row)) for value, row in jobs]
+            return [_mapped(value, partial(_replaced, row)) for value, row in jobs]
         asked: list[Obj] = []
         for value, row in jobs:
-            _mapped(value, lambda text, row=row: asked.append({"text": _for_helm(text), "parameters": row}))
+            texts: list[str] = []
+            _mapped(value, texts.append)
+            asked += [{"text": _for_helm(text), "parameters": row} for text in texts]
         chart = Chart(str(GO_TEMPLATES), inline=(json.dumps({"jobs": json.dumps(asked)}),))
         results = iter(render(chart)[0].obj["results"] if asked else ())
         return [_mapped(value, lambda _: next(results)) for value, _ in jobs]
@@ -179,7 +182,7 @@ def _mapped(value: Any, function: Callable[[str], Any]) -> Any:
     return function(value) if isinstance(value, str) and "{{" in value else value
 
 
-def _replaced(text: str, row: Obj) -> str:
+def _replaced(row: Obj, text: str) -> str:
     """As fasttemplate does. An unknown tag stays."""
     return re.sub(r"\{\{([^{}]*)\}\}", lambda tag: str(row.get(tag[1].strip(), tag[0])), text)
 

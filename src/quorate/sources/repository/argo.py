@@ -36,6 +36,7 @@ from quorate.sources.repository.references import (
 from quorate.sources.repository.roots import outermost
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Repository
 from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
+from quorate.sources.repository.unknown_values import without_unknown
 
 GROUP = "argoproj.io"
 Part = tuple[Callable[[], Rendered], frozenset[Path]]
@@ -68,11 +69,15 @@ def application(manifest: Manifest, context: Context, at: tuple[str, ...] = ("sp
     spec, name = spec_of(manifest.obj), unit_name(manifest.obj)
     sources = spec.get("sources") or [spec.get("source") or _hydrated(spec)]
     namespace = field_at(spec, "destination").get("namespace") or ""
-    parts, failed = [], []
+    parts, failed, assumed = [], [], []
     for number, source in enumerate(sources):
         if source.get("ref") and not (source.get("path") or source.get("chart")):
             continue
-        own = (*at, "sources", number) if spec.get("sources") else (*at, "source")
+        own: tuple[str | int, ...] = (*at, "sources", number) if spec.get("sources") else (*at, "source")
+        if source.get("path") and source.get("targetRevision") not in (None, "", "HEAD", "main", "master"):
+            assumed.append(f"the files are judged as they are here, not at the revision {source['targetRevision']}")
+        if field_at(source, "helm").get("fileParameters"):
+            assumed.append("rendered without helm.fileParameters")
         try:
             parts.append(_Source(manifest, context.repository, source, own, namespace).part())
         except RenderError as error:
@@ -87,7 +92,8 @@ def application(manifest: Manifest, context: Context, at: tuple[str, ...] = ("sp
                 yield error.not_judged(name, manifest.source)
 
     reads = frozenset(file for _, files in parts for file in files)
-    yield Unit(name, manifest.source, rendered, reads, _environment(field_at(spec, "destination"), context))
+    environment = _environment(field_at(spec, "destination"), context)
+    yield Unit(name, manifest.source, lambda: without_unknown(rendered(), manifest.source, assumed), reads, environment)
 
 
 def _hydrated(spec: Obj) -> Obj:
@@ -202,10 +208,8 @@ class _Source:
         if url.startswith("oci://") and (not name or url.endswith(f"/{name}")):
             url, _, name = url.rpartition("/")
         version = str(self.spec.get("targetRevision") or "").removeprefix("HEAD")
-        pin = {"digest" if version.startswith("sha256:") else "version": version}
-        return ChartReference(
-            url if "://" in url else f"oci://{url}", name, pin.get("version", ""), pin.get("digest", "")
-        )
+        version, digest = ("", version) if version.startswith("sha256:") else (version, "")
+        return ChartReference(url if "://" in url else f"oci://{url}", name, version, digest)
 
     def _value_files(self, root: Path | None, folder: Path | None) -> tuple[list[Path], list[str]]:
         """Return the files of the repository, each at its first place, and those in the archive of the chart."""

@@ -2,6 +2,7 @@
 
 import json
 import re
+from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
@@ -126,7 +127,7 @@ def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
         built["postBuild"] = {"substitute": variables}
 
     def render() -> Rendered:
-        return without_unknown(overlay.build(partial(_build, built), json.dumps(built)), assumed)
+        return without_unknown(overlay.build(partial(_build, built), json.dumps(built)), manifest.source, assumed)
 
     yield Unit(unit_name(manifest.obj), manifest.source, render, overlay.reads, cluster_of(manifest.obj))
 
@@ -149,7 +150,8 @@ def _variables(
     inline = {name: str(value) for name, value in field_at(post_build, "substitute").items()}
     if not (inline or post_build.get("substituteFrom")):
         return {}, []
-    texts = (patches, *(context.repository.text(file) for file in sorted(overlay.reads) if file.is_file()))
+    repository = context.repository
+    texts = (patches, *(repository.text(file) for file in sorted(overlay.reads) if file.is_file()))
     uses = [use for text in texts for use in re.findall(VARIABLE, text)]
     needed = {name for name, _ in uses} - inline.keys()
     known: dict[str, str | None] = {}
@@ -163,14 +165,15 @@ def _variables(
     has_settings = any(ref["kind"] == "ConfigMap" and not ref.get("optional") for ref in absent)
     unknown = {name: None for name, default in uses if absent and (has_settings or not default)}
     values = unknown | known | inline
-    variables = {
-        name: placeholder(name) if values[name] is None else str(values[name]) for name, _ in uses if name in values
-    }
-    assumed = []
-    if absent and (defaults := sorted(needed - values.keys())):
-        assumed.append(
-            f"{manifest.source}: assumed that {absent[0]['kind']} {absent[0]['name']} does not set {', '.join(defaults)}"
-        )
+    secrets = (m.obj for f in overlay.reads if "Secret" in repository.kinds(f) for m in repository.manifests(f))
+    secrets = (obj for obj in secrets if obj["kind"] == "Secret")
+    encoded = {name for secret in secrets for name, _ in re.findall(VARIABLE, str(secret.get("data")))}
+    variables = {}
+    for name in sorted(values.keys() & dict(uses)):
+        stand_in = b64encode(placeholder(name).encode()).decode() if name in encoded else placeholder(name)
+        variables[name] = stand_in if (value := values[name]) is None else value
+    defaults = ", ".join(sorted(needed - values.keys()))
+    assumed = [f"assumed that {r['kind']} {r['name']} does not set {defaults}" for r in absent if defaults]
     # Flux substitutes nothing, not even defaults, unless it has a variable.
     return {"_": "", **variables}, assumed
 

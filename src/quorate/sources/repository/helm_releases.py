@@ -26,6 +26,7 @@ from quorate.sources.repository.unknown_values import (
     is_stateful,
     leaves,
     placeholder,
+    typed,
     without_unknown,
 )
 
@@ -50,7 +51,7 @@ def helm_release(manifest: Manifest, context: Context) -> Iterator[Unit]:
 
     def rendered() -> Rendered:
         if not unknown:
-            return without_unknown(render(chart), assumed)
+            return without_unknown(render(chart), manifest.source, assumed)
         try:
             has_data = any(is_stateful(m.obj) for m in render(chart))
         except RenderError:  # it may require the unknown values
@@ -106,7 +107,7 @@ def _with_values(chart: Chart, obj: Obj, context: Context) -> tuple[Chart, str, 
         source = look_up(context, "", ref["kind"], namespace_of(obj), ref["name"])
         data = data_of(source.obj) if source else {}
         if key not in data and ref.get("optional") and not (source and is_incomplete(source)):
-            assumed += [] if source else [f"{chart.place}: assumed that the optional {what} does not exist"]
+            assumed += [] if source else [f"assumed that the optional {what} does not exist"]
         elif ref.get("targetPath"):
             targets.append((ref, data.get(key), len(layers)))
         elif (text := data.get(key)) is None:
@@ -126,7 +127,7 @@ def _with_values(chart: Chart, obj: Obj, context: Context) -> tuple[Chart, str, 
     unknown += map(decisive_unknown, layers)
     if chart.reference and PREFIX in repr(chart.reference):
         unknown.append("its chart depends on a variable that is encrypted, or not in the repository")
-    return replace(chart, inline=tuple(map(as_yaml, layers))), next(filter(None, unknown), ""), assumed
+    return replace(chart, inline=tuple(map(as_yaml, typed(layers)))), next(filter(None, unknown), ""), assumed
 
 
 def _nested(keys: Sequence[str], value: str) -> Obj:
@@ -185,7 +186,7 @@ def k3s_chart(manifest: Manifest, context: Context) -> Iterator[Unit]:
         place=manifest.source,
         values_at=values_place(layers[-1].source, "spec", "valuesContent"),
     )
-    yield Unit(unit_name(obj), manifest.source, lambda: without_unknown(render(chart)))
+    yield Unit(unit_name(obj), manifest.source, lambda: without_unknown(render(chart), manifest.source))
 
 
 DECLARES: dict[tuple[str, str], Declare] = {HELM_RELEASE: helm_release, ("helm.cattle.io", "HelmChart"): k3s_chart}

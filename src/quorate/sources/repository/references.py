@@ -31,9 +31,11 @@ def look_up(context: Context, group: str, kind: str, namespace: str, name: str) 
     """
     if found := context.get(kind, namespace, name):
         return found
-    everywhere = context.repository.objects(group, kind, everywhere=True)
-    written = [m for m in everywhere if name_of(m.obj) == name]
-    written = [m for m in written if namespace_of(m.obj) == namespace] or written
+    repository = context.repository
+    written = [m for m in repository.objects(group, kind, everywhere=True) if name_of(m.obj) == name]
+    if not group:  # data that another cluster applies says nothing about this one
+        written = [m for m in written if not repository.is_claimed(repository.file_of(m))]
+    written = [m for m in written if not namespace or namespace_of(m.obj) in (namespace, "")]
     contents = {repr([m.obj.get(key) for key in ("spec", "data", "stringData")]) for m in written}
     return written[0] if len(contents) == 1 else None
 

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
+from zlib import crc32
 
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, labels_of, name_of, spec_of
@@ -14,7 +15,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.custom_resources import looks_stateful
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest
+from quorate.model.manifests import Manifest, is_custom
 from quorate.model.not_judged import NotJudged
 from quorate.sources.repository.references import unit_name
 from quorate.sources.repository.units import Rendered
@@ -29,6 +30,12 @@ DECISIVE = lazy_regex(
 """Keys of objects, and of the values of charts, on which a verdict may rest."""
 HARMLESS = lazy_regex(r"(?i)(annotations|labels|env|ingress|routes?|service|secrets?|auth|oidc|smtp|ldap)$")
 """Keys below which none does."""
+TYPED = (
+    (r"([pP]ort|runAsUser|runAsGroup|fsGroup|supplementalGroups)$", 30_001),
+    (r"(^ip|IPs?|nameservers)$", "192.0.2.1"),
+    (r"(cidr|Ranges|except)$", "192.0.2.0/24"),
+)
+"""Keys for which the API server refuses the placeholder, and what it accepts."""
 NEXT_STEP = Fix("Write the value into the repository without encryption, or audit the cluster")
 
 
@@ -44,6 +51,23 @@ def leaves(value: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, 
             yield from leaves(item, (*path, str(key)))
     else:
         yield path, value
+
+
+def typed(value: Any, key: str = "") -> Any:
+    """Return it with numbers and addresses for the placeholders that stand for such."""
+    if isinstance(value, dict):
+        return {own: typed(item, own) for own, item in value.items()}
+    if isinstance(value, list):
+        return [typed(item, key) for item in value]
+    if isinstance(value, str) and PREFIX in value:
+        valid = next((valid for keys, valid in TYPED if re.search(keys, key)), value)
+        return valid + crc32(value.encode()) % 2000 if isinstance(valid, int) else valid
+    return value
+
+
+def _with_types(manifest: Manifest) -> Manifest:
+    is_checked = not (manifest.skipped or is_custom(manifest.obj) or manifest.obj["kind"] in ("ConfigMap", "Secret"))
+    return replace(manifest, obj=typed(manifest.obj)) if is_checked else manifest
 
 
 def decisive_unknown(value: Any) -> str:
@@ -65,9 +89,9 @@ def _claims(obj: Obj) -> list[str]:
     return [name for volume in volumes if (name := field_at(volume, "persistentVolumeClaim").get("claimName"))]
 
 
-def without_unknown(rendered: Rendered, assumed: Sequence[str] = ()) -> Iterator[Manifest | NotJudged]:
-    """Replace the stateful workloads that depend on an unknown value. The others warn of what is `assumed`."""
-    items = list(rendered)
+def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ()) -> Iterator[Manifest | NotJudged]:
+    """Replace the stateful workloads that depend on an unknown value. The first other warns of what is `assumed`."""
+    items = [_with_types(item) if isinstance(item, Manifest) else item for item in rendered]
     objects = [item.obj for item in items if isinstance(item, Manifest) and not item.skipped]
     parts = [obj for obj in objects if obj["kind"] in ("PersistentVolumeClaim", "PodDisruptionBudget")]
     unknown = [(obj, reason) for obj in parts if (reason := decisive_unknown(spec_of(obj)))]
@@ -77,12 +101,13 @@ def without_unknown(rendered: Rendered, assumed: Sequence[str] = ()) -> Iterator
         elif is_stateful(item.obj):
             reasons = (f"{unit_name(part)}: {reason}" for part, reason in unknown if _belongs_to(part, item.obj))
             if reason := decisive_unknown(spec_of(item.obj)) or next(reasons, ""):
-                place = item.chart.place if item.chart else item.source
-                yield NotJudged(unit_name(item.obj), place, reason, NEXT_STEP, "yes")
+                yield NotJudged(unit_name(item.obj), place if item.chart else item.source, reason, NEXT_STEP, "yes")
             else:
-                yield replace(item, warnings=(*item.warnings, *assumed))
+                yield replace(item, warnings=(*item.warnings, *(f"{place}: {text}" for text in assumed)))
                 assumed = ()
-        elif ".fluxcd.io/" in item.obj["apiVersion"] or not (reason := decisive_unknown(spec_of(item.obj))):
+        elif re.search(r"(fluxcd|argoproj|cattle)\.io/", item.obj["apiVersion"]) or not (
+            reason := decisive_unknown(spec_of(item.obj))
+        ):
             yield item
         else:
             yield NotJudged(unit_name(item.obj), item.source, reason, NEXT_STEP, "maybe" if item.obj in parts else "no")

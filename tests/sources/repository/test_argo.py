@@ -1,0 +1,143 @@
+"""Applications of Argo CD, rendered with the real helm and kustomize."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from tests.sources.repository.gitops import (
+    URL,
+    chart,
+    in_empty_folder,  # noqa: F401 - a fixture
+    needs,
+    read,
+    reasons,
+    replicas,
+    resource,
+    sets,
+    stateful_set,
+    values,
+)
+
+from quorate.kube import Obj
+from quorate.model.manifests import ValuesPlace
+
+pytestmark = needs("helm", "kustomize")
+
+
+def application(name: str, *sources: Obj, cluster: str = "in-cluster", **one: Any) -> Obj:
+    spec: Obj = {"destination": {"name": cluster, "namespace": name}, "source": {"repoURL": URL, **one}}
+    spec |= {"sources": [{"repoURL": URL, **own} for own in sources]} if sources else {}
+    return resource("argoproj.io/v1alpha1", "Application", name, "argocd", spec=spec)
+
+
+def test_order_of_values() -> None:
+    helm = {
+        "releaseName": "own",
+        "valueFiles": ["/env/b.yaml", "../../env/*.yaml", "absent.yaml"],
+        "ignoreMissingValueFiles": True,
+        "values": "ignored: true",
+        "valuesObject": {"c": "object", "d": "object"},
+        "parameters": [{"name": "d", "value": "$ARGOCD_APP_NAME,x"}, {"name": "e", "value": "1", "forceString": True}],
+    }
+    files = {"env/a.yaml": {"a": "a", "c": "a"}, "env/b.yaml": {"a": "b", "b": "b"}}
+    db = sets(read(chart() | files | {"app.yaml": application("shop", path="charts/db", helm=helm)})[""])["shop/own"]
+    assert values(db) == {"replicas": 1, "default": True, "a": "a", "b": "b", "c": "object", "d": "shop,x", "e": "1"}
+    assert db.chart is not None
+    assert db.chart.values_at == ValuesPlace("app.yaml", 1, ("spec", "source", "helm", "valuesObject"))
+
+
+def test_sources_with_values_of_this_repository() -> None:
+    remote = {"repoURL": "example.org/charts", "chart": "db", "targetRevision": "1.*"}
+    own = application(
+        "shop", remote | {"helm": {"valueFiles": ["$values/env/db.yaml"]}}, {"ref": "values"}, path="void"
+    )
+    other = application("other", remote | {"helm": {"valueFiles": ["$v/env/db.yaml"]}}, {"ref": "v", "repoURL": "https://example.org/b"})  # fmt: skip
+    oci = application("oci", repoURL="oci://example.org/charts/db", path=".", targetRevision="1.0.0", helm={"values": "replicas: 2"})  # fmt: skip
+    given = read(chart("../archives/db-1.0.0") | {"env/db.yaml": {"replicas": 3}, "apps.yaml": (own, other, oci)})[""]
+    assert replicas(given) == {"shop/shop": 3, "oci/oci": 2}
+    assert [m.chart.values_at for m in sets(given).values() if m.chart] == [
+        ValuesPlace("env/db.yaml"),
+        ValuesPlace("apps.yaml", 5, ("spec", "source", "helm", "values")),
+    ]
+    assert reasons(given) == {"Application/argocd/other": "it comes from another repository, https://example.org/b"}
+
+
+def test_kustomize_options_and_source_files() -> None:
+    options = {"namePrefix": "a-", "images": ["postgres=example.org:5000/postgres:17"], "commonLabels": {"team": "x"}}
+    files = {
+        "app.yaml": application("shop", path="db", kustomize=options, targetRevision="v2"),
+        "db/kustomization.yaml": {"resources": ["db.yaml"]},
+        "db/db.yaml": stateful_set(),
+        "db/.argocd-source.yaml": {"kustomize": {"namePrefix": "b-", "replicas": [{"name": "db", "count": "3"}]}},
+        "db/.argocd-source-shop.yaml": {"kustomize": {"namePrefix": "c-"}},
+    }
+    given = read(files)[""]
+    assert replicas(given) == {"shop/c-db": 3}
+    spec = sets(given)["shop/c-db"].obj["spec"]
+    assert spec["template"]["spec"]["containers"][0]["image"] == "example.org:5000/postgres:17"
+    assert spec["selector"]["matchLabels"]["team"] == "x"
+    assert "not at the revision v2" in given.remarks[0]
+
+
+@pytest.mark.parametrize(
+    ("directory", "names"),
+    [({}, "a b"), ({"recurse": True}, "a b c"), ({"recurse": True, "include": "*.{json,yml}", "exclude": "b*"}, "c")],
+)
+def test_directory(directory: Obj, names: str) -> None:
+    files: Obj = {f"db/{file}": stateful_set(Path(file).stem) for file in ("a.yaml", "b.json", "sub/c.yml")}
+    files["db/skipped.yaml"] = ("# +argocd:skip-file-rendering", stateful_set("skipped"))
+    found = read(files | {"app.yaml": application("shop", cluster="prod", path="db", directory=directory)})
+    assert list(sets(found["prod"])) == [f"shop/{name}" for name in names.split()]
+
+
+@needs("jsonnet")
+def test_jsonnet() -> None:
+    settings = {"tlas": [{"name": "n", "value": "3", "code": True}], "libs": ["lib"]}
+    files = {
+        "db/db.jsonnet": "function(n) (import 'db.libsonnet') + {spec+: {replicas: n}}",
+        "lib/db.libsonnet": stateful_set(),
+    }
+    given = read(files | {"app.yaml": application("shop", path="db", directory={"jsonnet": settings})})[""]
+    assert replicas(given) == {"shop/db": 3}
+
+
+def test_app_of_apps_from_a_chart_that_applies_itself() -> None:
+    children = (
+        application("root", path="root"),
+        application("here", path="db"),
+        application("there", cluster="prod", path="db"),
+    )
+    files = {"root/Chart.yaml": {"apiVersion": "v2", "name": "root", "version": "1.0.0"}, "db/db.yaml": stateful_set()}
+    found = read(files | {"root/templates/all.yaml": (*children, stateful_set("own"))})
+    assert {name: list(sets(given)) for name, given in found.items()} == {
+        "prod": ["there/db"],
+        "in-cluster": ["root/own", "here/db"],
+    }
+    assert sets(found["prod"])["there/db"].applications[-1] == "Application/argocd/there"
+
+
+def test_overlays_of_applications_are_environments() -> None:
+    files = chart() | {
+        "base/app.yaml": application("db", path="charts/db"),
+        "base/kustomization.yaml": {"resources": ["app.yaml"]},
+    }
+    for name, count in (("dev", 1), ("prod", 3)):
+        patch = json.dumps(application("db", helm={"valuesObject": {"replicas": count}}))
+        files[f"envs/{name}/kustomization.yaml"] = {"resources": ["../../base"], "patches": [{"patch": patch}]}
+    assert {name: replicas(given) for name, given in read(files).items()} == {"dev": {"db/db": 1}, "prod": {"db/db": 3}}
+
+
+@pytest.mark.parametrize(
+    ("own", "reason"),
+    [
+        ({"plugin": {"name": "cue"}}, "the plugin cue renders it"),
+        ({"path": "../outside"}, "leads out of the repository"),
+        ({"helm": {"valueFiles": ["../../../outside/values.yaml"]}}, "leads out of the repository"),
+        ({"helm": {"valueFiles": ["absent.yaml"]}}, "charts/db/absent.yaml does not exist"),
+        ({"helm": {"valueFiles": ["https://example.org/values.yaml"]}}, "its values come from a URL"),
+    ],
+)
+def test_what_cannot_be_rendered_is_named(own: Obj, reason: str) -> None:
+    files = chart() | {"../outside/values.yaml": {}, "app.yaml": application("db", **{"path": "charts/db", **own})}
+    assert reason in reasons(read(files, "app.yaml")[""])["Application/argocd/db"]
