@@ -143,6 +143,7 @@ def test_only_a_decisive_unknown_keeps_a_workload_from_being_judged() -> None:
     assert [n.name for n in given.not_judged if n.stateful == "yes"] == [
         f"StatefulSet/{n}" for n in ("count", "image", "budget")
     ]
+    assert [n.name for n in given.not_judged if "SOPS" in n.reason] == ["Secret/flux-system/secrets"]
     assert not given.mistyped
     assert given.list("services")[0]["spec"]["externalIPs"] == ["192.0.2.1"]
 

@@ -13,6 +13,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.objects import annotations_of, field_at, name_of, namespace_of, spec_of
 from quorate.model.manifests import Manifest
+from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError, run
 from quorate.sources.repository import helm_releases
 from quorate.sources.repository.flux_sources import BOOTSTRAP, cluster_of, folder_of
@@ -34,6 +35,7 @@ from quorate.sources.repository.unknown_values import placeholder, without_unkno
 KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io", "Kustomization")
 VARIABLE = r"\$\{([A-Za-z_]\w*)(:?[-=])?"
 """A variable's name, and whether it has a default."""
+MASKED = r"\*\*SOPS\*\*|KipTT1BTKio="
 GENERIC_FOLDERS = ("clusters", "cluster", "kubernetes", "k8s", "flux", "flux-system", "gitops", "config", "setup")
 """They are no part of the name of a cluster."""
 BUILD_FIELDS = (
@@ -112,7 +114,9 @@ def _implied(repository: Repository, unit: Unit, taken: set[str | None]) -> Unit
 
 
 def _cluster_name(repository: Repository, folder: Path) -> str:
-    return "/".join(part for part in folder.relative_to(repository.root).parts if part not in GENERIC_FOLDERS)
+    given = (f for f in repository.scope if folder.is_relative_to(f) and "clusters" in folder.relative_to(f).parts)
+    start = next(given, repository.root) if len(repository.scope) == 1 else repository.root
+    return "/".join(part for part in folder.relative_to(start).parts if part not in GENERIC_FOLDERS)
 
 
 def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
@@ -127,7 +131,8 @@ def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
         built["postBuild"] = {"substitute": variables}
 
     def render() -> Rendered:
-        return without_unknown(overlay.build(partial(_build, built), json.dumps(built)), manifest.source, assumed)
+        objects = map(_marked_if_encrypted, overlay.build(partial(_build, built), json.dumps(built)))
+        return without_unknown(objects, manifest.source, assumed)
 
     yield Unit(unit_name(manifest.obj), manifest.source, render, overlay.reads, cluster_of(manifest.obj))
 
@@ -140,6 +145,13 @@ def _build(spec: Obj, folder: Path) -> str:
         ["flux", "build", "kustomization", "quorate", "--dry-run", f"--path={folder}", f"--kustomization-file={file}"]
     )
     return re.sub(r"(?m)^    kustomize.toolkit.fluxcd.io/name(: quorate|space: flux-system)\n", "", text)
+
+
+def _marked_if_encrypted(found: Manifest | NotJudged) -> Manifest | NotJudged:
+    """flux build masks the values of an encrypted Secret, and removes the key by which it is known."""
+    if isinstance(found, Manifest) and found.obj["kind"] == "Secret" and re.search(MASKED, str(found.obj)):
+        return replace(found, obj={**found.obj, "sops": {}})
+    return found
 
 
 def _variables(

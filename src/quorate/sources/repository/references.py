@@ -76,18 +76,18 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
     """Return the root of the Git repository `url`, in which an object refers to `path`. Raises RenderError if it is another.
 
     It is this one if a remote has its name, whatever the host and owner: forks and mirrors count. Without a remote or
-    a URL, it is if it has the path, from its root or from a folder above the object.
+    a URL, it is if it has the path.
     """
     root, path = repository.root, path.strip("/") or "."
     remotes = {_project(remote) for remote in _remotes(root)}
     if url and _project(url) in {*remotes, root.name.lower()}:
         return root
     above = [folder for folder in reversed(repository.file_of(manifest).parents) if folder.is_relative_to(root)]
-    candidates = [folder for folder in dict.fromkeys((root, *above)) if not (url and remotes and folder == root)]
-    if url and not Path(path).parts:  # every repository has a root
-        candidates = []
-    for folder in candidates:
-        if repository.resolve(folder, path).exists() and (folder == root or not (url and remotes)):
+    if url:  # what the user has pointed at may be the copy of a repository within another
+        given = [folder for folder in above if folder != root and folder in (*repository.scope, Path.cwd())]
+        above = [*([] if remotes else [root]), *given] if Path(path).parts else []  # every repository has a root
+    for folder in above if url else (root, *above):
+        if repository.resolve(folder, path).exists():
             return folder
     if not url:
         raise RenderError(
