@@ -1,11 +1,8 @@
 """Small repositories for the tests of Flux and Argo CD, and what comes of reading them."""
 
 import json
-import shutil
 from pathlib import Path
 from typing import Any
-
-import pytest
 
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
@@ -14,10 +11,6 @@ from quorate.sources.repository.reader import read_environments
 
 URL = "https://git.example.org/shop/fleet.git"
 OWN_SOURCE = {"kind": "GitRepository", "name": "flux-system"}
-
-
-def needs(*programs: str) -> pytest.MarkDecorator:
-    return pytest.mark.skipif(not all(map(shutil.which, programs)), reason=f"needs {', '.join(programs)}")
 
 
 def stateful_set(name: str = "db", replicas: Any = 1, image: str = "postgres:16", **container: Any) -> Obj:
@@ -84,9 +77,3 @@ def values(manifest: Manifest) -> Obj:
 
 def reasons(given: Evidence) -> dict[str, str]:
     return {item.name: item.reason for item in given.not_judged if item.stateful != "no"}
-
-
-@pytest.fixture(autouse=True)
-def in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (tmp_path / "checkout").mkdir()
-    monkeypatch.chdir(tmp_path / "checkout")

@@ -3,19 +3,12 @@
 from typing import Any
 
 import pytest
-from tests.sources.repository.gitops import (
-    URL,
-    in_empty_folder,  # noqa: F401 - a fixture
-    needs,
-    read,
-    resource,
-    sets,
-    stateful_set,
-)
+from tests.sources.repository.folders import needs
+from tests.sources.repository.gitops import URL, read, resource, sets, stateful_set
 
 from quorate.kube import Obj
 
-pytestmark = needs("helm")
+pytestmark = [needs("helm"), pytest.mark.usefixtures("repository")]
 
 FILES = {
     "apps/a/db.yaml": stateful_set(),

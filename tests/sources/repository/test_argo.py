@@ -5,24 +5,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.sources.repository.gitops import (
-    URL,
-    chart,
-    in_empty_folder,  # noqa: F401 - a fixture
-    needs,
-    read,
-    reasons,
-    replicas,
-    resource,
-    sets,
-    stateful_set,
-    values,
-)
+from tests.sources.repository.folders import needs
+from tests.sources.repository.gitops import URL, chart, read, reasons, replicas, resource, sets, stateful_set, values
 
 from quorate.kube import Obj
 from quorate.model.manifests import ValuesPlace
 
-pytestmark = needs("helm", "kustomize")
+pytestmark = [needs("helm", "kustomize"), pytest.mark.usefixtures("repository")]
 
 
 def application(name: str, *sources: Obj, cluster: str = "in-cluster", **one: Any) -> Obj:
@@ -141,3 +130,19 @@ def test_overlays_of_applications_are_environments() -> None:
 def test_what_cannot_be_rendered_is_named(own: Obj, reason: str) -> None:
     files = chart() | {"../outside/values.yaml": {}, "app.yaml": application("db", **{"path": "charts/db", **own})}
     assert reason in reasons(read(files, "app.yaml")[""])["Application/argocd/db"]
+
+
+def test_a_repository_that_has_moved_is_known_by_its_paths() -> None:
+    moved = application("moved", repoURL="https://example.org/old-name", path="db")
+    assert replicas(read({"db/db.yaml": stateful_set(), "apps.yaml": moved})[""]) == {"moved/db": 1}
+    given = read({"apps.yaml": (moved, application("own", path="db"))})[""]
+    assert (replicas(given), list(reasons(given))) == ({"own/db": 1}, ["Application/argocd/moved"])
+
+
+@pytest.mark.parametrize(("key", "is_judged"), [("password", True), ("replicas", False)])
+def test_encrypted_values(key: str, is_judged: bool) -> None:
+    app = application("db", path="charts/db", helm={"valueFiles": ["secrets+age-import:///key.txt?/secret.yaml"]})
+    given = read(
+        chart() | {"secret.yaml": {key: "ENC[AES256_GCM,data:eA==]", "sops": {}}, "app.yaml": app}, "app.yaml"
+    )[""]
+    assert (bool(sets(given)), not reasons(given)) == (is_judged, is_judged)

@@ -5,11 +5,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.sources.repository.folders import needs
 from tests.sources.repository.gitops import (
     OWN_SOURCE,
-    in_empty_folder,  # noqa: F401 - a fixture
+    URL,
     kustomization,
-    needs,
     read,
     reasons,
     replicas,
@@ -21,7 +21,7 @@ from tests.sources.repository.gitops import (
 
 from quorate.kube import Obj
 
-pytestmark = needs("flux", "kustomize")
+pytestmark = [needs("flux", "kustomize"), pytest.mark.usefixtures("repository")]
 
 SOPS = "ENC[AES256_GCM,data:eA==,type:str]"
 
@@ -167,6 +167,7 @@ def test_sources() -> None:
         *(from_source("other"), source("GitRepository", "other", url="https://me:pw@example.org/a/b")),
         *(from_source("bucket", "Bucket"), source("Bucket", "bucket", endpoint="s3.example.org", bucketName="b")),
         *(from_source("oci", "OCIRepository"), source("OCIRepository", "oci", url="oci://example.org/c")),
+        source("GitRepository", "flux-system", url=URL),
         from_source("part", "ExternalArtifact", "./own"),
         resource("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "parts", spec=generator),
         kustomization("remote", "apps", kubeConfig={"secretRef": {"name": "edge-kubeconfig"}}),
@@ -194,3 +195,9 @@ def test_a_bad_kustomization_is_named(spec: Obj, reason: str) -> None:
     given = read(cluster("one", bad) | {"apps/db.yaml": stateful_set(), "../outside/db.yaml": stateful_set()})["one"]
     assert reason in reasons(given)["Kustomization/flux-system/bad"]
     assert not sets(given)
+
+
+def test_a_resource_set_is_named() -> None:
+    spec = {"resources": [kustomization("<< inputs.name >>", "apps")]}
+    given = read({"set.yaml": resource("fluxcd.controlplane.io/v1", "ResourceSet", "apps", spec=spec)}, "set.yaml")[""]
+    assert list(reasons(given)) == ["ResourceSet/flux-system/apps"]

@@ -6,12 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.sources.repository.folders import needs
 from tests.sources.repository.gitops import (
     OWN_SOURCE,
     chart,
-    in_empty_folder,  # noqa: F401 - a fixture
     kustomization,
-    needs,
     read,
     replicas,
     resource,
@@ -24,7 +23,7 @@ from tests.sources.repository.gitops import (
 from quorate.kube import Obj
 from quorate.model.manifests import ValuesPlace
 
-pytestmark = needs("helm", "kustomize")
+pytestmark = [needs("helm", "kustomize"), pytest.mark.usefixtures("repository")]
 
 LOCAL = {"spec": {"chart": "./charts/db", "sourceRef": OWN_SOURCE}}
 ARCHIVES = chart("../archives/db-1.0.0") | chart("../archives/db-1.4.0", "1.4.0")

@@ -36,7 +36,7 @@ from quorate.sources.repository.references import (
 from quorate.sources.repository.roots import outermost
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Repository
 from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
-from quorate.sources.repository.unknown_values import without_unknown
+from quorate.sources.repository.unknown_values import NEXT_STEP, decisive_unknown, without_unknown
 
 GROUP = "argoproj.io"
 Part = tuple[Callable[[], Rendered], frozenset[Path]]
@@ -149,12 +149,12 @@ class _Source:
         return source._of_folder(root, folder)
 
     def _of_folder(self, root: Path, folder: Path) -> Part:
-        if self.spec.get("plugin") is not None:
+        if self.spec.get("plugin"):
             manifests = Command(("argocd", "app", "manifests", "--", name_of(self.manifest.obj)))
             step = Fix("Let Argo CD render it", (manifests | quorate("audit").followed_by("-"),))
             raise RenderError(f"the plugin {self.spec['plugin'].get('name') or 'of Argo CD'} renders it", step)
         has_kustomization = kustomization_in(folder) is not None
-        if self.spec.get("directory"):
+        if any(field_at(self.spec, "directory").values()):
             return self._directory(root, folder)
         if (folder / CHART).is_file() and (self.spec.get("helm") or not has_kustomization):
             return self._helm(root, folder)
@@ -175,6 +175,9 @@ class _Source:
     def _helm(self, root: Path | None, folder: Path | None) -> Part:
         helm, shown = field_at(self.spec, "helm"), self.repository.shown
         files, of_chart = self._value_files(root, folder)
+        encrypted = (values for values in map(self.repository.mapping, files) if "sops" in values)
+        if unknown := decisive_unknown(list(encrypted)).partition(".")[2]:
+            raise RenderError(unknown, NEXT_STEP)
         settings: dict[bool, list[str]] = {False: [], True: []}
         for parameter in helm.get("parameters") or ():
             value = self._expanded(parameter.get("value", ""))
@@ -216,7 +219,8 @@ class _Source:
         helm = field_at(self.spec, "helm")
         refs = {f"${s['ref']}": s["repoURL"] for s in spec_of(self.manifest.obj).get("sources") or () if s.get("ref")}
         files, of_chart = [], []
-        for name in helm.get("valueFiles") or ():
+        for written in helm.get("valueFiles") or ():
+            name = re.sub(r"^secrets[\w+-]*://(.*\?)?", "", written)  # helm-secrets: the keys of the file are readable
             ref, _, path = name.partition("/")
             if "://" in name:
                 raise RenderError(

@@ -12,6 +12,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.objects import annotations_of, field_at, name_of, namespace_of, spec_of
+from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError, run
@@ -33,6 +34,7 @@ from quorate.sources.repository.units import Context, Declared, Rendered, Tool, 
 from quorate.sources.repository.unknown_values import placeholder, without_unknown
 
 KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io", "Kustomization")
+OPERATOR = "fluxcd.controlplane.io"
 VARIABLE = r"\$\{([A-Za-z_]\w*)(:?[-=])?"
 """A variable's name, and whether it has a default."""
 MASKED = r"\*\*SOPS\*\*|KipTT1BTKio="
@@ -56,7 +58,7 @@ def find(repository: Repository) -> Declared:
 
 def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:
     """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator makes."""
-    instances = [(m.source, _at(m.obj, "spec")) for m in repository.objects("fluxcd.controlplane.io", "FluxInstance")]
+    instances = [(m.source, _at(m.obj, "spec")) for m in repository.objects(OPERATOR, "FluxInstance")]
     for file in repository.files:  # the values of the chart flux-instance, in a HelmRelease or beside it
         if file.suffix == ".yaml" and repository.mentions([file], ["  sync:"]):
             with suppress(RenderError):
@@ -190,4 +192,13 @@ def _variables(
     return {"_": "", **variables}, assumed
 
 
-TOOL = Tool(find, {KUSTOMIZATION: kustomization, **helm_releases.DECLARES})
+def resource_set(manifest: Manifest, _: Context) -> Declared:
+    """Name a ResourceSet of flux-operator whose templates may make a workload."""
+    if re.search("HelmRelease|Kustomization|StatefulSet|[sS]torage", str(spec_of(manifest.obj))):
+        step = Fix("Audit the output of flux-operator build resourceset")
+        yield NotJudged(
+            unit_name(manifest.obj), manifest.source, "the templates of a ResourceSet are not rendered", step
+        )
+
+
+TOOL = Tool(find, {KUSTOMIZATION: kustomization, (OPERATOR, "ResourceSet"): resource_set, **helm_releases.DECLARES})

@@ -54,8 +54,8 @@ def helm_release(manifest: Manifest, context: Context) -> Iterator[Unit]:
             return without_unknown(render(chart), manifest.source, assumed)
         try:
             has_data = any(is_stateful(m.obj) for m in render(chart))
-        except RenderError:  # it may require the unknown values
-            has_data = False
+        except RenderError as error:  # it may require the unknown values
+            has_data = error.stateful == "yes"
         return [NotJudged(name, manifest.source, unknown, NEXT_STEP, "yes" if has_data else "maybe")]
 
     reads = chart_files(repository, path_of(chart.path)) if chart.path else ()

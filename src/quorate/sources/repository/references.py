@@ -4,6 +4,7 @@ import base64
 import json
 import os
 import re
+from functools import lru_cache
 from pathlib import Path
 
 from quorate.kube import Obj, go_yaml
@@ -12,7 +13,7 @@ from quorate.model.command import Command
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, ValuesPlace
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.repository.tree import Repository
+from quorate.sources.repository.tree import SUFFIXES, Repository
 from quorate.sources.repository.units import Context
 
 ENCRYPTED = ("ENC[", "**SOPS**")
@@ -75,8 +76,8 @@ def parsed(text: str, what: str) -> Obj:
 def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str = ".") -> Path:
     """Return the root of the Git repository `url`, in which an object refers to `path`. Raises RenderError if it is another.
 
-    It is this one if a remote has its name, whatever the host and owner: forks and mirrors count. Without a remote or
-    a URL, it is if it has the path.
+    It is this one if a remote has its name, whatever the host and owner: forks and mirrors count. If no object names a
+    remote, as after a move, or if there is no URL, it is if it has the path.
     """
     root, path = repository.root, path.strip("/") or "."
     remotes = {_project(remote) for remote in _remotes(root)}
@@ -85,7 +86,9 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
     above = [folder for folder in reversed(repository.file_of(manifest).parents) if folder.is_relative_to(root)]
     if url:  # what the user has pointed at may be the copy of a repository within another
         given = [folder for folder in above if folder != root and folder in (*repository.scope, Path.cwd())]
-        above = [*([] if remotes else [root]), *given] if Path(path).parts else []  # every repository has a root
+        above = (
+            [*([] if _names_itself(repository) else [root]), *given] if Path(path).parts else []
+        )  # every repository has a root
     for folder in above if url else (root, *above):
         if repository.resolve(folder, path).exists():
             return folder
@@ -121,6 +124,18 @@ def components_of(repository: Repository, folder: Path, spec: Obj) -> list[str]:
 
 def _project(url: str) -> str:
     return re.split("[/:]", url.rstrip("/").removesuffix(".git"))[-1].lower()
+
+
+@lru_cache(maxsize=1)
+def _names_itself(repository: Repository) -> bool:
+    """Whether a manifest has the URL of one of its remotes."""
+    remotes = {_project(remote) for remote in _remotes(repository.root)}
+    for file in repository.all_files if remotes else ():
+        if file.name.endswith(SUFFIXES) and repository.kinds(file) & {"GitRepository", "Application", "ApplicationSet"}:
+            urls = re.findall(r"""(?:url|repoURL)["']?: *["']?([^\s"']+)""", repository.text(file))
+            if not remotes.isdisjoint(map(_project, urls)):
+                return True
+    return False
 
 
 def _remotes(root: Path) -> list[str]:
