@@ -8,8 +8,14 @@ COPY tools/build_hook.py /source/tools/
 RUN python -m venv /opt/quorate && /opt/quorate/bin/pip install --no-cache-dir /source \
     && /opt/quorate/bin/pip uninstall --yes pip
 
+FROM docker.io/mambaorg/micromamba:2 AS programs
+USER root
+COPY tools/helm.sh /source/tools/
+RUN /source/tools/helm.sh
+
 FROM docker.io/library/python:3.12-slim
 COPY --from=build /opt/quorate /opt/quorate
+COPY --from=programs /source/.tools/charts/bin/ /usr/local/bin/
 ENV PATH=/opt/quorate/bin:$PATH HOME=/tmp
 USER 65532:65532
 WORKDIR /work

@@ -48,6 +48,14 @@ runs:
       if [ -n "$VERSION" ]; then source="git+$REPOSITORY@$VERSION"; fi
       python -m venv "$RUNNER_TEMP/quorate"
       "$RUNNER_TEMP/quorate/bin/pip" install --quiet --disable-pip-version-check "$source"
+      # GitHub's Ubuntu runners have helm, kustomize and conda. A program that is still missing is named in the report.
+      programs=()
+      if ! command -v flux && git grep -qF kustomize.toolkit.fluxcd.io; then programs+=(flux=2.8.8); fi
+      if ! command -v helmfile && [ -n "$(git ls-files '*.gotmpl' '*helmfile*')" ]; then programs+=(helmfile=1.5.2); fi
+      if [ "${#programs[@]}" != 0 ] && "${CONDA:-}/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/programs" \
+        --override-channels --channel conda-forge --no-deps "${programs[@]}"; then
+        echo "$RUNNER_TEMP/programs/bin" >> "$GITHUB_PATH"
+      fi
   - name: Rehearse
     if: inputs.command != 'audit'
     shell: bash

@@ -192,6 +192,20 @@ def test_a_registry_with_the_credentials_of_docker(registry: tuple[str, str], tm
     assert render(Chart(f"oci://{registry[0]}/charts/db:1.0.0"))[0].obj["metadata"]["labels"] == {"v": "1.0.0"}
 
 
+def test_a_repository_cannot_have_credentials_sent_in_the_clear(registry: tuple[str, str], tmp_path: Path) -> None:
+    host = registry[0].replace("127.0.0.1", "0.0.0.0")  # this machine, by a name that could be another's
+    (tmp_path / "DOCKER_CONFIG").mkdir()
+    (tmp_path / "DOCKER_CONFIG/config.json").write_text(json.dumps({"auths": {host: {"auth": LOGIN}}}))
+    reference = ChartReference(f"oci://{host}/charts", "db", "1.0.0", plain_http=True)
+    with pytest.raises(RenderError, match="credential"):
+        fetch_chart(reference, ONLINE)
+    assert fetch_chart(reference, RenderOptions(allow_exec=True)).version == "1.0.0"
+
+
+def test_the_url_of_an_archive(server: str) -> None:
+    assert render(Chart(f"{server}/public/db-1.10.0.tgz"))[0].obj["metadata"]["labels"] == {"v": "1.10.0"}
+
+
 def test_a_silent_host_is_waited_for_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(fetching, "CONNECT_SECONDS", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as silent:

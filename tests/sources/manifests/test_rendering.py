@@ -159,6 +159,17 @@ def test_the_schema_is_strict_with_our_values_and_lenient_with_placeholders(tmp_
     assert render(chart)[0].warnings == ()
 
 
+def test_a_secret_whose_password_is_elsewhere_is_left_out(tmp_path: Path) -> None:
+    chart = declared(tmp_path, SET + '# {{ include (print $.Template.BasePath "/secret.yaml") . | sha256sum }}')
+    (tmp_path / "repo/db/templates/secret.yaml").write_text(
+        'kind: Secret\ndata: {{ required "password" .Values.password }}'
+    )
+    (manifest,) = render(chart)
+    assert "rendered without the Secret of templates/secret.yaml" in manifest.warnings[0]
+    with pytest.raises(RenderError, match="password"):
+        render(replace(chart, place=""))
+
+
 def test_the_long_schema_of_a_crd_is_not_parsed() -> None:
     head = "versions:\n- name: v1\n  schema:\n    openAPIV3Schema:\n"
     text = head + "".join(f"      k{i}: a\n\n" for i in range(400)) + "  served: true\n"

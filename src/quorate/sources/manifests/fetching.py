@@ -72,6 +72,21 @@ def fetch_chart(reference: ChartReference, options: RenderOptions) -> FetchedCha
     raise RenderError(f"the chart {reference} {pulled}{others}", _next_step(reference, options, str(pulled)))
 
 
+def reference_in(text: str, version: str = "") -> ChartReference:
+    """Read what helm takes as a chart: oci://HOST/PATH/NAME[:TAG][@DIGEST], REPOSITORY/NAME, or the URL of an archive.
+
+    Raises RenderError.
+    """
+    repository, _, name = text.rpartition("/")
+    if text.startswith(("http://", "https://")) and (archive := ARCHIVE.fullmatch(name)):
+        return ChartReference(text, archive[1], archive[2])
+    if not re.fullmatch(r"oci://.+|\w[\w-]*", repository) or name.endswith(".tgz") or os.path.isdir(repository):
+        raise RenderError("no such file or folder")
+    name, _, digest = name.partition("@")
+    name, _, tag = name.partition(":")
+    return ChartReference(repository if "://" in repository else f"@{repository}", name, tag or version, digest)
+
+
 def _is_pinned(reference: ChartReference) -> bool:
     return bool(reference.digest or VERSION.fullmatch(reference.version))
 
@@ -212,8 +227,10 @@ def _pull(reference: ChartReference, allow_exec: bool) -> tuple[str, bytes]:
         variables = {"HELM_REPOSITORY_CACHE": folder, "HELM_CONTENT_CACHE": folder} | (NO_PLUGINS if is_native else {})
         if not added:
             variables["HELM_REPOSITORY_CONFIG"] = os.path.join(folder, "none")
-        if reference.plain_http and not is_loopback:  # a repository must not have credentials sent in the clear
-            variables |= {"HELM_REGISTRY_CONFIG": os.path.join(folder, "none"), "DOCKER_CONFIG": folder}
+        if reference.plain_http and not (is_loopback or allow_exec):
+            # A repository must not have credentials sent in the clear. Without any entry helm would ask the key chain.
+            write_files({"config.json": b'{"auths": {"none": {}}}'}, Path(folder))
+            variables |= {"HELM_REGISTRY_CONFIG": os.path.join(folder, "config.json"), "DOCKER_CONFIG": folder}
 
         def helm(*words: str) -> None:
             run(["helm", *words], cwd=folder, seconds=PULL_SECONDS, environment=variables, network=True)
@@ -272,8 +289,9 @@ def _check_reachable(scheme: str, host: str) -> None:
                 opener.open(request.Request(f"{scheme}://{host}/", method="HEAD"), timeout=CONNECT_SECONDS).close()
             except (OSError, HTTPException, ValueError) as error:
                 cause = getattr(error, "reason", None) or error
-                if isinstance(cause, OSError) and not isinstance(cause, SSLError | ConnectionResetError):
-                    reason = f"{host} cannot be reached ({cause.strerror or cause})"
+                is_down = isinstance(cause, TimeoutError) or getattr(cause, "errno", None)
+                if is_down and not isinstance(cause, SSLError | ConnectionResetError):  # helm may have a certificate
+                    reason = f"{host} cannot be reached ({getattr(cause, 'strerror', None) or cause})"
             _dead_hosts[host] = reason
     if _dead_hosts[host]:
         raise RenderError(_dead_hosts[host])
@@ -285,6 +303,8 @@ def _pull_command(reference: ChartReference, added: str = "") -> Command:
         suffix = f"@{reference.digest}" if reference.digest else f":{version}" if re.match("[a-uwyz]", version) else ""
         chart = f"{repository}/{reference.name}{suffix}"
         return command("helm", "pull", chart, version=None if suffix else version, plain_http=reference.plain_http)
+    if repository.endswith(".tgz"):
+        return command("helm", "pull", repository)
     if added or "://" not in repository:
         return command(
             "helm", "pull", f"{added or re.sub('^(@|alias:)', '', repository)}/{reference.name}", version=version

@@ -15,6 +15,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import is_namespaced
+from quorate.model.fix import Fix
 from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
 from quorate.software.configuration import names_server
 from quorate.software.servers import WITHOUT_DATA, usual_ports
@@ -32,7 +33,7 @@ from quorate.sources.manifests.chart_files import (
     write_files,
 )
 from quorate.sources.manifests.documents import ManifestError, manifests_in
-from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart
+from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart, reference_in
 from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
 from quorate.system.cache import cache_key, load, store
 
@@ -41,7 +42,9 @@ KUBERNETES_VERSION = "1.36.0"
 BIG_SCHEMA = lazy_regex(r"^( +)openAPIV3Schema:\n(?:\1 .*\n|\n){300,}+", re.MULTILINE)
 STORAGE = lazy_regex(r"statefulset|volumeclaim|storageclass|persistence")
 """Every chart that can create a stateful workload has one of these words in lower case, or the name of a server."""
+FAILED = Fix("Set the value that the chart needs, or correct its template")
 MAX_SUBCHARTS = 200
+MAX_RETRIES = 5
 
 
 def render(chart: Chart, values: Obj | None = None) -> list[Manifest]:
@@ -65,7 +68,10 @@ def render(chart: Chart, values: Obj | None = None) -> list[Manifest]:
             obj["metadata"]["namespace"] = chart.namespace
         file = f"{chart.path or chart.reference}/{template.partition('/')[2]}"
         source = chart.place if chart.place and not os.path.isfile(file) else file
-        manifests.append(Manifest(source, obj, "", (*notes, *(f"{source}: {w}" for w in warnings)), template, chart))
+        own = (
+            () if chart.reference else (f"{source}: {warning}" for warning in warnings)
+        )  # of a template that can be edited
+        manifests.append(Manifest(source, obj, warnings=(*notes, *own), template=template, chart=chart))
         notes = ()
     return manifests
 
@@ -111,7 +117,7 @@ class _LoadedChart:
     def load(self) -> Package:
         chart, path = self.chart, Path(self.chart.path)
         if chart.reference or not (chart.place or path.exists()):
-            self.package = self._fetch(chart.reference or _reference_in(chart.path))
+            self.package = self._fetch(chart.reference or reference_in(chart.path))
         else:
             self.package = self._local(path)
         return self.package
@@ -128,6 +134,12 @@ class _LoadedChart:
         if self.chart.reference and (absent := [name for name in names if name not in files]):
             raise RenderError(f"the chart {self.chart.reference} has no file {absent[0]}")
         return [files[n] if n in files else read_file(within(Path(self.chart.path, n), self._root)) for n in names]
+
+    def cause_of(self, error: RenderError) -> RenderError:
+        """Return the missing dependency because of which helm has failed, if there is one."""
+        named = [cause for name, cause in self.missing.items() if f"/{name}/" in error.reason]
+        own = RenderError(error.reason, error.next_step or (FAILED if self.chart.place else None))
+        return (named or [*self.missing.values(), own])[0]
 
     def _fetch(self, reference: ChartReference) -> Package:
         fetched = fetch_chart(reference, self.chart.options)
@@ -179,15 +191,6 @@ class _LoadedChart:
         return {"Chart.yaml": orjson.dumps(described), "templates/stand-in.yaml": b'{{ fail "missing" }}'}
 
 
-def _reference_in(argument: str) -> ChartReference:
-    """Return the chart that helm would take for oci://HOST/PATH/NAME[:VERSION][@DIGEST] or REPOSITORY/NAME."""
-    match = re.fullmatch(r"(oci://.+|\w[\w-]*)/([^/:@]+)(?<!\.tgz)(?::([^/@]+))?(?:@(.+))?", argument)
-    if match and not os.path.isdir(match[1]):
-        repository, name, version, digest = match.groups("")
-        return ChartReference(repository if "://" in repository else f"@{repository}", name, version, digest)
-    raise RenderError("no such file or folder")
-
-
 def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj:
     """Return {"objects": [[template, object, warnings]], "notes": [text]}."""
     chart, package = loaded.chart, loaded.package
@@ -199,18 +202,25 @@ def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj
     if (stored := load(key)) is not None:
         return dict(orjson.loads(stored))
     files = unpacked(package) | ({"values.yaml": b""} if chart.default_values else {})
-    if _has_foreign_schema(files):
-        arguments.insert(0, "--skip-schema-validation")
-    notes = []
-    try:
-        text = _template(files, all_texts, arguments, loaded.missing)
-    except RenderError as error:
-        # What a repository gives may have placeholders for what only the cluster knows. Our own values must be valid.
-        is_tolerated = "specifications of the schema" in error.reason and chart.place
-        if not is_tolerated or (values and not _cached(loaded, texts, None)["notes"]):
-            raise
-        text = _template(files, all_texts, ["--skip-schema-validation", *arguments], loaded.missing)
-        notes = [f"rendered although the chart's schema refuses the values: {error.reason.partition('chart(s): ')[2]}"]
+    validation = ["--skip-schema-validation"] if _has_foreign_schema(files) else []
+    notes: list[str] = []
+    while True:  # a repository may lack what only the cluster knows, or have placeholders for it
+        try:
+            text = _template(files, all_texts, [*validation, *arguments])
+            break
+        except RenderError as error:
+            is_invalid = "specifications of the schema" in error.reason and not validation
+            # Our own values must be valid, if the others are.
+            if chart.place and is_invalid and not (values and not _cached(loaded, texts, None)["notes"]):
+                validation = ["--skip-schema-validation"]
+                notes.append(
+                    f"rendered although the chart's schema refuses the values:{error.reason.partition('(s):')[2]}"
+                )
+            elif chart.place and len(notes) < MAX_RETRIES and (secret := _failed_secret(files, error.reason)):
+                files[secret] = b""
+                notes.append(f"rendered without the Secret of {secret}, whose values are not in the repository")
+            else:
+                raise loaded.cause_of(error) from None
     objects = [[m.template, m.obj, [w.partition(": ")[2] for w in m.warnings]] for m in _parsed(text)]
     for post_renderer in chart.post_renderers:
         objects = _post_rendered(objects, post_renderer)
@@ -252,16 +262,20 @@ def _has_foreign_schema(files: Files) -> bool:
     return False
 
 
-def _template(files: Files, values: list[bytes], arguments: list[str], missing: dict[str, RenderError]) -> str:
+def _template(files: Files, values: list[bytes], arguments: list[str]) -> str:
     with TemporaryDirectory() as folder:
         write_files(files, Path(folder, "chart"))
         write_files(named := {f"values-{number}.yaml": text for number, text in enumerate(values, 1)}, Path(folder))
         command = ["helm", "template", *(f"--values={name}" for name in named), *arguments]
-        try:
-            return run(command, cwd=folder, seconds=60, environment=NO_PLUGINS)
-        except RenderError as error:
-            causes = [cause for name, cause in missing.items() if f"/{name}/" in error.reason]
-            raise (causes or [*missing.values(), error])[0] from None
+        return run(command, cwd=folder, seconds=60, environment=NO_PLUGINS)
+
+
+def _failed_secret(files: Files, error: str) -> str:
+    """Return a template that makes nothing but Secrets, and that the error names or a named one includes; else ""."""
+    names = re.findall(r"(?<![\w./-])[\w.-]+/((?:charts/[\w.-]+/)*templates/[\w./-]+)", error)
+    included = re.findall(rb'BasePath "/([\w./-]+)"', files.get(names[0], b"")) if names else []
+    names += [f"{names[0].rpartition('templates/')[0]}templates/{name.decode()}" for name in included]
+    return next((n for n in names if set(re.findall(rb"(?m)^kind: *(\S+)", files.get(n, b""))) == {b"Secret"}), "")
 
 
 def without_big_schemas(text: str) -> str:

@@ -13,7 +13,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import command, quorate
 from quorate.model.fix import Fix
 from quorate.model.manifests import Chart, ChartReference, ValuesPlace
-from quorate.sources.manifests.fetching import VERSION
+from quorate.sources.manifests.fetching import VERSION, reference_in
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import render
 from quorate.sources.repository.helmfile_states import DEFAULT, State, StateReader, completed, without_secrets
@@ -190,27 +190,27 @@ def _chart(state: State, release: Obj) -> Chart:
         options = replace(options, kubernetes_version=options.kubernetes_version or str(kubernetes))
     alias, _, rest = name.partition("/")
     entry = next((entry for entry in mappings_in(state.spec.get("repositories")) if entry.get("name") == alias), None)
-    if name.startswith("oci://"):
-        url, _, rest = name.rpartition("/")
-    elif "://" in name or "::" in name:
-        raise RenderError(
-            f"its chart is neither in this repository nor in a chart repository: {name.rpartition('/')[2]}"
-        )
-    elif entry:
+    version, _, digest = version.partition("@")
+    if entry:
         url = f"oci://{entry['url'].removeprefix('oci://')}" if entry.get("oci") else entry["url"]
-    elif alias in ("", ".", "..") or not rest or (state.file.parent / name).exists():
+        reference = (
+            reference_in(f"{url}/{rest}", version) if url.startswith("oci:") else ChartReference(url, rest, version)
+        )
+    elif "://" not in name and (alias in ("", ".", "..") or not rest or (state.file.parent / alias).is_dir()):
         return Chart(repository.shown(repository.resolve(state.file.parent, name)), options=options)
+    elif "::" in name:
+        raise RenderError("its chart is in another Git repository", Fix("Audit that repository"))
     else:
-        url = f"@{alias}"
-    rest, _, digest = rest.partition("@")
-    rest, _, tag = rest.partition(":")
-    version, _, pinned = (tag or version).partition("@")
+        reference = reference_in(name, version)
     lock = state.file.with_name(re.sub(r"(\.ya?ml)?(\.gotmpl)?$", ".lock", state.file.name, count=1))
-    if not VERSION.fullmatch(version) and lock.is_file():
-        locked = mappings_in(repository.mapping(lock).get("dependencies"))
-        version = next((str(d["version"]) for d in locked if (d["name"], d["repository"]) == (rest, url)), version)
+    if not VERSION.fullmatch(reference.version) and lock.is_file():
+        for locked in mappings_in(repository.mapping(lock).get("dependencies")):
+            if locked["name"] == reference.name and reference.repository.endswith(locked["repository"]):
+                reference = replace(reference, version=str(locked["version"]))
     is_plain = bool(release.get("plainHttp") or (entry or {}).get("plainHttp"))
-    return Chart("", reference=ChartReference(url, rest, version, digest or pinned, is_plain), options=options)
+    return Chart(
+        "", reference=replace(reference, digest=reference.digest or digest, plain_http=is_plain), options=options
+    )
 
 
 def _settings(entries: Any) -> tuple[str, ...]:

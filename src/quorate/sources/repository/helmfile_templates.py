@@ -71,7 +71,11 @@ class Templates:
                 store(key, result)
             return result.decode()
         except RenderError as error:
-            reason = re.sub(r"^helmfile.*(error calling tpl|executing \"stringTemplate\"):? ", "", error.reason)
+            reason = re.sub(
+                r'^helmfile.*error calling tpl: (template: )?(stringTemplate:)?|executing "stringTemplate" ',
+                "",
+                error.reason,
+            )
             error.reason = f"{self.repository.shown(file)}: {reason}"
             raise
 
@@ -122,8 +126,10 @@ def _encoded(text: str) -> str:
 
 def _evaluated(text: str, data: Obj, folder: Path, variables: dict[str, str]) -> str:
     """The result is the name of a release, in Base64: helmfile must not take it for hooks or references to secrets."""
-    call = f"tpl (b64dec {_encoded(text)}) (fromYaml (b64dec {_encoded(json.dumps(data, ensure_ascii=False))}))"
-    state = f'releases: [{{chart: a/a, name: "x{{{{ {call} | b64enc }}}}"}}]'
+    state = (
+        f"{{{{ $text := b64dec {_encoded(text)} }}}}{{{{ $data := b64dec {_encoded(json.dumps(data, ensure_ascii=False))} }}}}"
+        'releases: [{chart: a/a, name: "x{{ tpl $text (fromYaml $data) | b64enc }}"}]'
+    )
     command = ["helmfile", "list", "--file=-", "--environment=default", "--skip-charts", "--output=json"]
     printed = run(command, cwd=folder, stdin=state.encode(), environment=variables | {"HELMFILE_RENDER_YAML": "true"})
     return b64decode(json.loads(printed)[0]["name"][1:]).decode(errors="replace")
