@@ -18,7 +18,7 @@ from quorate.model.evidence import is_namespaced
 from quorate.model.fix import Fix
 from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
 from quorate.software.configuration import names_server
-from quorate.software.servers import WITHOUT_DATA, usual_ports
+from quorate.software.servers import WITHOUT_DATA, images_where, usual_ports
 from quorate.sources.manifests.chart_files import (
     Files,
     Package,
@@ -327,7 +327,8 @@ def _stateful(loaded: _LoadedChart, texts: list[bytes]) -> Stateful:
     name = chart.reference.name if chart.reference else Path(chart.path).name
     if any(names_server(word, server) for value in values for word in _turned_on(value) for server in servers):
         return "yes"
-    if any(names_server(name, server) for server in servers) or any(map(_persists, values)):
+    images = images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes)
+    if any(names_server(name, server) for server in (*servers, *images)) or any(map(_persists, values)):
         return "yes"
     if loaded.missing or not loaded.package:
         return "maybe"

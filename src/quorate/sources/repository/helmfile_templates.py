@@ -24,6 +24,10 @@ ACTION = lazy_regex(
 """A comment, an action, or the start of something else."""
 WORD = lazy_regex(rf"{STRING}|(?<![\w.$])(?:(tpl\s+\(\s*)?(readFile|isFile)\s+({STRING})(?(1)(?=\s*\)))|([^\W\d]\w*))")
 FIELD = lazy_regex(r"\{\{ *\.(Release|Environment)\.(Name|Namespace) *\}\}")
+OWN_WORDS = (
+    r'^helmfile.*error calling tpl: (template: )?(stringTemplate:)?|executing "stringTemplate" |at <[^>]{100,}>: '
+)
+"""What an error of helmfile says about the way in which we pass it a template."""
 STAND_INS = {
     "env": 'printf "%.0s"',
     "requiredEnv": f'printf "{PREFIX}variable%.0s"',
@@ -71,11 +75,7 @@ class Templates:
                 store(key, result)
             return result.decode()
         except RenderError as error:
-            reason = re.sub(
-                r'^helmfile.*error calling tpl: (template: )?(stringTemplate:)?|executing "stringTemplate" ',
-                "",
-                error.reason,
-            )
+            reason = re.sub(OWN_WORDS, "", error.reason)
             error.reason = f"{self.repository.shown(file)}: {reason}"
             raise
 
@@ -128,7 +128,7 @@ def _evaluated(text: str, data: Obj, folder: Path, variables: dict[str, str]) ->
     """The result is the name of a release, in Base64: helmfile must not take it for hooks or references to secrets."""
     state = (
         f"{{{{ $text := b64dec {_encoded(text)} }}}}{{{{ $data := b64dec {_encoded(json.dumps(data, ensure_ascii=False))} }}}}"
-        'releases: [{chart: a/a, name: "x{{ tpl $text (fromYaml $data) | b64enc }}"}]'
+        '\nreleases: [{chart: a/a, name: "x{{ tpl $text (fromYaml $data) | b64enc }}"}]'
     )
     command = ["helmfile", "list", "--file=-", "--environment=default", "--skip-charts", "--output=json"]
     printed = run(command, cwd=folder, stdin=state.encode(), environment=variables | {"HELMFILE_RENDER_YAML": "true"})
