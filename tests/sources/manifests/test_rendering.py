@@ -210,6 +210,8 @@ def test_a_name_is_no_option_and_a_chart_may_not_need_itself(tmp_path: Path) -> 
     ("name", "values", "stateful"),
     [
         ("redis-ha", "", "yes"),
+        ("loki-stack", "", "yes"),
+        ("vault-secrets-webhook", "prometheus: {enabled: true}", "maybe"),
         ("prometheus-redis-exporter", "", "maybe"),
         ("shop", "postgresql: {enabled: true}", "yes"),
         ("shop", "{postgresql: {enabled: false, persistence: {enabled: true}}}", "maybe"),

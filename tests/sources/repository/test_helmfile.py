@@ -167,6 +167,13 @@ releases:
     ]
 
 
+def test_a_helmfile_that_is_named_is_read_alone() -> None:
+    read({f"{name}.yaml": f"releases: [{{name: {name}, chart: ./db}}]" for name in ("eu", "us")})
+    assert [m.obj["metadata"]["name"] for evidence in read_environments(["us.yaml"]) for m in evidence.manifests] == [
+        "us"
+    ]
+
+
 def test_hooks_binaries_and_references_to_secrets_are_passed_over() -> None:
     state = """helmBinary: ./helm.sh
 hooks: [{events: [cleanup, presync], command: touch, args: [MARK]}]

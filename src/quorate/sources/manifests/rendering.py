@@ -328,7 +328,11 @@ def _stateful(loaded: _LoadedChart, texts: list[bytes]) -> Stateful:
     if any(names_server(word, server) for value in values for word in _turned_on(value) for server in servers):
         return "yes"
     images = images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes)
-    if any(names_server(name, server) for server in (*servers, *images)) or any(map(_persists, values)):
+    # Many charts only work with a server, and are called after it: PRODUCT-webhook.
+    product = re.sub(r"(-(k8s|stack|single|standalone|cluster|ha|distributed))+$", "", name)
+    if any(f"-{product}".endswith(f"-{image}") for image in images):
+        return "yes"
+    if any(names_server(name, server) for server in servers) or any(map(_persists, values)):
         return "yes"
     if loaded.missing or not loaded.package:
         return "maybe"

@@ -1,6 +1,7 @@
 """Read files, folders and whole repositories: one Evidence for each environment."""
 
 import os
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
@@ -28,7 +29,7 @@ def read_environments(
     What cannot be read in a folder is in `not_judged`. Files and the chart belong to each environment.
     Raises ManifestError if one of them or a kustomization is broken, and UsageError if a pattern of `only` matches nothing.
     """
-    folders = [path for path in paths if path != "-" and os.path.isdir(path)]
+    folders = [path for path in paths if path != "-" and (os.path.isdir(path) or _is_helmfile(path))]
     files = [path for path in paths if path not in folders]
     named = read_manifests(files, chart=chart and replace(chart, options=options))
     source = " ".join((*paths, *kustomizations, *([chart.path] if chart else [])))
@@ -54,6 +55,15 @@ def read_documents(paths: Sequence[str]) -> list[Manifest]:
     for item in (item for item in given.not_judged if item.stateful != "no" and item.place not in places):
         raise ManifestError(f"{item.place}: {item.reason}")
     return list(given.documents)
+
+
+def _is_helmfile(path: str) -> bool:
+    """It is searched like a folder. A pipe can be read only once."""
+    if not os.path.isfile(path) or not os.access(path, os.R_OK):
+        return False
+    with open(path, "rb") as file:
+        keys = set(re.findall(rb"(?m)^(releases|helmfiles|bases|kind):", file.read(1 << 16)))
+    return bool(keys) and b"kind" not in keys and "kustomization" not in os.path.basename(path).lower()
 
 
 def read_changed(

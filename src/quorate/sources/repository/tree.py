@@ -61,7 +61,7 @@ class Repository:
     @cached_property
     def files(self) -> list[Path]:
         """Those in the scope, except what is hidden or ignored by Git."""
-        return list(dict.fromkeys(file for folder in self.scope for file in self.below(folder)))
+        return list(dict.fromkeys(f for path in self.scope for f in (self.below(path) if path.is_dir() else [path])))
 
     @cached_property
     def all_files(self) -> list[Path]:
