@@ -12,7 +12,6 @@ from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.registry import load
-from quorate.drills.trial import Mapper
 from quorate.model.evidence import Evidence
 from quorate.system.workers import workers
 
@@ -25,42 +24,39 @@ def run_audit(
     configuration: Configuration | None = None,
     *,
     jobs: int | None = None,
-    baseline: Baseline | None = None,
     on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:
     """Run these checks, by default all, on one environment or several. Raises WorkerError.
 
-    With a configuration, annotations that ignore findings count too. For what a baseline accepts no values of charts are
-    looked for.
+    With a configuration, annotations that ignore findings count too.
     """
     environments = [given] if isinstance(given, Evidence) else given
-    with workers(jobs) as mapper:
-        return combined(
-            audit_each(
-                environments, load() if checks is None else checks, configuration, mapper, on_progress, baseline or {}
-            )
-        )
+    return combined(audit_each(environments, load() if checks is None else checks, configuration, jobs, on_progress))
 
 
 def audit_each(
     environments: Sequence[Evidence],
     checks: Sequence[Check],
     configuration: Configuration | None,
-    mapper: Mapper,
-    on_progress: Callable[[str], None],
-    baseline: Baseline,
+    jobs: int | None = None,
+    on_progress: Callable[[str], None] = ignore_progress,
+    baseline: Baseline | None = None,
 ) -> list[AuditResult]:
-    """Return a result for each environment. They share the workers, and through the cache their simulations."""
+    """Return a result for each environment. They share the workers, and through the cache their simulations.
+
+    For what a baseline accepts no values of charts are looked for.
+    """
     results, step = [], ""
 
     def tell(text: str) -> None:
         on_progress(step + text)
 
-    for number, given in enumerate(environments, 1):
-        step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
-        result = audit(given, checks, CachingSimulator, mapper, tell)
-        result = result if configuration is None else configured(result, given, configuration)
-        shown = {f.key for f in with_baseline(result, baseline, None).findings}
-        findings = with_values(result.findings, given, shown, tell)
-        results.append(replace(result, findings=tuple(with_lines(findings, given))))
+    with workers(jobs) as mapper:
+        for number, given in enumerate(environments, 1):
+            step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
+            result = audit(given, checks, CachingSimulator, mapper, tell)
+            result = result if configuration is None else configured(result, given, configuration)
+            shown = {f.key for f in with_baseline(result, baseline or {}, None).findings}
+            findings = with_values(result.findings, given, shown, tell)
+            results.append(replace(result, findings=tuple(with_lines(findings, given))))
     return results

@@ -5,6 +5,7 @@ from __future__ import annotations
 import shutil
 from collections.abc import Sequence
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -130,9 +131,9 @@ def audit(
     fail_on: str,
 ) -> int:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
-    from quorate.audit.api import run_audit
+    from quorate.audit.api import audit_each
     from quorate.audit.baseline import baseline_of, baseline_text, with_baseline
-    from quorate.audit.fixing.combination import Selection, fix_files
+    from quorate.audit.engine import combined
     from quorate.audit.report import Report, audit_formats, check_formats, list_formats, writers_of
     from quorate.system.files import OutputFile
     from quorate.system.repository import folders_up_to_root
@@ -173,16 +174,18 @@ def audit(
         fixes = None
         environments = source.read_changed(tell) if changed else source.read_environments(tell)
         given = environments[0]
-        result = run_audit(environments, checks, configuration, baseline=known, on_progress=tell)
+        audit_all = partial(audit_each, checks=checks, configuration=configuration, on_progress=tell, baseline=known)
+        result = combined(results := audit_all(environments))
         if result.skipped and not result.checks:  # that would pass whatever the input holds
             raise UsageError(f"no check is left to run: {' '.join(next(iter(result.skipped.items())))}")
         if fix:
-            refuse_if(len(environments) > 1, "--fix takes one environment: select it with --only")
+            from quorate.audit.fixing.combination import AuditedTexts, Input, Selection, fix_files
+
             selection = Selection(known, with_notes=bool(only) or threshold == "note", are_named=bool(only))
-            fixes = fix_files(
-                given, result, checks, configuration, selection, namespace=namespace, dry_run=dry_run, on_progress=tell
-            )
-            given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
+            again = Input(partial(source.read_environments, tell), source.read_others, audit_all, source.roots)
+            start = AuditedTexts({}, environments, results)
+            fixes = fix_files(start, again, selection, dry_run=dry_run, on_progress=tell)
+            result = result if dry_run else combined(fixes.after.results)
         namespaces, is_partial = given.namespaces, changed or bool(source.patterns)
         if write_baseline is not None:
             known = baseline_of(result, known, namespaces, is_partial)

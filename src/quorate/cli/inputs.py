@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -63,11 +63,12 @@ class ManifestOptions(KubeOptions):
     def read_manifests(self, on_progress: Callable[[str], None]) -> list[Evidence]:
         """Return each environment. Raises ManifestError, UsageError."""
         from quorate.model.manifests import Chart
+        from quorate.sources.manifests.files import read_once
         from quorate.sources.repository.reader import read_environments
 
         chart = None
         if self.chart:
-            stdin = sys.stdin.buffer.read() if "-" in self.values else None  # helm needs it several times
+            stdin = read_once(sys.stdin.buffer) if "-" in self.values else None  # helm needs it several times
             chart = Chart(self.chart, self.values, self.set_values, self.release or "", self.namespace or "", stdin)
         namespace, options = self.namespace or "", self.render_options
         return read_environments(self.paths, self.kustomize, chart, namespace, options, on_progress, only=self.patterns)
@@ -188,6 +189,27 @@ class Source(ManifestOptions):
 
         options = self.render_options
         found = read_changed(self.paths, self.namespace or "", options, on_progress)
+        return [replace(given, version=options.kubernetes_version) for given in found]
+
+    @property
+    def roots(self) -> list[Path]:
+        """The files that are named, and the repositories of the folders and of the working directory."""
+        from quorate.sources.repository.tree import root_of
+
+        paths = [Path(path).resolve() for path in (*self.paths, *self.kustomize, *self.values, ".")]
+        return [*paths, *(root_of([path]) for path in paths)]
+
+    def read_others(self, files: Sequence[str]) -> list[Evidence]:
+        """Read what else in their repository these files have a share in, if the input is only a part of it."""
+        from quorate.sources.repository.reader import read_changed
+        from quorate.sources.repository.tree import root_of
+
+        root, options = root_of(Path(file).resolve() for file in files), self.render_options
+        is_whole = root in (Path(path).resolve() for path in self.paths) and not self.patterns
+        # Without Git the extent of the repository is a guess, which may be a home folder.
+        if is_whole or not ((root / ".git").exists() or self.patterns or self.kustomize):
+            return []
+        found = read_changed(files, self.namespace or "", options, lambda _: None, str(root))
         return [replace(given, version=options.kubernetes_version) for given in found]
 
     def _input_of_manifests(self, on_progress: Callable[[str], None]) -> list[Evidence]:

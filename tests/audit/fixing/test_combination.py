@@ -1,6 +1,6 @@
 """Which fixes are written together. The audits here are rules on the numbers of one object, so that nothing is played."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 import pytest
@@ -44,7 +44,9 @@ def finding(check: str, *changes: Edit, severity: Severity = "error") -> Finding
 def combined(
     rules: Rules, is_worse: Callable[[Obj], bool] = lambda spec: False, with_notes: bool = False, **known: Severity
 ) -> Combination:
-    def audit_texts(texts: Mapping[str, str]) -> AuditedTexts:
+    def audit_texts(texts: Mapping[str, str], others: Sequence[str] = ()) -> AuditedTexts:
+        if others:
+            return AuditedTexts(texts, [], [])
         given = evidence_of(manifests_in(texts["db.yaml"], "db.yaml"), "db.yaml")
         obj = given.manifests[0].obj
         findings = (
@@ -53,14 +55,14 @@ def combined(
             )
             for check, severity, patch in rules(obj["spec"])
         )
-        return AuditedTexts(texts, given, AuditResult("manifests", "db.yaml", tuple(findings)))
+        return AuditedTexts(texts, [given], [AuditResult("manifests", "db.yaml", tuple(findings))])
 
     def worse_drill(before: Evidence, after: Evidence) -> str:
         return "a drill is worse" if is_worse(after.manifests[0].obj["spec"]) else ""
 
     baseline = {finding(check).key: severity for check, severity in known.items()}
     return Combiner(
-        audit_texts({"db.yaml": TEXT}), Selection(baseline, with_notes), {}, audit_texts, worse_drill
+        audit_texts({"db.yaml": TEXT}), Selection(baseline, with_notes), lambda _: TEXT, audit_texts, worse_drill
     ).combine()
 
 
@@ -143,7 +145,7 @@ def test_objects_of_one_name_in_a_list_are_told_apart() -> None:
     text = "kind: List\nitems:\n" + item % ", namespace: prod" + item % ""
     given = evidence_of(manifests_in(text, "db.yaml"), "db.yaml")
     change = replace(edit(given.manifests[1].obj, {"spec": {"a": 1}}), place="db.yaml:1")
-    fixed = with_fixes({"db.yaml": text}, given, [finding("a", change)])["db.yaml"]
+    fixed = with_fixes(lambda _: text, [(finding("a", change), given)])["db.yaml"]
     assert [m.obj["spec"]["a"] for m in manifests_in(fixed)] == [0, 1]
 
 
@@ -157,8 +159,7 @@ def test_two_changes_of_one_claim_template_make_no_second_one() -> None:
     ("kind", "place", "advice"),
     [
         ("manifests", "<stdin>:3", "standard input"),
-        ("manifests", "deploy/prod (kustomize):3", "quorate rehearse -k deploy/prod --write-fixes"),
-        ("manifests", "shop/charts/db/templates/set.yaml", "quorate rehearse --chart shop --write-fixes"),
+        ("manifests", "shop/charts/db/templates/set.yaml", "rendered from shop/charts/db/templates/set.yaml"),
         ("dump", "", "a dump"),
         ("cluster", "", "only reads"),
     ],

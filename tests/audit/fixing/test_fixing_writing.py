@@ -3,15 +3,16 @@
 import codecs
 import json
 import os
+from functools import partial
 from pathlib import Path
 
 import pytest
 from tests.audit.auditing import example, example_file, input_of_file
 
-from quorate.audit.configuration import Configuration
-from quorate.audit.engine import AuditResult
+from quorate.audit.api import audit_each
 from quorate.audit.fixing import combination
-from quorate.audit.fixing.combination import Selection, fix_files
+from quorate.audit.fixing.combination import AuditedTexts, Input, Selection, fix_files
+from quorate.checks.registry import check_named
 from quorate.cli.main import main
 from quorate.drills.drill_file import drill_named
 from quorate.sources.manifests.files import ManifestFileError, read_for_writing, replace_texts
@@ -76,10 +77,13 @@ def test_options_that_do_not_go_together(file: Path, options: list[str]) -> None
 
 
 def test_a_file_that_has_changed_during_the_audit_is_refused(file: Path) -> None:
-    given = input_of_file(file)
+    given = [input_of_file(file)]
+    audit_all = partial(audit_each, checks=[check_named("budget-missing")], configuration=None, jobs=1)
+    start = AuditedTexts({}, given, audit_all(given))
+    source = Input(lambda: [input_of_file(file)], lambda _: [], audit_all, [Path.cwd()])
     file.write_text(ETCD.replace("replicas: 3", "replicas: 5"))
     with pytest.raises(ManifestFileError, match="has changed since it was read"):
-        fix_files(given, AuditResult("manifests", "", ()), (), Configuration(), Selection({}), on_progress=print)
+        fix_files(start, source, Selection({}), dry_run=False, on_progress=print)
 
 
 def test_no_file_is_written_if_one_has_changed_meanwhile(file: Path) -> None:

@@ -1,21 +1,19 @@
 """Finds the fixes of an audit that hold together, writes them into its files, and says what was done."""
 
+import os
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from difflib import unified_diff
-from itertools import groupby
+from itertools import zip_longest
 from pathlib import Path
 
-from quorate.audit.api import run_audit
 from quorate.audit.baseline import Baseline, with_baseline
-from quorate.audit.configuration import Configuration
-from quorate.audit.engine import AuditResult
-from quorate.audit.fixing.file_changes import why_without_file, with_fixes
-from quorate.audit.fixing.places import file_and_line
+from quorate.audit.engine import AuditResult, file_of
+from quorate.audit.fixing.file_changes import why_not_edited, why_without_file, with_fixes
+from quorate.audit.fixing.places import Texts
 from quorate.audit.fixing.yaml_edits import EditError
 from quorate.audit.simulations import CachingSimulator
-from quorate.checks.check import Check
 from quorate.checks.scope import scopes_of
 from quorate.checks.trial import Simulator, built_in_drill, trial_objects
 from quorate.drills.drill_file import default_drills
@@ -27,21 +25,34 @@ from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, is_at_least
 from quorate.model.fix import ObjectRef
-from quorate.model.manifests import Manifest
+from quorate.model.not_judged import merge_environments
 from quorate.report.document import Block, Item, Paragraph
-from quorate.sources.manifests.files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
-from quorate.sources.manifests.reader import ManifestError, evidence_of, manifests_in
+from quorate.sources.chart_values.search import RENAMED_OFTEN
+from quorate.sources.manifests.files import (
+    ManifestFile,
+    ManifestFileError,
+    as_if_written,
+    read_for_writing,
+    replace_texts,
+)
+from quorate.sources.manifests.reader import ManifestError
 from quorate.system.workers import workers
 
 # What fixes make worse together: findings that appear, and drills that end worse.
 
 BAD_UPDATE = "bad-update"
+FindingId = tuple[str, tuple[str, ...]]
+"""Its key and its environment."""
 
 
-def new_findings(before: AuditResult, after: AuditResult) -> list[Finding]:
+def _id(finding: Finding) -> FindingId:
+    return finding.key, finding.environments
+
+
+def new_findings(before: Sequence[Finding], after: Sequence[Finding]) -> list[Finding]:
     """Return the errors and warnings that were not there before, or were milder."""
-    known = {f.key: f.severity for f in before.findings}
-    return [f for f in after.findings if not is_at_least(known.get(f.key, "note"), f.severity)]
+    known = {_id(f): f.severity for f in before}
+    return [f for f in after if not is_at_least(known.get(_id(f), "note"), f.severity)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,29 +120,37 @@ MOST_FOLLOWING_ROUNDS = 3
 
 @dataclass(frozen=True, slots=True)
 class AuditedTexts:
-    """The texts of the files that can be written, by path; all manifests with them; and the result of their audit."""
+    """The texts of the files that are edited, by path; each environment with them; and the result of its audit."""
 
     texts: Mapping[str, str]
-    given: Evidence
-    result: AuditResult
+    environments: Sequence[Evidence]
+    results: Sequence[AuditResult]
+
+    @property
+    def findings(self) -> list[Finding]:
+        return [finding for result in self.results for finding in result.findings]
+
+    def environment_of(self, finding: Finding) -> Evidence:
+        return next(given for given in self.environments if given.environments == finding.environments)
 
 
 @dataclass(frozen=True, slots=True)
 class Combination:
     """The fixes that hold together.
 
+    original  returns the text of a file as it was
     fixed     the findings that they end, also those that only appear when others are fixed
     refused   the findings in `after` whose played fix is left out, each with the reason
     """
 
-    before: AuditedTexts
+    original: Texts
     after: AuditedTexts
     fixed: tuple[Finding, ...] = ()
     refused: tuple[tuple[Finding, str], ...] = ()
 
     @property
     def changed_texts(self) -> dict[str, str]:
-        return {file: text for file, text in self.after.texts.items() if text != self.before.texts[file]}
+        return {file: text for file, text in self.after.texts.items() if text != self.original(file)}
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,8 +179,8 @@ class Selection:
 class Combiner:
     """Tries all fixes at once, and halves of them if that fails, until no further fix can be added.
 
-    unwritable    why a file is not among the texts, by path
-    audit_texts   reads and audits the manifests with these texts
+    original      returns the text of a file; raises EditError if that may not be written
+    audit_texts   (texts, files) -> the audit with these texts: of the input, or of what else these files have a share in
     worse_drill   (before, after) -> the drill that ends worse; "" if none does
     """
 
@@ -169,148 +188,199 @@ class Combiner:
         self,
         start: AuditedTexts,
         selection: Selection,
-        unwritable: Mapping[str, str],
-        audit_texts: Callable[[Mapping[str, str]], AuditedTexts],
+        original: Texts,
+        audit_texts: Callable[[Mapping[str, str], Sequence[str]], AuditedTexts],
         worse_drill: Callable[[Evidence, Evidence], str],
     ) -> None:
-        self.start, self.selection, self.unwritable = start, selection, unwritable
+        self.selection, self.original = selection, original
         self.audit_texts, self.worse_drill = audit_texts, worse_drill
         self._current = start
-        self._fixed: dict[str, Finding] = {}
-        self._refusals: dict[str, str] = {}
-        """By key, since the last fix was accepted: that one may have changed what the others do."""
+        self._fixed: dict[FindingId, Finding] = {}
+        self._refusals: dict[FindingId, str] = {}
+        """Since the last fix was accepted: that one may have changed what the others do."""
 
     def combine(self) -> Combination:
-        while keys := [f.key for f in self._writable(self._current) if f.key not in self._refusals]:
-            self._add(keys)
-        refused = tuple((f, self._why_unwritable(f) or self._refusals[f.key]) for f in self._fixable(self._current))
-        return Combination(self.start, self._current, tuple(self._fixed.values()), refused)
+        while ids := [_id(f) for f in self._writable(self._current) if _id(f) not in self._refusals]:
+            self._add(ids)
+        left = self._fixable(self._current)
+        refused = tuple((f, self._why_unwritable(f, self._current) or self._refusals[_id(f)]) for f in left)
+        return Combination(self.original, self._current, tuple(self._fixed.values()), refused)
 
     def _fixable(self, audited: AuditedTexts) -> list[Finding]:
-        return [f for f in with_baseline(audited.result, self.selection.baseline, None).findings if f.has_simulated_fix]
+        counted = (with_baseline(result, self.selection.baseline, None) for result in audited.results)
+        return [f for result in counted for f in result.findings if f.has_simulated_fix]
 
-    def _writable(self, audited: AuditedTexts) -> list[Finding]:
-        return [f for f in self._fixable(audited) if not self._why_unwritable(f)]
+    def _writable(self, audited: AuditedTexts, ids: Container[FindingId] | None = None) -> list[Finding]:
+        own = (f for f in self._fixable(audited) if ids is None or _id(f) in ids)
+        return [finding for finding in own if not self._why_unwritable(finding, audited)]
 
-    def _why_unwritable(self, finding: Finding) -> str:
-        files = (found[0] for c in finding.fix.edits if (found := file_and_line(c.place)) is not None)
-        reasons = (self.unwritable[file] for file in files if file in self.unwritable)
-        return why_without_file(finding, self.start.given) or next(reasons, self.selection.objection(finding))
+    def _why_unwritable(self, finding: Finding, audited: AuditedTexts) -> str:
+        if reason := why_without_file(finding, audited.environment_of(finding)) or self.selection.objection(finding):
+            return reason
+        try:
+            self._with_fixes(audited, [finding])
+        except EditError as error:
+            return str(error)
+        return ""
 
-    def _add(self, keys: Sequence[str]) -> None:
-        findings = [f for f in self._writable(self._current) if f.key in keys]
-        objection = self._try(findings) if findings else ""
+    def _with_fixes(self, audited: AuditedTexts, findings: Sequence[Finding]) -> dict[str, str]:
+        own = ((finding, audited.environment_of(finding)) for finding in findings)
+        return with_fixes(lambda file: audited.texts.get(file) or self.original(file), own)
+
+    def _add(self, ids: Sequence[FindingId]) -> None:
+        findings = self._writable(self._current, ids)
+        try:
+            objection = self._try(findings) if findings else ""
+        except EditError as error:
+            objection = str(error)
         if objection and len(findings) == 1:
-            self._refusals[findings[0].key] = objection
+            self._refusals[_id(findings[0])] = objection
         elif objection:
-            self._add([f.key for f in findings[: len(findings) // 2]])
-            self._add([f.key for f in findings[len(findings) // 2 :]])
+            self._add([_id(f) for f in findings[: len(findings) // 2]])
+            self._add([_id(f) for f in findings[len(findings) // 2 :]])
 
     def _try(self, findings: Sequence[Finding]) -> str:
-        """Accept the fixes of these findings, or return what speaks against them."""
+        """Accept the fixes of these findings, or return what speaks against them. Raises EditError."""
         before = after = self._current
-        fixed: dict[str, Finding] = {}
+        fixed: dict[FindingId, Finding] = {}
         for _ in range(1 + MOST_FOLLOWING_ROUNDS):
-            try:
-                after = self.audit_texts(with_fixes(after.texts, after.given, findings))
-            except EditError as error:
-                return str(error)
-            fixed |= {f.key: f for f in findings}
-            if remaining := next((f for f in after.result.findings if f.key in fixed or f.key in self._fixed), None):
+            fixed |= {_id(f): f for f in (*findings, *_fixed_in_same_place(findings, after))}
+            after = self.audit_texts({**after.texts, **self._with_fixes(after, findings)}, ())
+            if remaining := next((f for f in after.findings if _id(f) in fixed or _id(f) in self._fixed), None):
                 return f"with the fix the audit still finds {_described(remaining)}"
-            findings = new_findings(before.result, after.result)
-            if not findings or not {f.key for f in findings} <= {f.key for f in self._writable(after)}:
+            findings = new_findings(before.findings, after.findings)
+            if not findings or len(self._writable(after, set(map(_id, findings)))) < len(findings):
                 break
-        if findings:
-            return f"with the fix the audit finds {_described(findings[0])}"
-        if undecided := next((u for u in after.result.undecided if u not in before.result.undecided), None):
-            return f"with the fix {undecided.check} cannot tell: {undecided.proof.text}"
-        if drill := self.worse_drill(before.given, after.given):
-            return f"with the fix {drill}"
+        if harm := self._harm(before, after) or self._harm_to_others(before, after, list(fixed.values())):
+            return f"with the fix {harm}"
         self._current, self._refusals = after, {}
         self._fixed |= fixed
         return ""
 
+    def _harm_to_others(self, before: AuditedTexts, after: AuditedTexts, fixed: Sequence[Finding]) -> str:
+        files = [file for file, text in after.texts.items() if text != before.texts.get(file)]
+        old, new = (self.audit_texts(audited.texts, files) for audited in (before, after))
+        shared = set(map(_id, _fixed_in_same_place(fixed, old)))
+        remaining = next((f for f in new.findings if _id(f) in shared), None)
+        return f"the audit still finds {_described(remaining)}" if remaining else self._harm(old, new)
+
+    def _harm(self, before: AuditedTexts, after: AuditedTexts) -> str:
+        if findings := new_findings(before.findings, after.findings):
+            return f"the audit finds {_described(findings[0])}"
+        if [given.environment for given in before.environments] != [given.environment for given in after.environments]:
+            return "the repository would have other environments"
+        pairs = zip(before.environments, after.environments, before.results, after.results, strict=True)
+        for old, new, old_result, new_result in pairs:
+            where, unjudged = f" in {new.environment}" * bool(new.environment), {n.name for n in old_result.not_judged}
+            if undecided := next((u for u in new_result.undecided if u not in old_result.undecided), None):
+                return f"{undecided.check} cannot tell{where}: {undecided.proof.text}"
+            if item := next((n for n in new_result.not_judged if n.name not in unjudged), None):
+                return f"{item.name} cannot be judged{where}: {item.reason}"
+            if lost := next((r for r in old.places if r not in new.places and r.kind not in RENAMED_OFTEN), None):
+                return f"{lost.argument} would be renamed or deleted{where}"
+            if drill := self.worse_drill(old, new):
+                return drill + where
+        return ""
+
+
+def _fixed_in_same_place(findings: Sequence[Finding], audited: AuditedTexts) -> list[Finding]:
+    """Return the like findings of other environments: an edit of a file that they share must end them all."""
+
+    def place(finding: Finding) -> tuple[str, str, str, str]:
+        return finding.check, finding.subject.kind, finding.field, os.path.abspath(finding.place)
+
+    places, own = set(map(place, findings)), {(place(f), f.environments) for f in findings}
+    return [f for f in audited.findings if place(f) in places and (place(f), f.environments) not in own]
+
 
 def _described(finding: Finding) -> str:
-    return f"{finding.check} in {finding.subject.argument}: {finding.message}"
+    return f"{_named(finding)}: {finding.message}"
+
+
+def _named(finding: Finding) -> str:
+    where = f" ({', '.join(finding.environments)})" if finding.environments else ""
+    return f"{finding.check} in {finding.subject.argument}{where}"
 
 
 # Write the played fixes of an audit into the files that it has read.
 
 
-def fix_files(
-    given: Evidence,
-    result: AuditResult,
-    checks: Sequence[Check],
-    configuration: Configuration,
-    selection: Selection,
-    *,
-    namespace: str = "",
-    dry_run: bool = False,
-    on_progress: Callable[[str], None],
-) -> Combination:
-    """Find the fixes that hold together, and write them. Raises ManifestFileError and WorkerError.
+@dataclass(frozen=True, slots=True)
+class Input:
+    """What is audited, and how.
 
-    `result` is that of these checks with this configuration. `namespace` is for objects that name none, as in `given`.
+    read          reads it again. Raises ManifestError
+    read_others   reads what else in the repository these files have a share in
+    roots         the files and folders that may be written
     """
-    files: dict[str, ManifestFile] = {}
-    unwritable: dict[str, str] = {}
-    for path in filter(None, dict.fromkeys(map(_path_of, given.manifests))):
-        try:
-            files[path] = read_for_writing(Path(path))
-        except ManifestFileError as error:
-            unwritable[path] = str(error)
-    start = AuditedTexts({path: file.text for path, file in files.items()}, given, result)
-    for path, text in start.texts.items():
-        _check_unchanged(path, text, given)
 
-    def audit_texts(texts: Mapping[str, str]) -> AuditedTexts:
-        manifests = list(_with_texts(given, {p: text for p, text in texts.items() if text != start.texts[p]}))
-        edited = replace(
-            evidence_of(manifests, given.source, namespace),
-            version=given.version,
-            remarks=given.remarks,
-            monitoring=given.monitoring,
-        )
-        on_progress("auditing the fixed manifests")
-        return AuditedTexts(texts, edited, run_audit(edited, checks, configuration))
+    read: Callable[[], list[Evidence]]
+    read_others: Callable[[Sequence[str]], list[Evidence]]
+    audit: Callable[[Sequence[Evidence]], list[AuditResult]]
+    roots: Sequence[Path]
+
+
+class _Trials:
+    """Audits the input with edited texts, which stay in memory."""
+
+    def __init__(self, start: AuditedTexts, source: Input) -> None:
+        self.source = source
+        self.files: dict[str, ManifestFile] = {}
+        self._known = list(zip(start.environments, start.results, strict=True))
+
+    def original(self, file: str) -> str:
+        if file not in self.files:
+            try:
+                found = read_for_writing(Path(file))
+            except ManifestFileError as error:
+                raise EditError(str(error)) from None
+            if reason := why_not_edited(found.path, found.text, self.source.roots):
+                raise EditError(f"{file} {reason}")
+            self.files[file] = found
+        return self.files[file].text
+
+    def audit_texts(self, texts: Mapping[str, str], files: Sequence[str]) -> AuditedTexts:
+        with as_if_written({Path(file): self.files[file].encoded(text) for file, text in texts.items()}):
+            try:
+                environments = self.source.read_others(files) if files else self.source.read()
+            except ManifestError as error:
+                raise EditError(f"with the fix it cannot be read: {error}") from None
+            return AuditedTexts(texts, environments, list(map(self._result, environments)))
+
+    def _result(self, given: Evidence) -> AuditResult:
+        """An edit leaves most environments as they are."""
+        for other, result in self._known:
+            if all(getattr(other, name) == getattr(given, name) for name in ("environment", "not_judged", "manifests")):
+                return result
+        self._known.append((given, self.source.audit([given])[0]))
+        return self._known[-1][1]
+
+
+def fix_files(
+    start: AuditedTexts, source: Input, selection: Selection, *, dry_run: bool, on_progress: Callable[[str], None]
+) -> Combination:
+    """Find the fixes that hold together, and write them. Raises ManifestFileError and WorkerError."""
 
     def play(before: Evidence, after: Evidence) -> str:
         on_progress("playing the fixes together")
         with workers() as mapper:
             return worse_drill(before, after, CachingSimulator, mapper)
 
-    combination = Combiner(start, selection, unwritable, audit_texts, play).combine()
+    if any(f.has_simulated_fix and not why_without_file(f, start.environment_of(f)) for f in start.findings):
+        _check_unchanged(start.environments, source.read())
+    trials = _Trials(start, source)
+    combination = Combiner(start, selection, trials.original, trials.audit_texts, play).combine()
     if (changed := combination.changed_texts) and not dry_run:
-        others = [file for path, file in files.items() if path not in changed]
-        replace_texts([(files[path], text) for path, text in changed.items()], others)
+        others = [file for path, file in trials.files.items() if path not in changed]
+        replace_texts([(trials.files[path], text) for path, text in changed.items()], others)
     return combination
 
 
-def _path_of(manifest: Manifest) -> str:
-    """Return the file from which it was read; "" if it has none."""
-    return (file_and_line(manifest.source) or ("", 0))[0]
-
-
-def _manifests_in(path: str, text: str) -> list[Manifest]:
-    return [d for d in manifests_in(text, path, strict=False) if not d.skipped]
-
-
-def _check_unchanged(path: str, text: str, given: Evidence) -> None:
-    """The audit has read the file before it has played its findings."""
-    try:
-        present = _manifests_in(path, text)
-    except ManifestError:
-        present = []
-    if not all(m in present for m in given.manifests if _path_of(m) == path):
-        raise ManifestFileError(f"{path} has changed since it was read; nothing was written")
-
-
-def _with_texts(given: Evidence, texts: Mapping[str, str]) -> Iterator[Manifest]:
-    """Yield the manifests in their order, which decides between objects of the same name."""
-    for path, own in groupby(given.manifests, _path_of):
-        yield from _manifests_in(path, texts[path]) if path in texts else own
+def _check_unchanged(before: Sequence[Evidence], after: Sequence[Evidence]) -> None:
+    """The audit has read the files before it has played its findings. A chart may make new passwords each time."""
+    old, new = ([m for given in own for m in given.manifests if m.chart is None] for own in (before, after))
+    if changed := next((a or b for a, b in zip_longest(old, new) if a != b), None):
+        raise ManifestFileError(f"{file_of(changed.source)} has changed since it was read; nothing was written")
 
 
 # What --fix has done, in words and as a diff.
@@ -320,7 +390,7 @@ def diff(combination: Combination) -> str:
     """Return the edits as a unified diff, which `patch -p0` applies."""
     parts = []
     for file, text in combination.changed_texts.items():
-        for line in unified_diff(_lines(combination.before.texts[file]), _lines(text), file, file):
+        for line in unified_diff(_lines(combination.original(file)), _lines(text), file, file):
             parts.append(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n")
     return "".join(parts)
 
@@ -332,8 +402,10 @@ def _lines(text: str) -> list[str]:
 
 def summary(combination: Combination, *, is_written: bool) -> list[Block]:
     """Return which fixes were made, what they cost, and which were not made."""
-    entries = [list(_fixed(finding, "fixed" if is_written else "would fix")) for finding in combination.fixed]
-    entries += [[f"not fixed: {f.check} in {f.subject.argument}", reason] for f, reason in combination.refused]
+    entries = [list(_fixed(f, "fixed" if is_written else "would fix")) for f in merge_environments(combination.fixed)]
+    for reason in dict.fromkeys(reason for _, reason in combination.refused):
+        own = merge_environments(finding for finding, why in combination.refused if why == reason)
+        entries += [[f"not fixed: {_named(finding)}", reason] for finding in own]
     blocks: list[Block] = []
     for first, *more in entries:
         blocks += [Paragraph(first, hang=4), *(Item(line, mark="  ") for line in more)]
@@ -342,7 +414,7 @@ def summary(combination: Combination, *, is_written: bool) -> list[Block]:
 
 def _fixed(finding: Finding, verb: str) -> Iterator[str]:
     fix = finding.fix
-    yield f"{verb}: {finding.check} in {finding.subject.argument}: {fix.title}"
+    yield f"{verb}: {_named(finding)}: {fix.title}"
     if fix.risk:
         yield f"Mind: {fix.risk}"
     if fix.immutable:

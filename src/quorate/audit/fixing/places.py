@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.audit.engine import is_written
-from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, value_in
+from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, part_of, value_in
 from quorate.kube.go_yaml import YamlError, decode
 from quorate.model import discovery
 from quorate.model.evidence import Evidence
@@ -50,19 +50,21 @@ def changed_paths(old: Any, new: Any) -> Iterator[tuple[Key, ...]]:
         yield ()
 
 
-def patch_with(manifest: Manifest, paths: Sequence[tuple[Key, ...]], texts: Texts) -> tuple[ValuesPlace, int] | None:
-    """Return the last kustomize patch that sets one of these fields, and how many of their keys lead to what it holds.
+def patch_with(
+    manifest: Manifest, paths: Sequence[tuple[Key, ...]], texts: Texts
+) -> tuple[ValuesPlace, list[str]] | None:
+    """Return the last kustomize patch that sets one of these fields, and the keys in the object of what it holds.
 
-    That is 0 for a strategic merge patch. Of a JSON patch the place is that of the operation's value.
+    These are none for a strategic merge patch. Of a JSON patch the place is that of the operation's value.
     """
     for at in reversed([at for place in manifest.patches for at in _patches_at(place, manifest, texts)]):
         patch = value_in(texts(at.file), at.line, at.path)
         if isinstance(patch, dict) and any(_sets(patch, path) for path in paths):
-            return at, 0
+            return at, []
         for number, operation in reversed(list(enumerate(patch))) if isinstance(patch, list) else ():
-            keys = pointer_keys(operation)
+            keys = _pointer_keys(operation)
             if keys and "value" in operation and any(_leads_to(keys, path, manifest.obj) for path in paths):
-                return replace(at, path=(*at.path, number, "value")), len(keys)
+                return replace(at, path=(*at.path, number, "value")), keys
     return None
 
 
@@ -80,7 +82,7 @@ def _patches_at(place: str, manifest: Manifest, texts: Texts) -> Iterator[Values
             yield ValuesPlace(place, 1, path)
 
 
-def pointer_keys(operation: Any) -> list[str]:
+def _pointer_keys(operation: Any) -> list[str]:
     """Return the keys of the path of an operation of a JSON patch."""
     pointer = str(operation.get("path")) if isinstance(operation, dict) else ""
     return [key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:]]
@@ -95,10 +97,8 @@ def _sets(tree: Any, path: Sequence[Key]) -> bool:
 
 def _leads_to(keys: Sequence[str], path: Sequence[Key], tree: Any) -> bool:
     for key, step in zip(keys, path, strict=False):
-        parts = dict(enumerate(tree)) if isinstance(tree, list) else tree if isinstance(tree, dict) else {}
-        own = int(key) if isinstance(tree, list) and key.isdigit() else key
-        tree = parts.get(own)
-        if step != own and not (isinstance(own, int) and step == item_name(tree)):
+        tree = part_of(tree, key)
+        if key != str(step) and not (key.isdigit() and step == item_name(tree)):
             return False
     return len(keys) <= len(path)
 
@@ -130,8 +130,8 @@ def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
         elif not finding.fix.edits:  # else a new object goes beside this one
             keys = re.findall(r"[^.\[\]]+", finding.field)
             paths = [tuple(int(key) if key.isdecimal() else key for key in keys)]
-        if patch := patch_with(manifest, paths, texts):
-            at, paths = patch[0], [path[patch[1] :] for path in paths]
+        if patch := patch_with(manifest, [path for path in paths if len(path) > 1], texts):
+            at, paths = patch[0], [path[len(patch[1]) :] for path in paths]
             steps = (replace(s, place=f"{at.file}:{at.line}") if s is change else s for s in finding.fix.steps)
             finding = replace(finding, fix=replace(finding.fix, steps=tuple(steps)))
     if at is None or not texts(at.file):

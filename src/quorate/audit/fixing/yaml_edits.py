@@ -154,10 +154,14 @@ def value_in(text: str, line: int, path: Sequence[Key]) -> Any:
     """Return the value at a path in the document at a line; None if there is none. Text counts as YAML. Raises YamlError."""
     value = go_yaml.load(document[1]) if (document := _document_at(text, line)) else None
     for key in path:
-        parts = dict(enumerate(value)) if isinstance(value, list) else value
-        value = parts.get(key) if isinstance(parts, dict) else None
-        value = go_yaml.load(value) if isinstance(value, str) else value
+        value = go_yaml.load(part) if isinstance(part := part_of(value, key), str) else part
     return value
+
+
+def part_of(tree: Any, key: Key) -> Any:
+    """Return the value of a key of a map, or the item of a list at a position; None if there is none."""
+    parts = {str(number): item for number, item in enumerate(tree)} if isinstance(tree, list) else tree
+    return parts.get(str(key)) if isinstance(parts, dict) else None
 
 
 def line_start(text: str, offset: int) -> int:

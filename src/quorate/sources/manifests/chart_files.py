@@ -11,6 +11,7 @@ from pathlib import Path
 
 from quorate.kube import Obj, go_yaml
 from quorate.model.fix import Fix
+from quorate.sources.manifests.files import read_bytes
 from quorate.sources.manifests.programs import RenderError
 
 Files = dict[str, bytes]
@@ -33,8 +34,7 @@ def within(path: Path, root: Path) -> Path:
 def read_file(path: Path) -> bytes:
     """Raises RenderError."""
     try:
-        with path.open("rb") as file:
-            content = file.read(MAX_CHART + 1)
+        content = read_bytes(path, MAX_CHART + 1)
     except OSError as error:
         raise RenderError(f"{path}: {error.strerror}") from None
     if len(content) > MAX_CHART:

@@ -1,4 +1,4 @@
-"""Replace the text of manifest files, all or none. Their encoding, mode and owner stay, and so do symbolic links to them."""
+"""Read manifest files, and replace their texts, all or none. Their encoding, mode, owner and symbolic links stay."""
 
 import codecs
 import os
@@ -7,7 +7,9 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
+from typing import BinaryIO
 
 from quorate.errors import QuorateError
 from quorate.system.files import move_into_place
@@ -20,10 +22,18 @@ _edited: dict[str, bytes] = {}
 """By real path."""
 
 
-def read_bytes(path: Path) -> bytes:
+def read_bytes(path: Path, limit: int = -1) -> bytes:
     """Return the content of a file of manifests or values, or what `as_if_written` has for it. Raises OSError."""
-    edited = _edited.get(os.path.realpath(path)) if _edited else None
-    return path.read_bytes() if edited is None else edited
+    if _edited and (edited := _edited.get(os.path.realpath(path))) is not None:
+        return edited
+    with path.open("rb") as file:
+        return file.read(limit)
+
+
+@cache
+def read_once(stream: BinaryIO) -> bytes:
+    """Return all of standard input, also when the input is read a second time."""
+    return stream.read()
 
 
 @contextmanager

@@ -17,6 +17,7 @@ from quorate.model.operators.translation import translate
 from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.files import read_bytes, read_once
 from quorate.sources.manifests.rendering import RenderError, render
 
 
@@ -108,9 +109,9 @@ def read_manifests(paths: Sequence[str], *, chart: Chart | None = None) -> list[
 
 def _read(path: str) -> list[Manifest]:
     if path == "-":
-        return manifests_in(go_yaml.decode(sys.stdin.buffer.read()), "<stdin>")
+        return manifests_in(go_yaml.decode(read_once(sys.stdin.buffer)), "<stdin>")
     try:
-        return manifests_in(go_yaml.decode(Path(path).read_bytes()), str(Path(path)))
+        return manifests_in(go_yaml.decode(read_bytes(Path(path))), str(Path(path)))
     except FileNotFoundError:
         raise ManifestError(f"{path}: no such file or folder") from None
     except OSError as error:

@@ -67,7 +67,7 @@ def _is_helmfile(path: str) -> bool:
 
 
 def read_changed(
-    paths: Sequence[str], namespace: str, options: RenderOptions, on_progress: Callable[[str], None]
+    paths: Sequence[str], namespace: str, options: RenderOptions, on_progress: Callable[[str], None], root: str = ""
 ) -> list[Evidence]:
     """Return of each environment of the repository the part that these files have a share in. Raises ManifestError."""
     from quorate.sources.repository.reading import Reading
@@ -75,5 +75,5 @@ def read_changed(
 
     if missing := [path for path in paths if not os.path.isfile(path)]:
         raise ManifestError(f"{missing[0]}: no such file")
-    root = os.path.relpath(folders_up_to_root()[-1])
+    root = os.path.relpath(root or folders_up_to_root()[-1])
     return Reading([root], [root], "the changed files", namespace, options, on_progress).environments(changed=paths)

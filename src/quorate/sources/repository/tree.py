@@ -14,6 +14,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, RenderOptions, name_of
 from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.files import read_bytes
 from quorate.sources.manifests.programs import RenderError
 
 if TYPE_CHECKING:
@@ -105,7 +106,7 @@ class Repository:
                 raise FileError(f"{self.shown(file)} is larger than {MAX_FILE >> 20} MB", Fix("Split the file"))
             if not path.is_file():
                 raise FileError(f"{self.shown(file)} is no regular file", step)
-            return path.read_bytes()
+            return read_bytes(path)
         except OSError as error:
             raise FileError(f"{self.shown(file)}: {error.strerror}", step) from None
 
