@@ -235,7 +235,7 @@ def _operator(application: Application, report: Report) -> str:
     if (operator := next(found, None)) is None:
         return ""
     switchover, updates = operator.behaviour.switchover, operator.behaviour.updates
-    does = filter(None, (switchover and "switches over before a drain", updates and f"updates {updates}"))
+    does = filter(None, ("switches over before a drain" * switchover, updates and f"updates {updates}"))
     return f". Operator: {'; '.join((f'{operator.name} {operator.version}', *does))}"
 
 
