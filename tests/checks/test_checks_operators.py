@@ -43,6 +43,31 @@ def exported(kind: str, name: str, owner: Obj, labels: Obj, api_version: str = "
     return {"apiVersion": api_version, "kind": kind, "metadata": meta, "spec": spec}
 
 
+def scheduled(schedule: str) -> Obj:
+    return resource("postgresql.cnpg.io/v1", "ScheduledBackup", "nightly", cluster={"name": "pg"}, schedule=schedule)
+
+
+def test_workloads_of_one_name_do_not_hide_each_other() -> None:
+    own = {"replicas": 1, "selector": {"matchLabels": {"app": "pg"}}}
+    template = {"metadata": {"labels": {"app": "pg"}}, "spec": {"containers": [{"name": "a", "image": "postgres:17"}]}}
+    other = zalando() | {"metadata": {"name": "pg"}}
+    objects = resource("apps/v1", "Deployment", "pg", template=template, **own), cluster(), other
+    result = run_audit(evidence_of(manifests(*objects)), jobs=1)
+    assert sorted(ref.label for ref in result.workloads) == ["Cluster/pg", "Deployment/pg", "postgresql/pg"]
+    assert [change.ref.label for f in result.findings for change in f.fix.edits if f.check == "spread-missing"] == [
+        "Cluster/pg"
+    ]
+
+
+@pytest.mark.parametrize(("instances", "checks"), [(2, []), (3, ["budgets-overlap"])])
+def test_a_budget_of_the_user_beside_those_of_the_operator(instances: int, checks: list[str]) -> None:
+    selector = {"matchLabels": {"cnpg.io/cluster": "pg"}}
+    budget = resource("policy/v1", "PodDisruptionBudget", "own", maxUnavailable=1, selector=selector)
+    found = findings(cluster(instances=instances, affinity=APART), budget)
+    assert list(found) == checks
+    assert all(action.ref.name == "own" for f in found.values() for action in f.fix.actions if action.ref)
+
+
 def test_a_finding_names_the_resource_and_its_fix_ends_it() -> None:
     obj = cluster(affinity={"enablePodAntiAffinity": False})
     (finding,) = findings(obj).values()
@@ -73,6 +98,7 @@ def test_kafka_without_volumes_is_an_error_and_loses_writes() -> None:
     ("harmful", "harmless"),
     [
         ([cluster(postgresql={"synchronous": {"number": 2}})], [cluster(postgresql={"synchronous": {"number": 1}})]),
+        ([cluster(), scheduled("0 2 * * *")], [cluster(), scheduled("0 0 2 * * *")]),
         ([cluster(plugins=[{"isWALArchiver": True}])], [cluster(plugins=[{"isWALArchiver": True, "enabled": False}])]),
         (
             [

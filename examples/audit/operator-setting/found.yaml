@@ -1,15 +1,10 @@
-# CloudNativePG counts from seconds: this is a backup at two minutes past each hour.
+# Each commit waits for both standbys, so writes stop at every drain and update.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: {name: invoices}
 spec:
   instances: 3
   affinity: {podAntiAffinityType: required}
+  postgresql:
+    synchronous: {method: any, number: 2}
   storage: {size: 20Gi}
----
-apiVersion: postgresql.cnpg.io/v1
-kind: ScheduledBackup
-metadata: {name: nightly}
-spec:
-  cluster: {name: invoices}
-  schedule: "0 2 * * *"

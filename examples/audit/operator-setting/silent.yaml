@@ -1,15 +1,10 @@
-# With the seconds in front, the backup runs each night at two.
+# Each commit waits for one of two standbys, so one instance may be away.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: {name: invoices}
 spec:
   instances: 3
   affinity: {podAntiAffinityType: required}
+  postgresql:
+    synchronous: {method: any, number: 1}
   storage: {size: 20Gi}
----
-apiVersion: postgresql.cnpg.io/v1
-kind: ScheduledBackup
-metadata: {name: nightly}
-spec:
-  cluster: {name: invoices}
-  schedule: "0 0 2 * * *"

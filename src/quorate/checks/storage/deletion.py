@@ -192,7 +192,7 @@ def _deleted_with_resource(workload: AuditedWorkload, change: Edit) -> Iterator[
     translation = workload.translation
     if translation is None or KEPT_BY_GITOPS.search(str(translation.resource.obj["metadata"])):
         return
-    keep = "use a StorageClass with reclaimPolicy: Retain, or keep your GitOps tool from pruning the resource"
+    keep = "give its volumes the reclaim policy Retain, or keep your GitOps tool from pruning the resource"
     fix = Fix("keep the PVCs when the resource is deleted", (change,))
     has_field = bool(as_resource_fix(fix, [translation]).edits)
     yield workload.finding(

@@ -32,6 +32,11 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
 
     Each patch is confirmed by translating again, and has the `place` of the document that it changes.
     """
+    for action in (a for a in fix.actions if a not in fix.edits):
+        if made := origin_of(action.ref, translations):
+            return Fix(
+                fix.title, risk=f"the operator of {made[0].ref.label} makes {made[1].key}, and reverts changes of it"
+            )
     edits: list[Edit] = []
     notes: dict[str, None] = {}
     for change in fix.edits:
@@ -160,11 +165,10 @@ def _choices(change: Edit, product: Product) -> dict[str, list[Choice]]:
 
 
 def _makes(translation: Translation, change: Edit, product: Product) -> bool:
-    made = [p.obj for p in translation.products]
     if change.old is None:
-        return bool(budgets_for(made, product.obj))
+        return bool(budgets_for([p.obj for p in translation.products], product.obj))
     pods = [pod_labels(p.obj) for p in _sets(translation)]
-    own = [obj for obj in made if _is(obj, change.ref)]
+    own = [p.obj for p in translation.products if p.key == product.key]
     if change.ref.kind == BUDGET:  # operators have only one of its two limits
         count = sum(p.obj["spec"].get("replicas", 1) for p in _sets(translation) if budgets_for([change.new], p.obj))
         return allowed_evictions(change.new, count) == (allowed_evictions(own[0], count) if own else count)

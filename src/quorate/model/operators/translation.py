@@ -1,12 +1,12 @@
 """Translates custom resources into the objects that their operators would create, by the files in software/operators."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.objects import annotations_of, labels_of
+from quorate.kube.objects import annotations_of, labels_of, with_spec
 from quorate.kube.patch import apply_patch
 from quorate.kube.patch.json_patch import PatchError, apply_merge_patch
 from quorate.kube.well_formed import well_formed
@@ -36,11 +36,15 @@ class TranslationError(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Product:
-    """An object that the operator would create, with the entry of its file and the variables from which it comes."""
+    """An object that the operator would create, with the entry of its file and the variables from which it comes.
+
+    `key` is its kind and name as the file has them; `obj` has another name if that one is taken.
+    """
 
     obj: Obj
     entry: Made
     variables: Variables
+    key: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,11 +94,14 @@ def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[No
     custom = [m for m in manifests if is_custom(m.obj)]
     known = [(m, operator) for m in custom if (operator := operators().get(_kind(m.obj)))]
     running = [m.obj for m in with_equivalent_sets(manifests)[0] if m.obj["kind"] == "StatefulSet"] if known else []
+    taken = {_identity(m.obj) for m in manifests if known and not m.obj["metadata"].get("uid")}
     translations, not_judged = [], []
     for manifest, operator in known:
         is_running = any(is_made_by(operator, manifest.obj, obj) for obj in running)
         try:
-            translations.append(replace(translated(operator, manifest, manifests), is_running=is_running))
+            translation = translated(operator, manifest, manifests)
+            translations.append(replace(translation, is_running=True) if is_running else _renamed(translation, taken))
+            taken |= {_identity(m.obj) for m in translations[-1].made}
         except (TranslationError, TemplateError) as error:
             if not is_running:
                 reason = f"{error} (by the rules of {operator.name} {operator.version})"
@@ -137,7 +144,7 @@ def translated(operator: Operator, resource: Manifest, manifests: Sequence[Manif
     products = [Product(_stateful_set(operator, e, v), e, v) for e in operator.sets for v in e.instances(variables)]
     products += [Product(render(e.object, v), e, v) for e in operator.objects for v in e.instances(variables)]
     products += _governing_services(products)
-    finished = tuple(replace(product, obj=_finished(product.obj, resource.obj)) for product in products)
+    finished = tuple(replace(p, obj=_finished(p.obj, resource.obj), key=ObjectRef.of(p.obj).label) for p in products)
     backups = None if operator.backups is None else _texts(operator.backups, variables)
     assumed = {text: entry.checks for entry in operator.assumed for text in _texts([entry], variables)}
     return Translation(operator, resource, tuple(related), variables, finished, assumed, backups)
@@ -153,7 +160,22 @@ def _kind(obj: Obj) -> tuple[str, str]:
 
 
 def _identity(obj: Obj) -> tuple[str, str, str]:
-    return obj["kind"], str(namespace_of(obj)), name_of(obj)
+    """Reports name workloads without their kind."""
+    return obj["kind"].replace("Deployment", "StatefulSet"), str(namespace_of(obj)), name_of(obj)
+
+
+def _renamed(translation: Translation, taken: Container[tuple[str, str, str]]) -> Translation:
+    """An application, its database and its cache often have one name. Their equivalents must not hide each other."""
+    suffix = f"-{translation.operator.kind.lower()}"
+    products = []
+    for product in translation.products:
+        obj = product.obj
+        if _identity(obj) in taken:
+            obj = apply_merge_patch(obj, {"metadata": {"name": name_of(obj) + suffix}})
+        if obj["kind"] == "StatefulSet" and ("Service", _identity(obj)[1], obj["spec"].get("serviceName")) in taken:
+            obj = with_spec(obj, serviceName=obj["spec"]["serviceName"] + suffix)
+        products.append(replace(product, obj=obj))
+    return replace(translation, products=tuple(products))
 
 
 def _with_defaults(value: Any, default: Any, path: str = "") -> Any:

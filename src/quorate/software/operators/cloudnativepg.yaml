@@ -35,6 +35,11 @@ related:
     kind: ScheduledBackup
     defaults: {spec: {cluster: {name: ""}, schedule: "", suspend: false}}
     where: ${item.spec.cluster.name == name}
+  own_budgets:
+    group: policy
+    kind: PodDisruptionBudget
+    defaults: {spec: {selector: {matchLabels: {}}}}
+    where: ${item.spec.selector.matchLabels[?"cnpg.io/cluster"] == optional.of(name) && !item.spec.selector.matchLabels.exists(k, k in ["role", "cnpg.io/instanceRole"])}
   # PgBouncer holds no data, so it makes nothing that is judged.
   poolers:
     kind: Pooler
@@ -131,8 +136,9 @@ sets:
 
 objects:
 # The operator has one budget for the primary, and from three instances on one for all replicas but one. As it switches
-# over on a cordon, together they let one instance go at a time; the only instance never.
-- if: ${spec.enablePDB && !(in_maintenance && spec.instances == 1)}
+# over on a cordon, together they let one instance go at a time; the only instance never. With two instances, a budget
+# of the user is the only one that selects a pod which is evicted.
+- if: ${spec.enablePDB && !(in_maintenance && spec.instances == 1) && !(spec.instances == 2 && size(own_budgets) > 0)}
   object:
     apiVersion: policy/v1
     kind: PodDisruptionBudget

@@ -28,6 +28,11 @@ related:
     needs-resource: true
     defaults: {spec: {replicas: 0, roles: [], storage: {type: ""}}}
     where: ${item.metadata.labels[?"strimzi.io/cluster"] == optional.of(name)}
+  own_budgets:
+    group: policy
+    kind: PodDisruptionBudget
+    defaults: {spec: {selector: {matchLabels: {}}}}
+    where: ${item.spec.selector.matchLabels[?"strimzi.io/cluster"] == optional.of(name)}
   topics:
     kind: KafkaTopic
     defaults: {spec: {}}
@@ -79,6 +84,9 @@ not-judged:
   text: the storage of ${group.name} has no known type
 
 assumed:
+- if: ${size(own_budgets) > 0}
+  text: the operator makes its PodDisruptionBudget, as it does unless STRIMZI_POD_DISRUPTION_BUDGET_GENERATION is false
+  checks: [budgets-overlap]
 - if: ${by_topics}
   text: each topic has ${factor} or more replicas, as its KafkaTopics have
 

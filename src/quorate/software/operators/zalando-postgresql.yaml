@@ -23,6 +23,11 @@ related:
     kind: OperatorConfiguration
     any-namespace: true
     defaults: {configuration: {kubernetes: {}, aws_or_gcp: {}}}
+  own_budgets:
+    group: policy
+    kind: PodDisruptionBudget
+    defaults: {spec: {selector: {matchLabels: {}}}}
+    where: ${item.spec.selector.matchLabels[?"cluster-name"] == optional.of(name) && !("spilo-role" in item.spec.selector.matchLabels)}
   config_maps:
     group: ""
     kind: ConfigMap
@@ -104,8 +109,8 @@ sets:
 
 objects:
 # It selects the primary, which the operator moves away from a cordoned node. Nothing limits evictions of the replicas.
-# A single instance blocks no drain either: the operator deletes its pod.
-- if: ${config.enable_pod_disruption_budget == "true" && instances > 1}
+# A single instance blocks no drain either: the operator deletes its pod. A budget of the user decides on the replicas.
+- if: ${config.enable_pod_disruption_budget == "true" && instances > 1 && size(own_budgets) == 0}
   object:
     apiVersion: policy/v1
     kind: PodDisruptionBudget
