@@ -151,7 +151,9 @@ def tick(name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditRes
         ChecklistItem(rule.id, rule.title, in_order([*_entries(rule, workloads, given, result, simulator), *unjudged]))
         for rule in rules
     )
-    return Checklist(name, tuple(items), tuple(w.ref for w in workloads), not_judged=result.not_judged)
+    return Checklist(
+        name, tuple(items), tuple(dict.fromkeys(w.written for w in workloads)), not_judged=result.not_judged
+    )
 
 
 def _entries(
@@ -167,7 +169,7 @@ def _entries(
     concerned = {f.workload or f.subject for f in (*findings, *(i.what for i in ignored))}
     has_shared_finding = any(f.workload is None for f in findings)
     for workload in workloads:
-        refs = {peer.ref for peer in workload.peers}
+        refs = {peer.written for peer in workload.peers}
         if refs & concerned:
             continue
         is_undecided = any(
@@ -179,7 +181,7 @@ def _entries(
                 entry.state == "could not tell" and is_undecided
             )
             if not is_said:
-                yield replace(entry, subject=workload.ref)
+                yield replace(entry, subject=workload.written)
 
 
 def _of_finding(finding: Finding, given: Evidence) -> ItemEntry:

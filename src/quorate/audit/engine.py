@@ -8,7 +8,6 @@ from typing import Literal
 
 from quorate.audit.simulations import Suspicion, play_all
 from quorate.checks.check import Check
-from quorate.checks.operators import OPERATOR_SETTING
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
@@ -287,6 +286,9 @@ def _unproven(suspicion: Suspicion, proof: Proof) -> Obstacle | None:
     finding, workload = suspicion.finding, suspicion.scope.workload(suspicion.finding.workload)
     has_failed = isinstance(proof, Unknown) and finding.simulation is not None
     may_be_error = finding.severity == check_named(finding.check).severity == "error"
+    if has_failed and workload is not None and workload.made_from:
+        # No check of the schema sees a wrong value that the operator passes on.
+        return workload.ref, f"what its operator would make cannot be simulated: {proof.text}", NOT_DEPLOYED
     if not has_failed or not may_be_error or (workload is not None and workload.operator):
         return None
     reason = f"its finding {finding.check} may be an error, but cannot be simulated: {proof.text}"
@@ -304,7 +306,7 @@ def _playable(finding: Finding, scope: Scope) -> Finding:
 def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
     """Give a finding the severity that its proof supports; None if it does no harm."""
     finding, scope = suspicion.finding, suspicion.scope
-    supported: Severity = "error" if finding.check == OPERATOR_SETTING else "warning"
+    supported: Severity = "warning"
     if isinstance(proof, Simulated):
         if proof.is_harmless and finding.if_refuted is None:
             return None

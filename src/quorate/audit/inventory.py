@@ -124,7 +124,7 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
     if not entries:
         return []
     workload = max(entries, key=_fitness).workload
-    namespace, is_set = workload.namespace, workload.is_stateful_set
+    namespace, is_set = workload.namespace, workload.is_stateful_set and not workload.made_from
     target, container = workload.ref.argument, workload.pod_spec["containers"][0].get("name")
     only_sets = "" if is_set else "quorate does this for StatefulSets only"
     days = (
@@ -217,7 +217,7 @@ def _cells(entry: InventoryEntry) -> list[str]:
     members = str(workload.replicas) if entry.ready is None else f"{entry.ready}/{workload.replicas}"
     return [
         workload.namespace,
-        workload.ref.argument,
+        workload.written.argument,
         entry.software or UNKNOWN,
         members,
         _cell(entry.classes, "-"),
@@ -276,7 +276,7 @@ def _entry_data(entry: InventoryEntry) -> dict[str, Any]:
         "spread": entry.spread,
     }
     return {
-        **entry.workload.ref.data,
+        **entry.workload.written.data,
         "software": entry.software,
         "members": entry.workload.replicas,
         "ready": entry.ready,

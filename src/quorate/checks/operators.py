@@ -2,17 +2,19 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.scope import Scope
-from quorate.model.finding import Finding, Observed
+from quorate.checks.trial import Trial, built_in_drill, consequence
+from quorate.model.finding import Finding, Observed, Proof, Simulated
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.operators.fixes import with_fields
 from quorate.model.operators.translation import Translation
 from quorate.software.operator_entry import Mistake
 from quorate.software.templates import Variables, render
 
-OPERATOR_SETTING = "operator-setting"
+OPERATOR_SETTING, RESTART = "operator-setting", "restart-all"
 
 
 @check(
@@ -20,7 +22,7 @@ OPERATOR_SETTING = "operator-setting"
     "A setting of an operator's resource does harm",
     severity="error",
     reads="the custom resource, and those that belong to it",
-    proof="the operator's source code, at the version that the finding names",
+    proof="the operator's source code, at the version that the finding names; an error only if a drill shows the harm",
     fix="the field of the resource",
     silent="operators that have no file (docs/operators.md)",
     needs=(),
@@ -45,6 +47,7 @@ def _finding(translation: Translation, mistake: Mistake, variables: Variables) -
     field, message, why, title, risk = (str(render(text, variables)) for text in texts)
     old, operator = translation.written_in(mistake.written_in, variables), translation.operator
     new = with_fields(old, mistake.set, variables)
+    observed = Observed(f"by the rules of {operator.name} {operator.version}")
     return Finding(
         check=OPERATOR_SETTING,
         place=old.source,
@@ -54,6 +57,18 @@ def _finding(translation: Translation, mistake: Mistake, variables: Variables) -
         severity=mistake.severity,
         message=message,
         evidence=(why,) if why else (),
-        proof=Observed(f"by the rules of {operator.name} {operator.version}"),
+        proof=observed,
+        simulation=partial(_show_harm, mistake.drill, observed) if mistake.severity == "error" else None,
         fix=Fix(title, (replace(Patch.between(old.obj, new.obj), place=old.source),) if new != old else (), risk),
     )
+
+
+def _show_harm(drill: str, observed: Observed, trial: Trial) -> Proof:
+    """Only harm in a drill makes an error. A restart of all members is an outage for any workload, so there only a loss counts."""
+    if not trial.workload:
+        return observed
+    outcome = trial.outcome(trial.objects, built_in_drill(drill or RESTART))
+    if not outcome.lost_writes and not (drill and outcome.verdict == "fail"):
+        return observed
+    text = f"the drill {outcome.drill} {consequence(outcome, trial.application(trial.objects))}"
+    return Simulated(text, outcome.drill, outcome.verdict, detail=outcome.why)

@@ -94,7 +94,8 @@ class AuditedWorkload(Workload):
         """What is known of the operator that makes it: by its resource, or by the labels of its pods."""
         if self.translation is not None:
             return self.translation.operator
-        return operator_of_pods(self.pod_labels) if self.operator else None
+        is_operated = self.made_from or self.is_equivalent or self.on_delete or controller_of(self.obj)
+        return operator_of_pods(self.pod_labels) if is_operated or _has_operator_as_manager(self.obj) else None
 
     @cached_property
     def translation(self) -> Translation | None:
@@ -111,7 +112,13 @@ class AuditedWorkload(Workload):
     def owner(self) -> Owner | None:
         """The operator or GitOps tool that its references and marks name."""
         obj = self.pods[0] if self.is_equivalent and self.pods else self.obj
-        return owner_of_object(_owned_by_strimzi_cluster(obj), self.scope.evidence)
+        entry = self.operator_entry
+        if entry is not None and (controller_of(obj) or {}).get("kind") != entry.kind:
+            # Some operators set no ownerReferences, and others one to a resource of their own that is seldom read.
+            resource = {"apiVersion": f"{entry.group}/{entry.versions[0]}", "kind": entry.kind, "controller": True}
+            references = [{**resource, "name": self.pod_labels[entry.name_label]}]
+            obj = {**obj, "metadata": {**obj["metadata"], "ownerReferences": references}}
+        return owner_of_object(obj, self.scope.evidence)
 
 
 def _has_operator_as_manager(obj: Obj) -> bool:
@@ -119,16 +126,6 @@ def _has_operator_as_manager(obj: Obj) -> bool:
     label = labels_of(obj).get("app.kubernetes.io/managed-by") or ""
     managers = (w.manager for w in spec_writes(obj) if any(f.startswith("selector") for f in w.fields))
     return any(str(name).endswith("-operator") and "helm" not in name for name in (label, *managers))
-
-
-def _owned_by_strimzi_cluster(obj: Obj) -> Obj:
-    """People write the Kafka. Its operator overwrites the StrimziPodSet, which owns the pods and is seldom read."""
-    labels, owner = labels_of(obj), controller_of(obj) or {}
-    kind, name = labels.get("strimzi.io/kind"), labels.get("strimzi.io/cluster")
-    if owner.get("kind") != "StrimziPodSet" or not (kind and name):
-        return obj
-    cluster = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind, "name": name, "controller": True}
-    return {**obj, "metadata": {**obj["metadata"], "ownerReferences": [cluster]}}
 
 
 def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:

@@ -54,7 +54,11 @@ def operator_cautions(translations: Sequence[Translation]) -> list[Finding]:
     found: list[Finding] = []
     for translation in translations:
         with suppress(*MALFORMED_ERRORS):  # an audit names such objects
-            found += (replace(f, severity="warning") for f in mistakes_in(translation) if f.severity != "note")
+            found += (
+                replace(f, severity="warning", simulation=None)
+                for f in mistakes_in(translation)
+                if f.severity != "note"
+            )
     return found
 
 

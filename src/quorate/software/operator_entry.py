@@ -85,6 +85,7 @@ class MadeSet(Made, kw_only=True):
     overrides: Template = None
     software: Template = None
     settings: Template = None
+    quorum: Template = None
 
 
 class MadeObject(Made, kw_only=True):
@@ -94,13 +95,17 @@ class MadeObject(Made, kw_only=True):
 
 
 class Mistake(Repeated, kw_only=True):
-    """A mistake that only this operator's resources can have. `set` makes the `fix`."""
+    """A mistake that only this operator's resources can have. `set` makes the `fix`.
+
+    An error needs a proof: the built-in `drill` fails, or without one a restart of all members loses writes.
+    """
 
     field: Text
     message: Text
     fix: Text
     severity: Literal["error", "warning", "note"] = "warning"
     why: str = ""
+    drill: str = ""
     risk: str = ""
     set: dict[Pointer, Template] = msgspec.field(default_factory=dict)
     written_in: Template = None

@@ -19,6 +19,7 @@ from quorate.model.workload import (
     JUDGED_AS,
     MADE_FROM,
     NOT_APPLICABLE,
+    QUORUM,
     SETTINGS,
     namespace_field,
     namespace_of,
@@ -225,6 +226,7 @@ def _stateful_set(operator: Operator, entry: MadeSet, variables: Variables) -> O
     }
     settings = ",".join(f"{key}={value}" for key, value in (render(entry.settings, variables) or {}).items())
     notes = {JUDGED_AS: render(entry.software, variables), SETTINGS: settings or None}
+    notes[QUORUM] = str(render(entry.quorum, variables) or "") or None
     notes |= {NOT_APPLICABLE + id: why for id, why in operator.behaviour.not_applicable.items()}
     notes |= {k: v for k, v in annotations_of(variables["resource"]).items() if k.startswith("quorate.dev/")}
     obj = new_object("apps/v1", "StatefulSet", name)
@@ -259,6 +261,8 @@ def _finished(obj: Obj, resource: Obj) -> Obj:
     mark = {"annotations": {MADE_FROM: f"{resource['kind']}/{name_of(resource)}"}}
     obj, wrong = apply_merge_patch(obj, {"metadata": {**mark, **namespace_field(resource)}}), list[str]()
     well_formed(obj, wrong.append)
+    if obj["kind"] == "StatefulSet" and not wrong and obj["spec"].get("replicas", 1) < 0:
+        raise TranslationError("its number of replicas is negative")
     if wrong:
         raise TranslationError(f"{wrong[0]} of the {obj['kind']} {name_of(obj)} that it makes has a wrong type")
     return obj

@@ -52,6 +52,9 @@ variables:
   anti_affinity: '${affinity.enablePodAntiAffinity ? affinity.podAntiAffinityType : ""}'
   term: {labelSelector: {matchLabels: "${pods}"}, topologyKey: "${affinity.topologyKey}"}
   synchronous: ${spec.postgresql.synchronous}
+  required_standbys: >-
+    ${synchronous.dataDurability != "required" ? 0
+    : synchronous.number - size(synchronous.standbyNamesPre) - size(synchronous.standbyNamesPost)}
   in_maintenance: ${spec.nodeMaintenanceWindow.inProgress && spec.nodeMaintenanceWindow.reusePVC}
   archives: ${has(spec.backup.barmanObjectStore) || spec.plugins.exists(p, p.enabled && p.isWALArchiver)}
   volumes:
@@ -59,6 +62,8 @@ variables:
   - {if: "${has(spec.walStorage)}", name: pg-wal, path: /var/lib/postgresql/wal, storage: "${spec.walStorage}"}
 
 not-judged:
+- if: ${spec.instances < 1 || required_standbys >= spec.instances}
+  text: it has too few instances, so the operator refuses it
 - if: ${!has(spec.storage.size) && !has(spec.storage.pvcTemplate)}
   text: spec.storage has neither size nor pvcTemplate, so the operator refuses it
 
@@ -67,6 +72,7 @@ sets:
   replicas: ${spec.instances}
   labels: ${pods}
   software: cloudnativepg
+  quorum: '${required_standbys > 0 ? required_standbys + 1 : 0}'
   spec:
     ordinals: {start: 1}
     persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
@@ -166,9 +172,8 @@ mistakes:
   message: WAL is archived, but no ScheduledBackup among these manifests takes a base backup
   why: a recovery starts from a base backup, and old WAL is only removed after one
   fix: add a ScheduledBackup for this Cluster
-- if: >-
-    ${synchronous.number > 0 && synchronous.dataDurability == "required"
-    && synchronous.number == spec.instances - 1 + size(synchronous.standbyNamesPre) + size(synchronous.standbyNamesPost)}
+- if: ${required_standbys > 0 && required_standbys == spec.instances - 1}
+  drill: node-drain
   severity: error
   field: spec.postgresql.synchronous.number
   message: each commit waits for all standbys (${synchronous.number}), so writes stop while any instance is away

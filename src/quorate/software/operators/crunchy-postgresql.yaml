@@ -23,6 +23,7 @@ variables:
   deletes_claims: true
   patroni: ${spec.patroni.dynamicConfiguration}
   is_synchronous: ${patroni.synchronous_mode != null && !(patroni.synchronous_mode in [dyn(false), dyn("off")])}
+  is_strict: ${is_synchronous && patroni.synchronous_mode_strict == true}
   members: ${spec.instances.map(i, int(i.replicas)).sum()}
   repos: ${spec.backups.pgbackrest.repos}
   groups:
@@ -54,6 +55,7 @@ sets:
   replicas: '${is_stopped ? 0 : instance.replicas}'
   labels: ${group.pods}
   software: patroni
+  quorum: '${is_strict && instance.replicas > 1 && size(groups) == 1 ? 2 : 0}'
   spec:
     serviceName: ${name}-pods
     persistentVolumeClaimRetentionPolicy: {if: "${deletes_claims}", whenDeleted: Delete}
@@ -110,7 +112,8 @@ mistakes:
   message: no repository of pgBackRest has a schedule, so its only backup is the first one, and the WAL archive grows without end
   why: old WAL expires only with the backups that need it, and a recovery replays all of it
   fix: add schedules with a full backup to a repository, and a retention in spec.backups.pgbackrest.global
-- if: ${is_synchronous && patroni.synchronous_mode_strict == true && members <= 2}
+- if: ${is_strict && members <= 2}
+  drill: node-drain
   severity: error
   field: spec.patroni.dynamicConfiguration.synchronous_mode_strict
   message: 'each commit waits for a standby, and ${members == 1 ? "there is none" : "writes stop while either instance is away"}'

@@ -216,6 +216,7 @@ mistakes:
   fix: give each topic ${[brokers, 3].min()} replicas, by default.replication.factor and in the KafkaTopics
   risk: topics that exist keep their replicas until they are reassigned
 - if: ${brokers > 1 && in_sync > 1 && in_sync >= [factor, brokers].min()}
+  drill: rolling-update
   severity: error
   field: spec.kafka.config.min.insync.replicas
   message: min.insync.replicas is ${in_sync} with ${[factor, brokers].min()} replicas, so writes stop while any of them is away

@@ -16,7 +16,7 @@ defaults:
     volume: {}
     enableLogicalBackup: false
     env: [{name: ""}]
-    patroni: {ttl: 30, synchronous_mode: false, synchronous_mode_strict: false, synchronous_node_count: 1}
+    patroni: {ttl: 30, synchronous_mode: false, synchronous_mode_strict: false}
 
 related:
   configurations:
@@ -50,6 +50,7 @@ variables:
   instances: '${has(spec.standby) && spec.numberOfInstances == 1 ? 1 : [at_most, int(config.min_instances)].max()}'
   pods: {application: spilo, cluster-name: "${name}"}
   term: {labelSelector: {matchLabels: "${pods}"}, topologyKey: "${config.pod_antiaffinity_topology_key}"}
+  is_strict: ${spec.patroni.synchronous_mode && spec.patroni.synchronous_mode_strict}
   is_preferred: ${config.pod_antiaffinity_preferred_during_scheduling == "true"}
 
 not-judged:
@@ -65,6 +66,7 @@ sets:
 - name: ${name}
   replicas: ${instances}
   software: patroni
+  quorum: '${is_strict && instances > 1 ? 2 : 0}'
   spec:
     persistentVolumeClaimRetentionPolicy:
       if: ${config.enable_persistent_volume_claim_deletion == "true"}
@@ -125,7 +127,8 @@ backups:
   text: perhaps a WAL archive, by settings that are not read
 
 mistakes:
-- if: ${spec.patroni.synchronous_mode && spec.patroni.synchronous_mode_strict && instances > 0 && instances <= 2}
+- if: ${is_strict && instances > 0 && instances <= 2}
+  drill: node-drain
   severity: error
   field: spec.patroni.synchronous_mode_strict
   message: 'each commit waits for a standby, and ${instances == 1 ? "there is none" : "writes stop while either instance is away"}'
