@@ -105,7 +105,7 @@ class Mistake(Repeated, kw_only=True):
     fix: Text
     severity: Literal["error", "warning", "note"] = "warning"
     why: str = ""
-    drill: str = ""
+    drill: Literal["", "node-drain", "node-crash", "rolling-update", "pod-delete", "scale-down-up", "volume-loss"] = ""
     risk: str = ""
     set: dict[Pointer, Template] = msgspec.field(default_factory=dict)
     written_in: Template = None

@@ -12,7 +12,7 @@ from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, mildest
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, one_for_each_object, value_at
 from quorate.model.manifests import Manifest, name_of
-from quorate.model.operators.translation import Product, Translation, TranslationError, translated
+from quorate.model.operators.translation import UNTRANSLATABLE, Product, Translation, translated
 from quorate.model.workload import budgets_for, namespace_of, pod_labels
 from quorate.software.operator_entry import FieldFix
 from quorate.software.templates import TemplateError, Variables, render
@@ -138,7 +138,7 @@ def _patches(change: Edit, translation: Translation, product: Product) -> tuple[
     old = {ObjectRef.of(m.obj): m for m in (translation.resource, *translation.related)}
     ways = _choices(change, product).values()
     for choices in combinations(*ways):
-        with suppress(TemplateError, TranslationError):
+        with suppress(*UNTRANSLATABLE):
             new = dict(old)
             for entry, variables in choices:
                 ref = ObjectRef.of(translation.written_in(entry.written_in or product.entry.written_in, variables).obj)

@@ -26,9 +26,11 @@ from quorate.model.workload import (
     pod_labels,
 )
 from quorate.software.operator_entry import Made, MadeSet, Operator, Related, Remark, operators
-from quorate.software.templates import TemplateError, Variables, render
+from quorate.software.templates import Variables, render
 
 TYPES = {dict: "a map", list: "a list", bool: "true or false", int: "a whole number", str: "a text"}
+UNTRANSLATABLE = (ValueError, AttributeError, KeyError, TypeError)
+"""TranslationError and TemplateError; and what an override, or the file of a user, causes if it gives an object a wrong shape."""
 
 
 class TranslationError(ValueError):
@@ -103,9 +105,10 @@ def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[No
             translation = translated(operator, manifest, manifests)
             translations.append(replace(translation, is_running=True) if is_running else _renamed(translation, taken))
             taken |= {_identity(m.obj) for m in translations[-1].made}
-        except (TranslationError, TemplateError) as error:
+        except UNTRANSLATABLE as error:
             if not is_running:
-                reason = f"{error} (by the rules of {operator.name} {operator.version})"
+                problem = error if isinstance(error, ValueError) else f"what it makes is malformed: {error!r}"
+                reason = f"{problem} (by the rules of {operator.name} {operator.version})"
                 not_judged.append(not_translated(manifest, reason))
     return translations, [*not_judged, *_orphans(custom, [m for m, _ in known])]
 
@@ -128,7 +131,7 @@ def is_made_by(operator: Operator, resource: Obj, workload: Obj) -> bool:
 
 
 def translated(operator: Operator, resource: Manifest, manifests: Sequence[Manifest]) -> Translation:
-    """Translate one resource, whose related objects are among the manifests. Raises TranslationError, TemplateError."""
+    """Translate one resource, whose related objects are among the manifests. Raises one of UNTRANSLATABLE."""
     if (version := resource.obj["apiVersion"].rpartition("/")[2]) not in operator.versions:
         raise TranslationError(f"the API version {version} is not known, only {', '.join(operator.versions)}")
     obj = _with_defaults(resource.obj, {"spec": {}, **operator.defaults})
@@ -282,7 +285,7 @@ def _orphans(custom: Sequence[Manifest], resources: Sequence[Manifest]) -> Itera
 def _belongs_to(resource: Obj, operator: Operator, entry: Related, part: Manifest) -> bool:
     try:
         return any(_related(operator, entry, {"resource": resource, "name": name_of(resource)}, [part]))
-    except (TranslationError, TemplateError):  # that is reported for the resource
+    except UNTRANSLATABLE:  # that is reported for the resource
         return True
 
 
