@@ -146,3 +146,9 @@ def test_encrypted_values(key: str, is_judged: bool) -> None:
         chart() | {"secret.yaml": {key: "ENC[AES256_GCM,data:eA==]", "sops": {}}, "app.yaml": app}, "app.yaml"
     )[""]
     assert (bool(sets(given)), not reasons(given)) == (is_judged, is_judged)
+
+
+def test_environments_are_named_among_those_that_are_most_alike() -> None:
+    apps = tuple(application(name, path="db") for name in "abc")
+    files: Obj = {"roots/dev/apps.yaml": apps, "roots/qa/apps.yaml": apps, "bootstrap/apps.yaml": apps[0]}
+    assert set(read(files | {"db/db.yaml": stateful_set()})) == {"bootstrap", "dev", "qa"}

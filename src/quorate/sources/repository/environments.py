@@ -100,14 +100,15 @@ def _names_of_rivals(entries: Sequence[_Entry]) -> dict[_Entry, str]:
         for key in sorted(entry.keys):
             by_key.setdefault(key, []).append(entry)
     names: dict[_Entry, str] = {}
-    for rivals in dict.fromkeys(tuple(rivals) for rivals in by_key.values() if len(rivals) > 1):
+    # Of two names with as many parts, that among the rivals with most workloads in common counts.
+    for rivals, _ in Counter(tuple(rivals) for rivals in by_key.values() if len(rivals) > 1).most_common():
         common = GENERIC.union(set.intersection(*(set(entry.parts) for entry in rivals)))
         paths = [[part for part in entry.parts if part not in common] for entry in rivals]
         starts = Counter(tuple(path[: end + 1]) for path in paths for end in range(len(path)))
         for entry, path in zip(rivals, paths, strict=True):
             end = next((end for end in range(1, len(path)) if starts[tuple(path[:end])] == 1), len(path))
             own = "/".join(path[:end]) or DEFAULT
-            names[entry] = max(names.get(entry, ""), own, key=len)
+            names[entry] = max(names.get(entry, own), own, key=lambda name: (name != DEFAULT, name.count("/")))
     return names
 
 
