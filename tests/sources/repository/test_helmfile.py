@@ -242,6 +242,7 @@ def test_what_only_helmfile_can_read_needs_allow_exec() -> None:
         ("hooks: [{events: [prepare], command: touch, args: [MARK]}]", "prepare hook", "yes"),
         ("values: [../outside.yaml]", "leads out of the repository", "maybe"),
         ("values: [absent.yaml]", "absent.yaml does not exist", "maybe"),
+        ("values: ['https://a.test/v.yaml']", "only helmfile itself can read", "maybe"),
         ("values: 3", "wrong type", "maybe"),
         ("condition: db.enabled", "have no db for its condition", "maybe"),
         ("inherit: [{template: loop}]", "inherits from itself", "maybe"),

@@ -17,7 +17,8 @@ from quorate.sources.manifests.fetching import VERSION, reference_in
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import render
 from quorate.sources.repository.helmfile_states import DEFAULT, State, StateReader, completed, without_secrets
-from quorate.sources.repository.helmfile_templates import Templates
+from quorate.sources.repository.helmfile_templates import NeedsExecError, Templates
+from quorate.sources.repository.local_charts import chart_files
 from quorate.sources.repository.tree import FileError, Repository, mappings_in
 from quorate.sources.repository.units import Rendered, Tool, Unit
 from quorate.sources.repository.unknown_values import NEXT_STEP, decisive_unknown, is_stateful, without_unknown
@@ -126,10 +127,12 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
         return  # manifests or a kustomization: they are found as such
 
     def sources(key: str, handler: Obj = release) -> list[Any]:
-        entries = release.get(key) or ()
-        return [
-            s for e in entries for s in (reader.files(state, e, state.spec | handler) if isinstance(e, str) else [e])
-        ]
+        try:
+            entries = release.get(key) or ()
+            found = [reader.files(state, e, state.spec | handler) if isinstance(e, str) else [e] for e in entries]
+        except NeedsExecError as error:
+            raise RenderError(error.reason, _by_helmfile(state, release)) from None
+        return [source for each in found for source in each]
 
     values, secrets = sources("values"), sources("secrets", {"missingFileHandler": "Warn"})
     patches = [*sources("strategicMergePatches"), *sources("jsonPatches")]
@@ -159,20 +162,20 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
         for text in (text for text in texts if "unknown--" in text):
             reason = reason or decisive_unknown(reader.mapping(text, state.file))
         if foreign := [key for key in NOT_APPLIED if release.get(key) or defaults.get(key)] + _prepares(state, release):
-            whole = command(
-                "helmfile", "template", f=repository.shown(state.file), e=state.environment, l=f"name={chart.release}"
-            )
-            reason = f"only helmfile itself can apply its {foreign[0]}"
-            step = Fix(
-                "If you trust the repository, let helmfile render it", (whole | quorate("audit").followed_by("-"),)
-            )
+            reason, step = f"only helmfile itself can apply its {foreign[0]}", _by_helmfile(state, release)
         if reason:
             raise RenderError(reason, step, "yes" if any(is_stateful(m.obj) for m in manifests) else "maybe")
         return without_unknown(manifests, [f"{place}: {note}" for note in sorted(state.templates.assumed)])
 
     files = [source for source in (*values, *secrets, *patches) if isinstance(source, Path)]
-    files += repository.below(folder) if chart.path else ()
+    files += chart_files(repository, folder) if chart.path else ()
     yield Unit(name, place, rendered, frozenset((*reader.reads, *files)))
+
+
+def _by_helmfile(state: State, release: Obj) -> Fix:
+    file = state.templates.repository.shown(state.file)
+    template = command("helmfile", "template", f=file, e=state.environment, l=f"name={release['name']}")
+    return Fix("If you trust the repository, let helmfile render it", (template | quorate("audit").followed_by("-"),))
 
 
 def _prepares(state: State, release: Obj) -> list[str]:
