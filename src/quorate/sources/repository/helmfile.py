@@ -165,7 +165,7 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
             reason, step = f"only helmfile itself can apply its {foreign[0]}", _by_helmfile(state, release)
         if reason:
             raise RenderError(reason, step, "yes" if any(is_stateful(m.obj) for m in manifests) else "maybe")
-        return without_unknown(manifests, [f"{place}: {note}" for note in sorted(state.templates.assumed)])
+        return without_unknown(manifests, place, sorted(state.templates.assumed))
 
     files = [source for source in (*values, *secrets, *patches) if isinstance(source, Path)]
     files += chart_files(repository, folder) if chart.path else ()

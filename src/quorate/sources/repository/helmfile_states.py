@@ -109,7 +109,8 @@ class StateReader:
         self.count += 1
         if self.count > MAX_STATES:
             raise RenderError(f"it includes more than {MAX_STATES} files")
-        whole, values = {}, state.values
+        whole: Obj = {}
+        values = state.values
         for text in self.repository.text(file).replace("\r\n", "\n").split("\n---\n"):
             state = replace(state, values=merged(values, given))
             if file.suffix == ".gotmpl":
