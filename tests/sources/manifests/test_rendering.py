@@ -131,8 +131,8 @@ def test_values_in_their_order_then_post_renderers_and_the_namespace(tmp_path: P
 
 
 def test_a_chart_sees_capabilities_but_no_cluster_and_no_dns(tmp_path: Path) -> None:
-    asked = ("policy/v1/PodDisruptionBudget", "monitoring.coreos.com/v1", "a.test/v1/Own", "route.openshift.io/v1")
-    seen = " ".join(f'(.Capabilities.APIVersions.Has "{kind}")' for kind in asked)
+    kinds = ("policy/v1/PodDisruptionBudget", "monitoring.coreos.com/v1", "a.test/v1/Own", "route.openshift.io/v1")
+    seen = " ".join(f'(.Capabilities.APIVersions.Has "{kind}")' for kind in kinds)
     seen += ' .Capabilities.KubeVersion.Version (lookup "v1" "Secret" "" "") (getHostByName "localhost")'
     chart = declared(tmp_path, SET.replace(".Values", f"(list {seen})"))
     options = replace(chart.options, kubernetes_version="1.33", api_versions=("a.test/v1/Own",))

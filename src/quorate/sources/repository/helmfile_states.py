@@ -26,7 +26,7 @@ SECRET = lazy_regex(r"(?:secret)?ref\+\w+://[^\s\"',}]*|ENC\[\w+,[^\]]*\]")
 
 
 @dataclass(frozen=True, slots=True)
-class Unreadable:
+class FailedState:
     """A state file, and why it cannot be read."""
 
     file: Path
@@ -77,7 +77,7 @@ class StateReader:
     environments: set[str] = field(default_factory=set)
     count: int = 0
 
-    def states(self, file: Path, given: Obj | None = None, selectors: Any = None) -> Iterator[State | Unreadable]:
+    def states(self, file: Path, given: Obj | None = None, selectors: Any = None) -> Iterator[State | FailedState]:
         """Yield the file and those nested in it, or why one cannot be read. None for one that lacks the environment."""
         try:
             state = self._read(State(file, self.environment, {}, {}, Templates(self.repository)), file, given or {})
@@ -95,13 +95,13 @@ class StateReader:
                 yield from self.states(child, values, entry.get("selectors", selectors))
         except NeedsExecError as error:
             yield from (
-                self._built(file) if self.repository.options.allow_exec and not given else [Unreadable(file, error)]
+                self._built(file) if self.repository.options.allow_exec and not given else [FailedState(file, error)]
             )
         except RenderError as error:
-            yield Unreadable(file, error)
+            yield FailedState(file, error)
         except (AttributeError, KeyError, TypeError, RecursionError):
             reason = "it is no valid helmfile: a field has the wrong type, or files include each other"
-            yield Unreadable(file, RenderError(reason))
+            yield FailedState(file, RenderError(reason))
 
     def _read(self, state: State, file: Path, given: Obj) -> State:
         """Each part of a file sees the values of those before it, and replaces their lists. Those of bases are joined."""
@@ -159,7 +159,7 @@ class StateReader:
         except (ValueError, TypeError) as error:
             raise RenderError(f"{self.repository.shown(file)} has no YAML mapping: {error}") from None
 
-    def _built(self, file: Path) -> Iterator[State | Unreadable]:
+    def _built(self, file: Path) -> Iterator[State | FailedState]:
         """Leave it all to helmfile, which also fetches remote files and runs `prepare` hooks."""
         command = [
             "helmfile",
@@ -177,7 +177,7 @@ class StateReader:
                 self.environments.update(spec.get("environments") or ())
                 yield State(own, self.environment, spec, spec.get("renderedvalues") or {}, Templates(self.repository))
         except RenderError as error:
-            yield Unreadable(file, error)
+            yield FailedState(file, error)
 
 
 def merged(old: Any, new: Any, *, join: bool = False) -> Any:
