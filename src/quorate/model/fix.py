@@ -223,6 +223,7 @@ class ChartValues:
     untested   what is to be known about them if the chart was not at hand; "": it was rendered with them
     at         where they are written; None if no file has the values of this release
     otherwise  what to do if the chart has none
+    key        for a fix that only a person can write: the value that becomes its field, "prometheus.storageSpec"
     """
 
     chart: str
@@ -232,14 +233,17 @@ class ChartValues:
     untested: str = ""
     at: ValuesPlace | None = None
     otherwise: str = ""
+    key: str = ""
 
     @property
     def heading(self) -> str:
         """What the values are and where they go, or that there are none, for people."""
-        if not self.values:
-            return f"chart {self.chart} has no known value for this" + (f": {self.otherwise}" if self.otherwise else "")
         where = f", in {self.at.file}" if self.at is not None else ""
         under = f" under {'.'.join(map(str, self.at.path))}" if self.at is not None and self.at.path else ""
+        if self.key:
+            return f"chart {self.chart} takes this field from its value {self.key}{where}{under}"
+        if not self.values:
+            return f"chart {self.chart} has no known value for this" + (f": {self.otherwise}" if self.otherwise else "")
         return f"as values of chart {self.chart}{where}{under}" + (f" ({self.untested})" if self.untested else "")
 
 

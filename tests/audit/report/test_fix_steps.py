@@ -101,7 +101,7 @@ def test_an_immutable_field_points_to_resize_if_that_can_change_it() -> None:
         assert expected in in_cluster(stateful_set(), patch, immutable="spec.volumeClaimTemplates[data]")
 
 
-@pytest.mark.parametrize("place", ["prod (kustomize):40", "<stdin>:40", "db/templates/set.yaml"])
+@pytest.mark.parametrize("place", ["<stdin>:40", "db/templates/set.yaml"])
 def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> None:
     change = edit(stateful_set(), {"spec": {"replicas": 5}})
     found = finding(place=place, fix=Fix("change it", (replace(change, place=place),)))

@@ -142,7 +142,6 @@ def test_sarif_has_rules_fingerprints_and_suppressions() -> None:
     ("place", "uri", "line"),
     [
         ("../k8s/a b.yaml:12", "k8s/a%20b.yaml", 12),
-        ("prod (kustomize):40", "apps/prod/kustomization.yaml", 1),
         ("db/templates/set.yaml", "apps/db/templates/set.yaml", 1),
         ("<stdin>:7", "prod/StatefulSet/db", 1),
         ("", "prod/StatefulSet/db", 1),

@@ -117,12 +117,12 @@ def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
     offer, change = finding.fix.values, next((c for c in finding.fix.edits if c.old is not None), None)
     manifest = manifest_of(change, finding, given) if change else discovery.manifest_of(given, finding.subject)
     paths: list[tuple[Key, ...]] = []
-    if offer is not None and offer.values:
-        at, paths = offer.at, list(changed_paths(None, offer.values))
+    if offer is not None and (offer.values or offer.key):
+        at, paths = offer.at, list(changed_paths(None, offer.values)) if offer.values else [tuple(offer.key.split("."))]
+    elif manifest is not None and manifest.chart is not None:
+        at = manifest.chart.values_at if manifest.source == manifest.chart.place else None  # else it is a template
     elif manifest is None or (found := file_and_line(manifest.source)) is None:
         return finding
-    elif manifest.chart is not None:
-        at = manifest.chart.values_at
     else:
         at = ValuesPlace(*found)
         if change is not None:

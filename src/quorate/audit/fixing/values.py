@@ -1,8 +1,10 @@
 """Gives the fixes of objects that a chart renders as its values. The check itself confirms them on what helm renders then."""
 
 from collections.abc import Callable, Container, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from quorate.audit.fixing.places import manifest_of
 from quorate.checks.check import Check
@@ -12,11 +14,13 @@ from quorate.kube.objects import metadata_of
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Edit, merge_three
-from quorate.model.manifests import Chart, Manifest
+from quorate.model.manifests import Chart, Manifest, is_custom
 from quorate.model.operators.fixes import for_resource
+from quorate.software.entry import added
 from quorate.sources.chart_values.search import ValuesSearch
-from quorate.sources.manifests.programs import side_by_side
+from quorate.sources.manifests.programs import RenderError, side_by_side
 from quorate.sources.manifests.reader import evidence_of
+from quorate.system.cache import content_key, load_as, store_value
 
 
 def with_values(
@@ -25,7 +29,7 @@ def with_values(
     """Return the findings, with `Fix.values` for those whose keys are `shown` and whose edits all concern one chart."""
     by_chart: dict[Chart, list[Finding]] = {}
     for finding in (f for f in findings if f.key in shown):
-        owners = (manifest_of(change, finding, given) for change in finding.fix.edits)
+        owners = (manifest_of(change, finding, given) for change in finding.fix.edits or [None])
         if len(charts := {m and m.chart for m in owners}) == 1 and (chart := charts.pop()):
             by_chart.setdefault(chart, []).append(finding)
 
@@ -39,6 +43,8 @@ def with_values(
 
 
 def _with_offer(finding: Finding, given: Evidence, search: ValuesSearch) -> Finding:
+    if not finding.fix.edits:
+        return _with_key(finding, given, search)
     namespace = (finding.workload or finding.subject).namespace
     near = [m for m in given.manifests if metadata_of(m.obj).get("namespace") in (namespace, None)]
     documents = [m for m in near if m.obj["kind"] != "CustomResourceDefinition"]
@@ -57,8 +63,22 @@ def _with_offer(finding: Finding, given: Evidence, search: ValuesSearch) -> Find
             new -= {f.key for f in detect(other, load())} if new else set()
         return None if new else ()
 
-    offer = search.offer(workload, search.find(documents, workload, wanted), finding.fix.edits)
+    key = None
+    with suppress(RenderError):
+        if search.chart.place:  # the command line may have passwords that no file has
+            key = content_key(search.key, finding.key, given.version, [m.obj for m in documents], repr(added()))
+    if (values := load_as(dict[str, Any], key)) is None:
+        store_value(key, values := search.find(documents, workload, wanted))
+    offer = search.offer(workload, values, finding.fix.edits)
     return replace(finding, fix=replace(finding.fix, values=offer))
+
+
+def _with_key(finding: Finding, given: Evidence, search: ValuesSearch) -> Finding:
+    """Name the value for a field of an operator's resource that a person has to fill in, such as its storage."""
+    manifest, path = manifest_of(None, finding, given), finding.field.split(".")
+    if manifest is None or not is_custom(manifest.obj) or len(path) < 2 or not (key := search.key_of(manifest, path)):
+        return finding
+    return replace(finding, fix=replace(finding.fix, values=replace(search.offer(manifest, {}, ()), key=key)))
 
 
 def _detected(
@@ -72,10 +92,10 @@ def _detected(
 
 
 def _edited(documents: Sequence[Manifest], finding: Finding, given: Evidence) -> list[Manifest]:
-    edited, added = {id(m): m for m in documents}, []
+    edited, new = {id(m): m for m in documents}, []
     for change in finding.fix.edits:
         if change.old is None:
-            added.append(Manifest("", change.new))
+            new.append(Manifest("", change.new))
         elif (m := edited.get(key := id(manifest_of(change, finding, given)))) is not None:
             edited[key] = replace(m, obj=merge_three(m.obj, change.old, change.new))
-    return [*edited.values(), *added]
+    return [*edited.values(), *new]

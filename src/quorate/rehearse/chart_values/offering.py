@@ -12,8 +12,9 @@ from quorate.drills.verdict import Outcome, Outcomes, by_drill, improvement, sev
 from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.finding import Finding
-from quorate.model.fix import ChartValues, Edit, Fix, ObjectRef
+from quorate.model.fix import ChartValues, Edit, Fix, ObjectRef, item_name
 from quorate.model.manifests import Chart, Manifest
+from quorate.model.operators.fixes import as_resource_fix
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.known_charts import known_values_for, release_of, replicating_values
 from quorate.rehearse.engine import Report
@@ -39,6 +40,10 @@ def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare
     if evaluation is None or not evaluation.fixes:
         return report
     sets = {title_of(d.obj): d for d in documents if d.obj.get("kind") in ("Deployment", "StatefulSet")}
+    by_name = {(d.source, d.obj.get("kind"), item_name(d.obj)): d for d in documents}
+    for translation in report.translations:
+        if resource := by_name.get((translation.resource.source, translation.ref.kind, translation.ref.name)):
+            sets |= {title_of(m.obj): resource for m in translation.made if m.obj["kind"] == "StatefulSet"}
     by_chart: dict[Chart | None, list[EvaluatedFix]] = defaultdict(list)
     for fix in evaluation.fixes:
         if fix.proposal.workload in sets:
@@ -120,7 +125,7 @@ class _RenderedChart:
         if prepared.factory.zones > self.zones:
             return None  # one member in each zone: in three zones a fourth one stays Pending
         proposal = combine(prepared.manifests, workload, {part})
-        return proposal.fix.edits if proposal is not None else ()
+        return () if proposal is None else as_resource_fix(proposal.fix, prepared.translations).edits or None
 
     # -- do the values help as much as the patches?
 

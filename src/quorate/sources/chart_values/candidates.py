@@ -39,7 +39,7 @@ def merge(old: Any, new: Any) -> Any:
 def words_of(*names: str) -> tuple[str, ...]:
     """Return names as a whole and their words, in a form that can be compared with keys: master-node is masterNode."""
     words = (word for name in names for word in (re.sub(r"\W", "", name), *re.split(r"\W", name)))
-    return tuple(dict.fromkeys(word.lower() for word in words if len(word) > 2))
+    return tuple(dict.fromkeys(word.lower() for word in words if word))
 
 
 def _distance(keys: Iterable[str], words: Collection[str]) -> int:
@@ -48,7 +48,7 @@ def _distance(keys: Iterable[str], words: Collection[str]) -> int:
 
 
 def _is_named(key: str, words: Collection[str]) -> bool:
-    return any(word.startswith(key.lower()) or key.lower().startswith(word) for word in words)
+    return any(word.startswith(key.lower()) or key.lower().startswith(word) for word in words if len(word) > 2)
 
 
 # What the templates say.
@@ -109,7 +109,20 @@ class TemplateValues:
             rest = nested(field.path[depth:], merge_difference(field.old, field.new))
             written = self._written(field.path[:depth], "")
             found += self._solved(_Way({p: rest}, o.conditions) for o, p in written if o.keys == field.path[:depth])
+        if not field.container and field.old is not None:
+            # The default of Kubernetes may do in place of what the chart spells out.
+            guards = (value for o in self._fitting(field.path, field.name) for value, _ in o.conditions[-1:])
+            found += [{keys: False} for guard in guards for keys in self._paths(guard) if self._at(keys) is True]
         return found
+
+    def _paths(self, value: Value) -> Iterator[Keys]:
+        for term in (output.term for output in value):
+            inner = (
+                (keys for argument in term.arguments for keys in self._paths(argument))
+                if isinstance(term, Logic)
+                else ()
+            )
+            yield from (self.keys_of(term), *inner)
 
     def usual(self, field: Field) -> list[Obj]:
         """Return values by their usual names, among those that the template reads; among all if it computes its whole object."""

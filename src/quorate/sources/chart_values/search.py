@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from itertools import takewhile
@@ -9,7 +10,7 @@ from pathlib import Path
 
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, labels_of, spec_of
-from quorate.model.fix import ChartValues, Edit, item_name, merge_three, nested
+from quorate.model.fix import ChartValues, Edit, item_name, merge_three, nested, value_at
 from quorate.model.manifests import Chart, Manifest, ValuesPlace, is_custom
 from quorate.sources.chart_values.candidates import TemplateValues, merge, merged, words_of
 from quorate.sources.chart_values.fields import Field, differences, fields_of
@@ -17,11 +18,13 @@ from quorate.sources.chart_values.templates import Templates, Value
 from quorate.sources.manifests.chart_files import Files, all_files, mapping_in, subchart, unpacked
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import files_of, release_name, render, values_given
+from quorate.system.cache import cache_key
 
 Wanted = Callable[[Sequence[Manifest]], Sequence[Edit] | None]
 """Returns the edits that these manifests still need; None if they are worse than before."""
 MAX_TRIES = 4
 """Renders for one field. One takes a second, or ten if it makes certificates. The first or second value is nearly always right."""
+MARKER = {"quorate": "marker"}
 RENAMED_OFTEN = frozenset({"ConfigMap", "Secret", "Job", "Pod"})
 RUNNING = frozenset({"StatefulSet", "Deployment", "DaemonSet", "CronJob"})
 FOLLOWING = frozenset({"annotations", "env", "args", "command", "volumes", "volumeMounts", "initContainers", "budget"})
@@ -58,6 +61,15 @@ class ValuesSearch:
         except RenderError:
             return {}
         return {} if remaining else found
+
+    def key_of(self, manifest: Manifest, path: Sequence[str]) -> str:
+        """Return the value that becomes this field of an object, with dots; "" if a marker in no value arrives there."""
+        field = Field(*_name(manifest), tuple(path[:2]), new=nested(path[2:], MARKER))
+        with suppress(RenderError):
+            for values in self._candidates(field, manifest, [manifest], {}):
+                if value_at(self.with_values([manifest], values)[0].obj, path) == MARKER:
+                    return next(_keys_with_marker(values), "")
+        return ""
 
     def _try(
         self, documents: Sequence[Manifest], given: Obj, values: Obj, fields: Sequence[Field], wanted: Wanted
@@ -100,6 +112,12 @@ class ValuesSearch:
         else:
             otherwise = "patch what it renders, with postRenderers of a HelmRelease or with kustomize"
         return replace(offer, otherwise=otherwise)
+
+    @cached_property
+    def key(self) -> str:
+        """Stands for the content of the chart and for all that the release gives it. Raises RenderError."""
+        files = (part for file in sorted(self._files.items()) for part in file)
+        return cache_key(repr(replace(self.chart, place="", values_at=None)), *values_given(self.chart), *files)
 
     @cached_property
     def _files(self) -> Files:
@@ -152,6 +170,14 @@ def values_place(chart: Chart) -> ValuesPlace | None:
     return ValuesPlace(file) if os.path.isfile(file) else None
 
 
+def _keys_with_marker(values: Obj) -> Iterator[str]:
+    for key, value in values.items():
+        if value == MARKER:
+            yield key
+        elif isinstance(value, dict):
+            yield from (f"{key}.{rest}" for rest in _keys_with_marker(value))
+
+
 def _name(manifest: Manifest) -> tuple[str, str]:
     return manifest.obj["kind"], item_name(manifest.obj)
 
@@ -169,7 +195,7 @@ def has_side_effects(
     """
     old, new = ({k: m for k, m in _by_name(own).items() if k[0] not in RENAMED_OFTEN} for own in (before, after))
     started = {kind for kind, name in new.keys() - old.keys() if kind in RUNNING or is_custom(new[kind, name].obj)}
-    if old.keys() - new.keys() or started - {field.kind for field in fields}:
+    if old.keys() - new.keys() or started - {field.kind for field in fields if not field.path}:
         return True
     names, owners = {field.name for field in fields}, {field.owner for field in fields}
     names |= PLACEMENT if names & PLACEMENT else set()

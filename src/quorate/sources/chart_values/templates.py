@@ -200,10 +200,12 @@ class _Frame:
     def _text(self, text: str) -> None:
         for number, line in enumerate(text.split("\n")):
             if number:
-                self.column, self.flow_key = None if line.strip(" -") else len(line), ()
-            if (key := KEY.match(line)) and self.column is None and number:
-                rest = line[key.end() :].partition(" #")[0].strip()
-                self.above = [*(a for a in self.above if a[0] < len(key[1])), (len(key[1]), key[2], not rest)]
+                self.column, self.flow_key = 0, ()
+            start = self.column
+            self.column = None if start is None or line.strip(" -") else start + len(line)
+            if start is not None and (key := KEY.match(line)):
+                column, rest = start + len(key[1]), line[key.end() :].partition(" #")[0].strip()
+                self.above = [*(a for a in self.above if a[0] < column), (column, key[2], not rest)]
                 self._write((a[1] for a in self.above), [Output(rest.strip("\"'"))])
             for name, literal in FLOW_KEY.findall(line):
                 self.flow_key = (name,)

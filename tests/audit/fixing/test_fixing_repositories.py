@@ -1,0 +1,202 @@
+"""Findings point at the line that people edit, and --fix writes it: with the real helm, kustomize and flux."""
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from quorate.audit.fixing import combination
+from quorate.cli.main import main
+
+EXAMPLE = Path(__file__).parents[3] / "examples" / "gitops"
+ON = "podDisruptionBudget:\n{0}  enabled: true\n{0}  maxUnavailable: 1\n"
+Audit = Callable[..., str]
+pytestmark = pytest.mark.skipif(not all(map(shutil.which, ("helm", "kustomize"))), reason="no helm or kustomize here")
+needs_flux = pytest.mark.skipif(shutil.which("flux") is None, reason="no flux here")
+SET = """\
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: etcd}
+spec:
+  replicas: 3
+  serviceName: etcd
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: etcd}}
+  template:
+    metadata: {labels: {app: etcd}}
+    spec:
+      containers:
+      - name: etcd
+        image: registry.k8s.io/etcd:3.6.4
+        readinessProbe: {tcpSocket: {port: 2379}}
+        volumeMounts: [{name: data, mountPath: /data}]
+  volumeClaimTemplates:
+  - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: etcd}
+spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: etcd}}
+"""
+APPLICATION = """\
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: locks}
+spec:
+  destination: {server: "https://kubernetes.default.svc", namespace: shop}
+  source:
+    repoURL: https://git.example.com/shop/gitops.git
+    path: charts/locks
+    helm:
+      values: |
+        # Three are enough.
+        replicas: 3
+"""
+
+
+@pytest.fixture
+def audit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Audit:
+    """Runs the command in an empty repository, and returns its output with single blanks."""
+    (tmp_path / "repository" / ".git").mkdir(parents=True)
+    monkeypatch.chdir(tmp_path / "repository")
+    monkeypatch.setattr(combination, "default_drills", list)
+
+    def run(*arguments: str, check: str = "budget-missing") -> str:
+        with pytest.raises(SystemExit):
+            main(["audit", *arguments, "--offline", "--jobs", "1", "--check", check])
+        return " ".join(capsys.readouterr().out.split())
+
+    return run
+
+
+def write(files: dict[str, str], *copied: str) -> None:
+    for folder in copied:
+        shutil.copytree(EXAMPLE / folder, folder)
+    for name, text in files.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_text(text)
+
+
+def texts() -> dict[str, str]:
+    return {str(file): file.read_text(errors="replace") for file in Path().rglob("*") if file.is_file()}
+
+
+def changes(audit: Audit, *arguments: str, **options: str) -> tuple[dict[str, str], str]:
+    """Return the files that --fix changes, and what it prints."""
+    before, output = texts(), audit(*arguments, "--fix", **options)
+    return {name: text for name, text in texts().items() if text != before.get(name)}, output
+
+
+def places(output: str) -> list[str]:
+    return [finding["place"] for finding in json.loads(output)["findings"]]
+
+
+@needs_flux
+def test_values_go_into_the_helm_release_once_for_all_environments(audit: Audit) -> None:
+    write({}, "apps", "charts", "clusters")
+    release = Path("apps/base/locks.yaml")
+    text = release.read_text().replace("name: locks", "name: &name locks")
+    release.write_text(text := text + "    size: ${DATABASE_SIZE}  # by cluster\n    owner: *name\n")
+    (result,) = json.loads(audit(".", "-o", "sarif"))["runs"][0]["results"]
+    location = result["locations"][0]["physicalLocation"]
+    assert (location["artifactLocation"]["uri"], location["region"]["startLine"]) == (str(release), 11)
+    assert changes(audit, ".")[0] == {str(release): text + "    " + ON.format("    ")}
+    assert changes(audit, ".")[0] == {}
+
+
+@needs_flux
+def test_a_chart_without_the_value_gets_a_manifest_beside_its_release(audit: Audit) -> None:
+    write({}, "apps", "charts", "clusters")
+    Path("charts/locks/templates/pdb.yaml").unlink()
+    chart = shutil.make_archive("charts/locks", "gztar", "charts", "locks")
+    shutil.rmtree("charts/locks")
+    Path(chart).rename("charts/locks-1.0.0.tgz")
+    release = Path("apps/base/locks.yaml")
+    release.write_text(release.read_text().replace("charts/locks", "charts/locks-1.0.0.tgz"))
+    changed, _ = changes(audit, ".")
+    assert list(changed) == [str(release)] and "\n---\napiVersion: policy/v1\n" in changed[str(release)]
+
+
+def test_values_in_a_text_keep_their_comments(audit: Audit) -> None:
+    write(
+        {"locks.yaml": APPLICATION.replace("replicas: 3", "podDisruptionBudget:\n          enabled: false")}, "charts"
+    )
+    assert places(audit(".", "-o", "json")) == ["locks.yaml:13"]
+    ending = "        # Three are enough.\n        " + ON.format("        ")
+    assert changes(audit, ".")[0]["locks.yaml"].endswith(ending)
+
+
+@pytest.mark.parametrize(
+    ("values", "reason"),
+    [
+        ("# Code generated by a tool. DO NOT EDIT.\nreplicas: 3\n", "values.yaml is generated"),
+        ("password: ENC[AES256_GCM,data:eA==,type:str]\n", "values.yaml is encrypted"),
+        ("podDisruptionBudget: {maxUnavailable: '${MOST}'}\n", "would replace ${MOST}"),
+        ("podDisruptionBudget: &off {enabled: false}\nother: *off\n", "it would change *off, too"),
+    ],
+)
+def test_files_and_values_that_are_not_edited(audit: Audit, values: str, reason: str) -> None:
+    write({"values.yaml": values}, "charts")
+    changed, output = changes(audit, "--chart", "charts/locks", "-f", "values.yaml")
+    assert changed == {} and reason in output
+
+
+def test_a_pulled_chart_is_not_edited_but_an_empty_file_of_values_is(audit: Audit) -> None:
+    write(
+        {"Chart.yaml": "dependencies: [{name: locks, repository: 'https://example.com'}]", "v.yaml": "# None.\n{}\n"},
+        "charts",
+    )
+    changed, output = changes(audit, "--chart", "charts/locks")
+    assert changed == {} and "charts/locks/values.yaml is vendored" in output
+    assert changes(audit, "--chart", "charts/locks", "-f", "v.yaml")[0] == {"v.yaml": "# None.\n" + ON.format("")}
+
+
+def test_a_new_object_goes_into_the_base_without_what_overlays_add(audit: Audit) -> None:
+    overlay = "resources: [../base]\nnamePrefix: {0}-\nnamespace: {0}\nlabels: [{{pairs: {{env: {0}}}, includeSelectors: true}}]\n"
+    overlays = {f"{name}/kustomization.yaml": overlay.format(name) for name in ("prod", "test")}
+    write({"base/etcd.yaml": SET, "base/kustomization.yaml": "resources: [etcd.yaml]\n", **overlays})
+    budget = "metadata:\n  name: etcd\nspec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: etcd\n"
+    changed, _ = changes(audit, ".")
+    assert changed == {"base/etcd.yaml": f"{SET}---\napiVersion: policy/v1\nkind: PodDisruptionBudget\n{budget}"}
+
+
+PATCH = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: etcd}\nspec:\n  persistentVolumeClaimRetentionPolicy:\n    whenScaled: Delete\n"
+OPERATION = "- op: add\n  path: /spec/persistentVolumeClaimRetentionPolicy\n  value:\n    whenScaled: Delete\n"
+
+
+@pytest.mark.parametrize(
+    ("entry", "patch", "place"),
+    [
+        ("path: patch.yaml", PATCH, "prod/patch.yaml:6"),
+        ("patch: |\n    " + PATCH.replace("\n", "\n    ").rstrip(), "", "prod/kustomization.yaml:9"),
+        ("path: patch.yaml\n  target: {kind: StatefulSet}", OPERATION, "prod/patch.yaml:4"),
+    ],
+    ids=["file", "inline", "JSON patch"],
+)
+def test_the_patch_that_sets_a_field_is_changed(audit: Audit, entry: str, patch: str, place: str) -> None:
+    overlay = {"prod/kustomization.yaml": f"resources: [../base]\npatches:\n- {entry}\n", "prod/patch.yaml": patch}
+    write({"base/etcd.yaml": SET, "base/kustomization.yaml": "resources: [etcd.yaml]\n", **overlay})
+    assert places(audit("-k", "prod", "-o", "json", check="retention-deletes")) == [place]
+    file = place.partition(":")[0]
+    assert changes(audit, "-k", "prod", check="retention-deletes")[0] == {
+        file: overlay[file].replace("Delete", "Retain")
+    }
+
+
+def test_a_field_of_a_plain_manifest_has_its_own_line(audit: Audit) -> None:
+    policy = "  persistentVolumeClaimRetentionPolicy:\n    whenScaled: Delete\n"
+    write({"etcd.yaml": "# etcd\n---\n" + SET.replace("  serviceName", policy + "  serviceName")})
+    assert places(audit("etcd.yaml", "-o", "json", check="retention-deletes")) == ["etcd.yaml:9"]
+
+
+@pytest.mark.parametrize("arguments", [(".",), ("prod",), (".", "--only", "prod")])
+def test_a_shared_file_stays_if_the_edit_harms_another_environment(audit: Audit, arguments: tuple[str, ...]) -> None:
+    budget = "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: own}\n"
+    budget += "spec: {maxUnavailable: 1, selector: {matchLabels: {app: etcd}}}\n"
+    write({"base/etcd.yaml": SET, "base/kustomization.yaml": "resources: [etcd.yaml]\n", "test/budget.yaml": budget})
+    write({"prod/kustomization.yaml": "resources: [../base]\n"})
+    write({"test/kustomization.yaml": "resources: [../base, budget.yaml]\n"})
+    changed, output = changes(audit, *arguments, check="budget-missing,budgets-overlap")
+    assert changed == {} and "with the fix the audit finds budgets-overlap" in output and "(test)" in output
