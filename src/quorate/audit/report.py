@@ -147,7 +147,7 @@ class Report:
     def verdict(self) -> str:
         """The worst severity, else "could not tell", "nothing to audit" or "passed"."""
         result = self.result
-        if result.findings:
+        if result.findings and not (result.findings[0].severity == "note" and blocking(result.not_judged)):
             return result.findings[0].severity
         if result.undecided or blocking(result.not_judged):
             return "could not tell"

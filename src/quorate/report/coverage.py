@@ -90,8 +90,12 @@ def workload_table(
         row = Row([cell for cell, heading in zip(cells, headings, strict=True) if heading])
         rows.append(((verdicts.index(verdict), first.ref.namespace, first.ref.name), row))
     shown = list(filter(None, headings))
-    spare = shown.index("File") if has_places else None
-    return Table(shown, [row for _, row in sorted(rows, key=lambda pair: pair[0])], prose=20, spare=spare)
+    return Table(
+        shown,
+        [row for _, row in sorted(rows, key=lambda pair: pair[0])],
+        prose=24,
+        spare=shown.index("File") if has_places else len(shown),
+    )
 
 
 def _lines(judged: Sequence[Judged], marks: Sequence[Mark]) -> list[_Line]:
@@ -195,10 +199,10 @@ def _item(group: Sequence[NotJudged], verbose: bool) -> Item:
             own = f": {entry.reason}" if difference else ""
             blocks.append(Paragraph((entry.name, Span(_where(entry), "dim"), own), hang=2))
     else:
-        heading = f"{_counts(group)}: {reason}"
+        heading, is_mixed = f"{_counts(group)}: {reason}", group[0].stateful != group[-1].stateful
         for stateful, label in (("yes", "Stateful: "), ("maybe", "May be stateful: "), ("no", "")):
             names = ", ".join(dict.fromkeys(entry.name for entry in group if entry.stateful == stateful))
-            blocks += [Paragraph((Span(label, "strong"), names), hang=2, limit=LOG_WIDTH)] if names else []
+            blocks += [Paragraph((Span(label * is_mixed, "strong"), names), hang=2, limit=LOG_WIDTH)] if names else []
     commands = list(dict.fromkeys(command for entry in group for command in _commands(entry)))
     shown = commands if verbose else commands[:MAX_COMMANDS]
     blocks += [*labelled("Next", group[0].next_step.title), *code(shown)]

@@ -133,12 +133,12 @@ def _table(table: Table, width: int) -> Iterator[Line]:
     heading = [Row([Span(text.upper(), "strong") for text in table.headings])] if table.headings else []
     rows = [*heading, *table.rows] if table.rows else []
     cells = [[spans(cell) for cell in row.cells] for row in rows]
-    limit = MAX_COLUMN if table.prose else UNLIMITED
-    widths = [max((n for n in map(_length, column) if n <= limit), default=0) for column in zip(*cells, strict=True)]
-    if table.spare is not None and sum(n + len(GAP) for n in widths[:-1]) + 2 * table.prose > width:
-        del widths[table.spare]
-        for own in cells:
-            del own[table.spare]
+    widths = _widths(cells, MAX_COLUMN if table.prose else UNLIMITED)
+    if table.spare is not None and _room(_widths(cells, 2 * MAX_COLUMN), width) < 2 * table.prose:
+        cells = [[*own[: table.spare], *own[table.spare + 1 :]] for own in cells]
+    if table.spare is not None:
+        choices = [_widths(cells, limit) for limit in (2 * MAX_COLUMN, *range(MAX_COLUMN, MAX_COLUMN // 2, -2))]
+        widths = next((own for own in choices if _room(own, width) >= table.prose), choices[-1])
     if table.prose and rows:
         yield from _prose_table(table, rows, cells, widths[:-1], width)
         return
@@ -151,6 +151,15 @@ def _table(table: Table, width: int) -> Iterator[Line]:
                 yield from _wrapped([Span(" " * indent)], spans(note), indent, width)
 
 
+def _widths(cells: Sequence[Sequence[Line]], limit: int) -> list[int]:
+    return [max((n for n in map(_length, column) if n <= limit), default=0) for column in zip(*cells, strict=True)]
+
+
+def _room(widths: Sequence[int], width: int) -> int:
+    """Return the columns that remain for the last cell."""
+    return width - sum(n + len(GAP) for n in widths[:-1] if n)
+
+
 def _prose_table(
     table: Table, rows: Sequence[Row], cells: Sequence[Sequence[Line]], widths: Sequence[int], width: int
 ) -> Iterator[Line]:
@@ -161,7 +170,7 @@ def _prose_table(
         widths = [n if column in table.right or column < 2 else 1 for column, n in enumerate(widths)]
     for number, (row, own) in enumerate(zip(rows, cells, strict=True)):
         head, below = _padded(own, widths, range(len(widths)), table.right), [spans(note) for note in row.notes]
-        if is_beside and own[-1]:
+        if is_beside and own[-1] and _length(head) + len(_plain(own[-1]).partition(" ")[0]) <= width:
             yield from _wrapped(head, own[-1], indent, width)
         else:
             yield head

@@ -119,7 +119,7 @@ def _marks(part: Part, link: str) -> Iterator[Mark]:
         worst = min((o.verdict for o in own), key=WORST_FIRST.index, default="skipped")
         drills = [o.drill for o in own if o.verdict == worst] if worst in ("fail", "degraded") else []
         label = some(drills, 2) or ("none" if worst == "pass" else "no drill applies")
-        label += " (degraded)" if worst == "degraded" else ""
+        label += " (degraded)" if worst == "degraded" and part.environments else ""  # it may fail in another
         yield Mark(workload.ref, worst, label, workload.environments, workload.place, link)
 
 
