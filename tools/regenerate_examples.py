@@ -1,5 +1,6 @@
 """Write examples/expected/: the report of `quorate rehearse` for each example, as a table (120 columns) and as JSON.
-Also write examples/broken-rollback.tar.xz, the dump of that scenario as `python -m scenarios.record` has recorded it.
+Also write the audit of examples/gitops, which needs helm and flux, and
+examples/broken-rollback.tar.xz, the dump of that scenario as `python -m scenarios.record` has recorded it.
 
 python tools/regenerate_examples.py [NAME...]      all, or only those whose path contains a name
 """
@@ -10,6 +11,7 @@ import sys
 from pathlib import Path
 
 from quorate import api
+from quorate.audit.report import Report, audit_formats
 from quorate.rehearse.report.overview import rehearsal_formats
 from quorate.system.parallel import cores
 
@@ -18,6 +20,7 @@ EXPECTED = ROOT / "examples" / "expected"
 RECORDED_DUMP = ROOT / "tests/diagnose/dumps/broken-rollback.broken_rollback.tar.xz"
 DUMP = ROOT / "examples" / "broken-rollback.tar.xz"
 COLUMNS = 120
+GITOPS = "examples/gitops"
 
 
 def examples() -> list[str]:
@@ -35,6 +38,11 @@ def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
     return {f"{name}.txt": warnings + formats.render("table", COLUMNS), f"{name}.json": formats.render("json")}
 
 
+def audited() -> dict[str, str]:
+    """The expected file of the example repository. The working directory must be its folder."""
+    return {"gitops-audit.txt": audit_formats(Report(api.audit("."))).render("table", COLUMNS)}
+
+
 def main() -> None:
     os.chdir(ROOT)
     EXPECTED.mkdir(exist_ok=True)
@@ -45,6 +53,10 @@ def main() -> None:
         for name, content in rehearsed(example).items():
             (EXPECTED / name).write_text(content)
         print(example)
+    if any(name in GITOPS for name in sys.argv[1:] or [""]):
+        os.chdir(GITOPS)
+        for name, content in audited().items():
+            (EXPECTED / name).write_text(content)
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 import difflib
 import importlib.util
 import json
+import shutil
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -44,9 +45,18 @@ def test_an_example_has_the_expected_report(example: str, monkeypatch: pytest.Mo
         assert had == content, "python tools/regenerate_examples.py, if this is meant:\n" + "\n".join(diff)
 
 
+@pytest.mark.skipif(not (shutil.which("helm") and shutil.which("flux")), reason="needs helm and flux")
+def test_the_example_repository_has_the_expected_audit(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(ROOT / TOOL.GITOPS)
+    for name, content in TOOL.audited().items():
+        assert (TOOL.EXPECTED / name).read_text() == content, (
+            "python tools/regenerate_examples.py gitops, if this is meant"
+        )
+
+
 def test_every_expected_report_has_an_example() -> None:
     names = {e.removeprefix("examples/").removesuffix(".yaml").replace("/", "-") for e in EXAMPLES}
-    assert {p.stem for p in TOOL.EXPECTED.iterdir()} == names
+    assert {p.stem for p in TOOL.EXPECTED.iterdir()} == {*names, "gitops-audit"}
 
 
 def test_the_example_dump_is_the_recorded_one() -> None:

@@ -131,3 +131,11 @@ def test_an_unknown_database_fails_both_commands_until_it_is_accepted(
     Path(".quorate.yaml").write_text("accept-not-judged: [{name: MongoDB/*, reason: a demo}]")
     code, out = run()
     assert code == 0 and "a demo (.quorate.yaml:1)" in out
+
+
+def test_a_volume_that_a_populator_fills_is_bound() -> None:
+    obj = stateful_set()
+    source = {"apiGroup": "volsync.backube", "kind": "ReplicationDestination", "name": "db"}
+    obj["spec"]["volumeClaimTemplates"][0]["spec"]["dataSourceRef"] = source
+    result = Rehearser(REHEARSE).apart([environment("", obj, budget())])
+    assert result.exit_code() == 0 and any("data source" in warning for warning in result.warnings)

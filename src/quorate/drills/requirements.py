@@ -75,6 +75,7 @@ def cluster_requirements(manifests: tuple[Manifest, ...], running: frozenset[str
     out.zones, out.hosts = tuple(zones), tuple(hosts)
     out.manifests = tuple(_with_simulated_parts(m, out.warnings) for m in manifests)
     volumes = [_at(m.obj, "metadata", "name") for m in manifests if m.obj["kind"] == "PersistentVolume"]
+    out.manifests = tuple(_with_empty_volume(m, out.warnings) for m in out.manifests)
     out.manifests = tuple(_with_any_volume(m, volumes, out.warnings) for m in out.manifests)
     if not any(map(is_volume_without_class, (m.obj for m in manifests))):
         out.manifests = tuple(_with_volumes_made_by_hand(m, out.warnings) for m in out.manifests)
@@ -249,6 +250,19 @@ def _with_usual_node_ports(manifest: Manifest, warnings: list[str]) -> Manifest:
     )
     ports = [{k: v for k, v in p.items() if k != "nodePort" or v not in unusual} for p in ports]
     return Manifest(manifest.source, with_spec(manifest.obj, ports=ports))
+
+
+def _with_empty_volume(manifest: Manifest, warnings: list[str]) -> Manifest:
+    """Let a PVC that a snapshot or a volume populator fills, such as VolSync's, be bound: nothing here would fill it."""
+    obj, sources = manifest.obj, ("dataSource", "dataSourceRef")
+    templates = _list(obj, "spec", "volumeClaimTemplates") if obj["kind"] == "StatefulSet" else []
+    claims = [obj] if obj["kind"] == "PersistentVolumeClaim" else templates
+    filled = [claim for claim in claims if any(_at(claim, "spec", source) for source in sources)]
+    if not filled:
+        return manifest
+    warnings.append(f"{manifest.source}: the data source of its PVC is assumed to fill the volume at once")
+    empty = [{**claim, "spec": without(claim["spec"], *sources)} if claim in filled else claim for claim in claims]
+    return Manifest(manifest.source, with_spec(obj, volumeClaimTemplates=empty) if templates else empty[0])
 
 
 def _with_any_volume(manifest: Manifest, volumes: Collection[Any], warnings: list[str]) -> Manifest:

@@ -43,7 +43,8 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
         # The StatefulSet controller replaces volumes that have the name of a claim template.
         if volume.get("persistentVolumeClaim") and volume["name"] not in templates:
             claim = new_object("v1", "PersistentVolumeClaim", volume["persistentVolumeClaim"]["claimName"], namespace)
-            is_database = obj["kind"] == "Deployment" and is_rehearsed(obj)
+            # Several replicas could not even start with ReadWriteOnce.
+            is_database = obj["kind"] == "Deployment" and is_rehearsed(obj) and obj["spec"].get("replicas", 1) == 1
             claim_spec = {
                 "accessModes": ["ReadWriteOnce" if is_database else "ReadWriteMany"],
                 "resources": {"requests": {"storage": "1Gi"}},
