@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import PurePath
 
 from quorate.kube import Obj
@@ -63,8 +63,11 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
     strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
     environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
     for name, group in _split(strays).items():
-        if any(v.not_judged or any(not m.skipped and is_workload(m.obj) for m in v.manifests) for v in group):
+        if any(not m.skipped and is_workload(m.obj) for visit in group for m in visit.manifests):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
+        else:  # these are no environment, and no part of another
+            first = environments.setdefault(next(iter(environments), ""), [])
+            first += [replace(visit, manifests=[], selected=[]) for visit in group]
     is_nameless = len(environments) == 1 or DEFAULT in environments
     return {name or ("" if is_nameless else DEFAULT): group for name, group in environments.items()}
 
@@ -120,6 +123,8 @@ def with_context(selected: Sequence[Manifest], everything: Sequence[Manifest]) -
     chosen = set(map(id, selected))
     workloads = [m for m in everything if is_workload(m.obj)]
     pairs = list(_selecting([m for m in everything if m.obj["kind"] in OF_PODS], workloads))
+    custom = [m for m in workloads if is_custom(m.obj)]  # a node pool names its cluster in a label
+    pairs += [(a, b) for a in custom for b in custom if _belongs_to(a.obj, b.obj)]
     size = 0
     while size < len(chosen):
         size = len(chosen)
@@ -131,6 +136,11 @@ def with_context(selected: Sequence[Manifest], everything: Sequence[Manifest]) -
         for m in everything
         if id(m) in chosen or (id(m) not in others and str(identity_namespace(m.obj)) in namespaces)
     ]
+
+
+def _belongs_to(obj: Obj, other: Obj) -> bool:
+    is_related = obj["apiVersion"] == other["apiVersion"] and obj["kind"] != other["kind"]
+    return is_related and name_of(other) in _at(obj, "metadata", "labels").values()
 
 
 def _selecting(selectors: Sequence[Manifest], workloads: Sequence[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
