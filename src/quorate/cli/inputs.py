@@ -229,7 +229,7 @@ class Source(ManifestOptions):
 
 def _the_only(environments: list[Evidence]) -> Evidence:
     """Return the environment for a command that takes one. Raises UsageError if there are several."""
-    names = [given.environment for given in environments if given.environment]
+    names = [given.environment or "default" for given in environments]
     listed = ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
     refuse_if(len(environments) > 1, f"this takes one environment: select it with --only ({listed})")
     return environments[0]

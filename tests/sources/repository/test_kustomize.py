@@ -60,7 +60,7 @@ def test_a_file_that_the_kustomization_does_not_list_is_judged_apart_unless_it_i
     (given,) = read()
     assert len(given.manifests) == 1
     write({"mq.yaml": stateful_set("mq")})
-    assert replicas(read()) == {"default": {"db": 1}, "unreferenced": {"mq": 1}}
+    assert replicas(read()) == {"": {"db": 1}, "unreferenced": {"mq": 1}}
 
 
 def test_what_cannot_be_had_is_left_out_and_the_rest_is_built() -> None:

@@ -62,3 +62,11 @@ def test_what_is_not_selected_is_not_rendered(monkeypatch: pytest.MonkeyPatch) -
 def test_a_workload_is_found_by_a_name_that_only_its_chart_knows() -> None:
     write({"a/Chart.yaml": "apiVersion: v2\nname: a\nversion: 1.0.0", "a/templates/a.yaml": stateful_set('x{{ "y" }}')})
     assert replicas(read(only=("xy",))) == {"default": {"xy": 1}}
+
+
+@needs("kustomize")
+def test_an_environment_keeps_its_name_if_it_is_the_only_one_that_is_rendered() -> None:
+    write({"cache/base/kustomization.yaml": "resources: [a.yaml]", "cache/base/a.yaml": stateful_set("cache")})
+    write({f"cache/{name}/kustomization.yaml": "resources: [../base]" for name in ("blue", "green")})
+    found = read_changed(["cache/blue/kustomization.yaml"], "", RenderOptions(), print)
+    assert replicas(found) == {"blue": {"cache": 1}}

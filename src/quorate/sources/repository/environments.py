@@ -4,12 +4,13 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from pathlib import PurePath
 
 from quorate.kube import Obj
 from quorate.kube.selectors import matches
-from quorate.model.custom_resources import looks_stateful
 from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
+from quorate.sources.repository.units import is_workload, key_of
 from quorate.sources.repository.walk import Visit
 
 DEFAULT = "default"
@@ -19,26 +20,29 @@ UNREFERENCED = "unreferenced"
 MAX_SHARING = 8
 """With more environments than this, the folder is a collection of examples, and a workload beside them is judged once."""
 GENERIC = frozenset(("overlays", "overlay", "environments", "envs", "env", "clusters", "stages"))
-WORKLOADS = ("StatefulSet", "Deployment")
 OF_PODS = ("PodDisruptionBudget", "Service")
 
 
 @dataclass(eq=False)
 class _Entry:
-    """An entry point with all that it declares. `keys` identify its workloads, by name and by where they are written."""
+    """An entry point with all that it declares."""
 
     visits: list[Visit] = field(default_factory=list)
-    keys: set[tuple[str, ...]] = field(default_factory=set)
 
-    @property
+    @cached_property
+    def keys(self) -> frozenset[tuple[str, ...]]:
+        """What it defines, by which it is named."""
+        return self.visits[0].unit.defines or _keys(self.visits[:1])
+
+    @cached_property
     def parts(self) -> list[str]:
         """Its path, with "prod" for values-prod.yaml."""
         parts = PurePath(self.visits[0].lineage[0].unit.name).parts
         return [name for part in parts if (name := re.sub(r"[-_.]?values[-_.]?(?!ya?ml)|\.?ya?ml$", "", part))]
 
 
-def is_workload(obj: Obj) -> bool:
-    return obj["kind"] in WORKLOADS or (is_custom(obj) and bool(looks_stateful(obj)))
+def _keys(visits: Sequence[Visit]) -> frozenset[tuple[str, ...]]:
+    return frozenset(filter(None, (key_of(m.obj) for visit in visits for m in visit.manifests if not m.skipped)))
 
 
 def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
@@ -48,28 +52,17 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
     for visit in visits:
         if visit.environment is not None:
             environments.setdefault(visit.environment, []).append(visit)
-            continue
-        entry = entries.setdefault(visit.lineage[0], _Entry())
-        entry.visits.append(visit)
-        for manifest in (m for m in visit.manifests if not m.skipped and is_workload(m.obj)):
-            entry.keys.add((manifest.obj["kind"], str(identity_namespace(manifest.obj)), name_of(manifest.obj)))
-            if visit.parent is None:  # releases of one chart are different applications
-                entry.keys.add((manifest.source,))
-    if environments:  # beside other destinations of Argo CD, that in which it runs has a name, too
-        managing = {v.lineage[0] for v in visits if v.unit.name.startswith("Application/")}
-        for name, group in _split([entries.pop(root) for root in list(entries) if root in managing]).items():
-            if any(v.parent and (v.manifests or v.not_judged) for v in group):
-                environments.setdefault(name or "in-cluster", []).extend(group)
+        else:
+            entries.setdefault(visit.lineage[0], _Entry()).visits.append(visit)
     strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
     environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
     for name, group in _split(strays).items():
-        if any(not m.skipped and is_workload(m.obj) for visit in group for m in visit.manifests):
+        if _keys(group):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
         else:  # these are no environment, and no part of another
             first = environments.setdefault(next(iter(environments), ""), [])
             first += [replace(visit, manifests=[], selected=[]) for visit in group]
-    is_nameless = len(environments) == 1 or DEFAULT in environments
-    return {name or ("" if is_nameless else DEFAULT): group for name, group in environments.items()}
+    return environments
 
 
 def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
@@ -86,13 +79,11 @@ def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
             shared.append(entry)
             continue
         name = name or (DEFAULT if known else "")
-        if not entry.keys.isdisjoint(taken.get(name, ())):
+        rendered = _keys(entry.visits)
+        if not rendered.isdisjoint(taken.get(name, ())):  # only rendering has shown it
             name = entry.visits[0].unit.name
         groups.setdefault(name, []).append(entry)
-        taken.setdefault(name, set()).update(entry.keys)
-    if DEFAULT in groups:  # what could not be read is named once
-        groups[DEFAULT] += [entry for entry in shared if not any(visit.manifests for visit in entry.visits)]
-        shared = [entry for entry in shared if any(visit.manifests for visit in entry.visits)]
+        taken.setdefault(name, set()).update(rendered)
     return {name: [v for entry in (*shared, *group) for v in entry.visits] for name, group in sorted(groups.items())}
 
 

@@ -27,7 +27,7 @@ from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import chart_files
 from quorate.sources.repository.plain import read_files
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, FileError, Repository, mappings_in
-from quorate.sources.repository.units import Unit
+from quorate.sources.repository.units import Unit, key_of
 from quorate.system.cache import cache_key, load, store
 
 ORIGIN = "config.kubernetes.io/origin"
@@ -38,6 +38,7 @@ PINNED = r"\b(v?\d+\.\d+\.\d+|[0-9a-f]{40})\b"
 PLUGINS = ("generators", "transformers", "validators")
 WITH_FILES = ("patches", "patchesjson6902", "replacements", "configmapgenerator", "secretgenerator")
 FILE_KEYS = ("path", "paths", "files", "env", "envs", "targetfilepath")
+MAY_DEFINE = re.compile(rb"StatefulSet|Deployment|HelmRelease|replicas|instances|storage")
 MAX_FOLDERS = 5000
 
 
@@ -63,7 +64,9 @@ def is_incomplete(manifest: Manifest) -> bool:
 
 def build_folder(folder: Path) -> str:
     """Return the output of kustomize for the copy that `Overlay.build` has made. Raises RenderError."""
-    return run([*kustomize_command(), "--load-restrictor=LoadRestrictionsNone", "."], cwd=folder)
+    return run(
+        [*kustomize_command(), "--load-restrictor=LoadRestrictionsNone", "."], cwd=folder, environment={"GOGC": "400"}
+    )
 
 
 class Overlay:
@@ -77,8 +80,9 @@ class Overlay:
         self._repository, self._folder = repository, folder
         self._reads: set[Path] = set()
         self._kustomizations: dict[Path, Obj] = {}
+        self._components: set[Path] = set()
         self._files: dict[Path, bytes] = {}
-        self._resources: list[Path] = []
+        self._resources: dict[Path, bool] = {}
         self._included: dict[Path, tuple[str, str, Callable[[], list[Manifest]]]] = {}
         self._patches: list[tuple[str, Obj]] = []
         self._left_out: list[NotJudged] = []
@@ -96,11 +100,22 @@ class Overlay:
 
     @property
     def is_component(self) -> bool:
-        return self._kustomizations.get(self._folder, {}).get("kind") == "Component"
+        return self._folder in self._components
 
     def unit(self) -> Unit:
         name = self._repository.shown(self._folder)
-        return Unit(name, name, self.build, self.reads)
+        return Unit(name, name, self.build, self.reads, defines=frozenset(self._defined()))
+
+    def _defined(self) -> Iterator[tuple[str, ...]]:
+        """Overlays of one base are environments even if they rename its workloads; users of one component are not."""
+        own = self._kustomizations.values()
+        namespace = next((str(k["namespace"]) for k in own if k.get("namespace")), "")
+        affixes = "".join(str(k.get(field) or "") for k in own for field in ("namePrefix", "nameSuffix"))
+        for file, is_base in self._resources.items():
+            if file in self._files and MAY_DEFINE.search(self._files[file]):
+                for key in filter(None, (key_of(m.obj, namespace) for m in self._repository.manifests(file))):
+                    yield from ((*key[:2], key[2] + affixes), *([(str(file),)] * is_base))
+        yield from ((name, namespace) for name, _, _ in self._included.values() if name.startswith("HelmChart/"))
 
     # Follow the references.
 
@@ -114,6 +129,7 @@ class Overlay:
         written = self._repository.mapping(file) if file else {"resources": list(self._manifests_below(folder))}
         place = self._repository.shown(file or folder)
         own = self._kustomizations[folder] = {}
+        self._components.update([folder] if written.get("kind") == "Component" else ())
         fields = {key.casefold(): key for key in written}  # Go takes a key in any case
         try:
             charts = self._charts(folder, {field: written[key] for field, key in fields.items()}, place)
@@ -174,7 +190,7 @@ class Overlay:
                     raise FileError("a remote component is not fetched", Fix("Copy it into the repository"))
                 return self._include(folder, name, place, lambda: _fetched(name, self._repository.options.offline))
             if not (path := self._repository.resolve(folder, name)).is_dir():
-                self._resources.append(path)
+                self._resources[path] = folder not in self._components
                 return self._file(folder, name)
         except FileError as error:
             self._leave_out(folder, name, place, error)

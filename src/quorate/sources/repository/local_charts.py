@@ -40,13 +40,15 @@ def local_charts(repository: Repository) -> Iterator[Unit]:
             continue
         near = [f for f in loose if len(charts) == 1 or folder.name in (f.stem, *f.parts[len(repository.root.parts) :])]
         values = [file for file in (*sorted(files), *near) if _is_values(repository, folder, file)]
-        shared = files.difference(values)
+        shared, defines = files.difference(values), frozenset([(CHART, folder.name)])
         for file in values:
             name = repository.shown(file)
-            yield Unit(name, name, partial(render, _chart(repository, folder, file)), shared | {file})
+            yield Unit(name, name, partial(render, _chart(repository, folder, file)), shared | {file}, defines=defines)
         if not any("prod" in repository.shown(file).removeprefix(repository.shown(folder)) for file in values):
             name = repository.shown(folder)  # the defaults may be what runs in production
-            yield Unit(name, name, partial(_with_defaults, _chart(repository, folder), bool(values)), shared)
+            yield Unit(
+                name, name, partial(_with_defaults, _chart(repository, folder), bool(values)), shared, defines=defines
+            )
 
 
 def _mapping(repository: Repository, file: Path) -> dict[str, object]:

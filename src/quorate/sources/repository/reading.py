@@ -16,12 +16,12 @@ from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.reader import evidence_of
 from quorate.sources.repository import unread
-from quorate.sources.repository.environments import is_workload, sort_into_environments, with_context
+from quorate.sources.repository.environments import DEFAULT, sort_into_environments, with_context
 from quorate.sources.repository.kustomize import Overlay, kustomization_in
 from quorate.sources.repository.selection import Selection
 from quorate.sources.repository.tools import TOOLS
 from quorate.sources.repository.tree import Repository, root_of
-from quorate.sources.repository.units import Unit
+from quorate.sources.repository.units import Unit, is_workload
 from quorate.sources.repository.walk import Visit, Walk, full_name
 
 VARIABLE = (
@@ -84,7 +84,7 @@ class Reading:
         return replace(unit, render=lambda: built)
 
     def _evidence(self, name: str, visits: Sequence[Visit], selection: Selection) -> Evidence:
-        is_whole = selection.is_all or selection.matches(name)
+        is_whole = selection.is_all or selection.matches(name or DEFAULT)
         not_judged = [item for v in visits if is_whole or v.is_selected or v.selected for item in v.not_judged]
         documents = [manifest for visit in visits for manifest in visit.manifests]
         if not is_whole:

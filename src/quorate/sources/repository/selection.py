@@ -7,10 +7,10 @@ from pathlib import Path
 
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.not_judged import NotJudged
-from quorate.sources.repository.tree import CHART, Repository, path_of
-from quorate.sources.repository.units import PARENT_KINDS, Unit, kinds_in
+from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, Repository, path_of
+from quorate.sources.repository.units import PARENT_KINDS, WORKLOADS, Unit, kinds_in
 
-CONTEXT_KINDS = frozenset(("PodDisruptionBudget", "StorageClass", "HorizontalPodAutoscaler"))
+CONTEXT_KINDS = frozenset(("PodDisruptionBudget", "HorizontalPodAutoscaler"))
 """They change the verdict on a workload of another application."""
 
 
@@ -37,7 +37,8 @@ class Selection:
         self._words = [max(re.split(r"[*?]|\[.*?\]", Path(p).name), key=len) for p in patterns]
         for file in changed:
             self._words += [name_of(manifest.obj) for manifest in repository.manifests(file)]
-            self._words += [file.name, *(folder.name for folder in file.parents if (folder / CHART).exists())]
+            self._words += [folder.name for folder in file.parents if (folder / CHART).exists()]
+            self._words += [] if repository.manifests(file) or file.name in KUSTOMIZATIONS else [file.name]
 
     def _glob(self, pattern: str) -> str:
         """A path that exists is taken from the working directory, if it is more than a name."""
@@ -86,9 +87,12 @@ class Selection:
 
     def needs(self, unit: Unit, declaring: set[str]) -> bool:
         """Whether a unit that is not asked for as a whole must be rendered, for a part of it or as context."""
-        if unit.origin == "plain" or not self._is_lazy or self._has_files(unit.reads):
+        if unit.origin != "rendered" or not self._is_lazy or self._has_files(unit.reads):
             return True
         kinds = kinds_in(self._repository, unit)
-        if kinds & PARENT_KINDS or (kinds & CONTEXT_KINDS and all(file.name != CHART for file in unit.reads)):
+        is_for_others = "StorageClass" in kinds or (kinds & CONTEXT_KINDS and not kinds & {*WORKLOADS, *declaring})
+        if kinds & PARENT_KINDS or (is_for_others and all(file.name != CHART for file in unit.reads)):
             return True
-        return bool(self._globs or kinds & declaring) and self._repository.mentions(unit.reads, self._words)
+        return bool(self._globs or kinds & (declaring | CONTEXT_KINDS)) and self._repository.mentions(
+            unit.reads, self._words
+        )

@@ -4,7 +4,7 @@ import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -25,6 +25,8 @@ KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 CHART = "Chart.yaml"
 FOREIGN = (".git", "node_modules", "vendor")
 """Folders that are only read where something refers to them."""
+VISIBLE = (".k8s", ".kubernetes", ".helm", ".kustomize", ".manifests", ".deploy", ".argocd")
+"""The hidden folders in which applications keep their manifests. Others have those of tools, or an archive."""
 MAX_FILE = 32 << 20
 """Bytes. The largest bundles of CustomResourceDefinitions have about 10 MB."""
 KIND = lazy_regex(r"""kind["']? *[:=] *["']?(\w+)""")
@@ -55,8 +57,10 @@ class Repository:
         self.claimed: set[Path] = set()
         self._start = "" if absolute else os.getcwd()
         self._resolved: dict[tuple[Path, str], Path] = {}
+        self._real_folder = cache(os.path.realpath)
         self._kinds: dict[Path, frozenset[str]] = {}
         self._manifests: dict[Path, list[Manifest]] = {}
+        self._objects: dict[tuple[str, bool], list[Manifest]] = {}
         self._mappings: dict[Path, Obj] = {}
 
     @cached_property
@@ -90,7 +94,9 @@ class Repository:
     def resolve(self, folder: Path, name: str = ".") -> Path:
         """Return what a name in the folder refers to, whether it exists or not. Raises OutsideError."""
         if (folder, name) not in self._resolved:
-            path = os.path.realpath(os.path.join(folder, name.replace("\0", "")))
+            parent, last = os.path.split(path := os.path.join(folder, name.replace("\0", "")).removesuffix("/."))
+            is_plain = last not in ("", ".", "..") and not os.path.islink(path)
+            path = os.path.join(self._real_folder(parent), last) if is_plain else os.path.realpath(path)
             root = os.path.join(self.root, "")
             if not (path + os.sep).startswith(root) or ".git" in path[len(root) :].split(os.sep):
                 shown = self.shown(Path(os.path.normpath(folder / name)))
@@ -133,8 +139,7 @@ class Repository:
 
     def may_define(self, kind: str, name: str) -> bool:
         """Whether a file in the scope has an object of this kind and name."""
-        files = (file for file in self.files if file.name.endswith(SUFFIXES) and kind in self.kinds(file))
-        return any(m.obj["kind"] == kind and name_of(m.obj) == name for file in files for m in self.manifests(file))
+        return any(name_of(manifest.obj) == name for manifest in self._of_kind(kind, everywhere=False))
 
     def mapping(self, file: Path) -> Obj:
         """Return the first document of a file; {} if it is no mapping. Never change it. Raises FileError."""
@@ -161,9 +166,14 @@ class Repository:
 
     def objects(self, group: str, kind: str, *, everywhere: bool = False) -> list[Manifest]:
         """Return the objects of a kind as they are written in the scope, or in the whole repository."""
-        files = (f for f in (self.all_files if everywhere else self.files) if f.name.endswith(SUFFIXES))
-        found = (manifest for file in files if kind in self.kinds(file) for manifest in self.manifests(file))
-        return [manifest for manifest in found if group_and_kind(manifest) == (group, kind)]
+        return [manifest for manifest in self._of_kind(kind, everywhere) if group_and_kind(manifest)[0] == group]
+
+    def _of_kind(self, kind: str, everywhere: bool) -> list[Manifest]:
+        if (kind, everywhere) not in self._objects:
+            files = (f for f in (self.all_files if everywhere else self.files) if f.name.endswith(SUFFIXES))
+            found = (manifest for file in files if kind in self.kinds(file) for manifest in self.manifests(file))
+            self._objects[kind, everywhere] = [manifest for manifest in found if manifest.obj["kind"] == kind]
+        return self._objects[kind, everywhere]
 
     def below(self, folder: Path, *, hidden: bool = False, ignore: str = ".gitignore") -> list[Path]:
         """Return the files in a folder and below it, sorted. Links are listed, but not followed.
@@ -185,7 +195,7 @@ class Repository:
         for entry in entries:
             is_folder = entry.is_dir(follow_symlinks=False)
             path = entry.path + "/" * is_folder
-            if entry.name in FOREIGN or (entry.name.startswith(".") and not hidden):
+            if entry.name in FOREIGN or (entry.name.startswith(".") and not hidden and entry.name not in VISIBLE):
                 continue
             if self._is_ignored(path, ignores) and not (ignore == ".gitignore" and self._is_tracked(path)):
                 continue

@@ -5,10 +5,13 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, Protocol
 
-from quorate.model.manifests import Manifest
+from quorate.kube import Obj
+from quorate.model.custom_resources import looks_stateful
+from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.sources.repository.tree import KUSTOMIZATIONS, Repository
 
+WORKLOADS = ("StatefulSet", "Deployment")
 PARENT_KINDS = frozenset(("Kustomization", "Application", "ApplicationSet"))
 """Objects of these kinds may stand for any folder of the repository."""
 
@@ -27,6 +30,8 @@ class Unit:
                  by what they define
     origin       of an entry point: "plain" files are cheap to read, and may be applied beside anything;
                  "stray" files lie beside a kustomization that does not list them
+    defines      of an entry point: its workloads by `key_of`, and the bases or charts that they come from, as far as
+                 that is known without rendering. So the names of environments do not depend on what is selected
     """
 
     name: str
@@ -35,6 +40,7 @@ class Unit:
     reads: frozenset[Path] = frozenset()
     environment: str | None = None
     origin: Literal["rendered", "plain", "stray"] = "rendered"
+    defines: frozenset[tuple[str, ...]] = frozenset()
 
 
 class Context(Protocol):
@@ -72,6 +78,17 @@ class Tool:
 
     find: Callable[[Repository], Declared]
     declares: Mapping[tuple[str, str], Declare] = field(default_factory=dict)
+
+
+def is_workload(obj: Obj) -> bool:
+    """Whether the object has pods that are judged."""
+    return obj["kind"] in WORKLOADS or (is_custom(obj) and bool(looks_stateful(obj)))
+
+
+def key_of(obj: Obj, namespace: str = "") -> tuple[str, ...]:
+    """Return what identifies a workload or a release in a cluster; () for other objects."""
+    own = namespace or str(identity_namespace(obj))
+    return (obj["kind"], own, name_of(obj)) if obj["kind"] == "HelmRelease" or is_workload(obj) else ()
 
 
 def kinds_in(repository: Repository, unit: Unit) -> set[str]:
