@@ -42,7 +42,7 @@ def test_a_workload_comes_with_its_own_budget_only() -> None:
 
 def test_a_pattern_without_a_match_is_an_error_that_lists_what_there_is() -> None:
     with pytest.raises(
-        UsageError, match=r"--only queue matches no .*environments: dev, prod; applications: prod/queues"
+        UsageError, match=r"--only queue matches no .*environments: dev, prod; closest applications: prod/queues"
     ):
         read(only=("db", "queue"))
 

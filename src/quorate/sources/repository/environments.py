@@ -8,9 +8,11 @@ from functools import cached_property
 from pathlib import PurePath
 
 from quorate.kube import Obj
+from quorate.kube.api_resources import resource_of
 from quorate.kube.selectors import matches
+from quorate.model.evidence import is_namespaced
 from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
-from quorate.sources.repository.units import is_workload, key_of
+from quorate.sources.repository.units import PARENT_KINDS, is_workload, key_of
 from quorate.sources.repository.walk import Visit
 
 DEFAULT = "default"
@@ -54,10 +56,16 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
             environments.setdefault(visit.environment, []).append(visit)
         else:
             entries.setdefault(visit.lineage[0], _Entry()).visits.append(visit)
-    strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
-    environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
-    for name, group in _split(strays).items():
-        if _keys(group):
+    # A helmfile may only bootstrap the cluster. Flux and Argo CD are meant to deliver everything.
+    kinds = {visit.unit.name.partition("/")[0] for own in environments.values() for visit in own}
+    is_stray = {entry: root.unit.origin == "stray" or bool(kinds & PARENT_KINDS) for root, entry in entries.items()}
+    for name, group in _split([entry for entry in entries.values() if not is_stray[entry]]).items():
+        if name in environments and _keys(group).isdisjoint(_keys(environments[name])):
+            environments[name] += group
+        else:
+            environments[f"{name or DEFAULT} (files)" if name in environments else name] = group
+    for name, group in _split([entry for entry in entries.values() if is_stray[entry]]).items():
+        if _keys(group) or any(item.stateful != "no" for visit in group for item in visit.not_judged):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
         else:  # these are no environment, and no part of another
             first = environments.setdefault(next(iter(environments), ""), [])
@@ -120,7 +128,10 @@ def with_context(selected: Sequence[Manifest], everything: Sequence[Manifest]) -
     while size < len(chosen):
         size = len(chosen)
         chosen.update(id(m) for pair in pairs if not chosen.isdisjoint(map(id, pair)) for m in pair)
-    namespaces = {"", *(str(identity_namespace(m.obj)) for m in everything if id(m) in chosen)}
+    namespaces = {
+        "",
+        *(str(identity_namespace(m.obj)) for m in everything if id(m) in chosen and is_namespaced(resource_of(m.obj))),
+    }
     others = {id(m) for m in workloads} | {id(m) for m in everything if m.obj["kind"] in OF_PODS}
     return [
         m

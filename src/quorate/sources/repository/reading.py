@@ -25,7 +25,7 @@ from quorate.sources.repository.units import Unit, is_workload
 from quorate.sources.repository.walk import Visit, Walk, full_name
 
 VARIABLE = (
-    r'"(?:replicas|instances|storage|size|storageClassName|cpu|memory|name|namespace)": "[^"]*?(\$\{?[A-Z_]\w*\}?)'
+    r'"(?:replicas|instances|storage|size|storageClassName|cpu|memory|name|namespace)": "[^"]*?(\$\{\w+\}|\$[A-Z_]{2,})'
 )
 """In JSON: a placeholder of envsubst in a field that is no script."""
 NAMED = "the command line"
@@ -87,14 +87,15 @@ class Reading:
         is_whole = selection.is_all or selection.matches(name or DEFAULT)
         not_judged = [item for v in visits if is_whole or v.is_selected or v.selected for item in v.not_judged]
         documents = [manifest for visit in visits for manifest in visit.manifests]
+        selected = documents if is_whole else [manifest for visit in visits for manifest in visit.selected]
+        asked_for = set(map(id, selected))
         if not is_whole:
-            selected = [manifest for visit in visits for manifest in visit.selected]
             documents = with_context(selected, documents) if selected else []
         as_written = {id(m) for v in visits if v.environment is None and v.unit.name != NAMED for m in v.manifests}
         readable = []
         for manifest in documents:
             found = _unknown(manifest, id(manifest) in as_written)
-            not_judged += [found] if found else []
+            not_judged += [found] if found and (found.stateful != "no" or id(manifest) in asked_for) else []
             readable += [] if found else [manifest]
         given = evidence_of(readable, self._source, self._repository.namespace)
         return replace(given, environment=name, not_judged=(*given.not_judged, *dict.fromkeys(not_judged)))
@@ -116,14 +117,7 @@ def _unknown(manifest: Manifest, may_have_variables: bool) -> NotJudged | None:
 
 
 def _no_match(pattern: str, environments: Collection[str], visits: Sequence[Visit]) -> str:
-    names = sorted({visit.unit.name for visit in visits if visit.manifests} - {NAMED})
-    short = {name.rpartition("/")[2]: name for name in names}
-    nearest = [short[name] for name in get_close_matches(pattern, short, 8, 0)]
-    lists = (("environments", [name for name in environments if name]), ("applications", nearest))
-    total = {"applications": len(names)}
-    parts = [
-        f"{what}: {', '.join(own[:8])}" + (f" and {more} more" if (more := total.get(what, len(own)) - 8) > 0 else "")
-        for what, own in lists
-        if own
-    ]
-    return f"--only {pattern} matches no name, path or environment" + "".join(f"; {part}" for part in parts)
+    names = {visit.unit.name.rpartition("/")[2]: visit.unit.name for visit in visits if visit.unit.name != NAMED}
+    nearest = ", ".join(names[name] for name in get_close_matches(pattern, names, 5, 0))
+    listed = ", ".join(name or DEFAULT for name in list(environments)[:10]) + ", ..." * (len(environments) > 10)
+    return f"--only {pattern} matches no name, path or environment; environments: {listed}; closest applications: {nearest}"
