@@ -31,7 +31,7 @@ def test_files_of_values_are_environments() -> None:
 
 def test_the_defaults_count_unless_production_has_its_own_values_or_they_do_not_render() -> None:
     write(chart("db") | chart("mq", count='required "set it" .Values.count'))
-    assert not_judged(read()) == {"mq": "maybe"}
+    assert not_judged(read()) == {"mq": "yes"}
     write({"db/values-dev.yaml": "replicas: 2", "mq/values-dev.yaml": "count: 3"})
     found = read()
     assert (replicas(found), not_judged(found)) == ({"default": {"db": 1}, "dev": {"db": 2, "mq": 3}}, {})

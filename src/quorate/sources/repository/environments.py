@@ -12,7 +12,7 @@ from quorate.kube.api_resources import resource_of
 from quorate.kube.selectors import matches
 from quorate.model.evidence import is_namespaced
 from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
-from quorate.sources.repository.units import PARENT_KINDS, is_workload, key_of
+from quorate.sources.repository.units import is_workload, key_of
 from quorate.sources.repository.walk import Visit
 
 DEFAULT = "default"
@@ -56,15 +56,14 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
             environments.setdefault(visit.environment, []).append(visit)
         else:
             entries.setdefault(visit.lineage[0], _Entry()).visits.append(visit)
-    # A helmfile may only bootstrap the cluster. Flux and Argo CD are meant to deliver everything.
-    kinds = {visit.unit.name.partition("/")[0] for own in environments.values() for visit in own}
-    is_stray = {entry: root.unit.origin == "stray" or bool(kinds & PARENT_KINDS) for root, entry in entries.items()}
-    for name, group in _split([entry for entry in entries.values() if not is_stray[entry]]).items():
-        if name in environments and _keys(group).isdisjoint(_keys(environments[name])):
-            environments[name] += group
-        else:
-            environments[f"{name or DEFAULT} (files)" if name in environments else name] = group
-    for name, group in _split([entry for entry in entries.values() if is_stray[entry]]).items():
+    if environments:  # beside other destinations of Argo CD, that in which it runs has a name, too
+        managing = {v.lineage[0] for v in visits if v.unit.name.startswith("Application/")}
+        for name, group in _split([entries.pop(root) for root in list(entries) if root in managing]).items():
+            if any(v.parent and (v.manifests or v.not_judged) for v in group):
+                environments.setdefault(name or "in-cluster", []).extend(group)
+    strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
+    environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
+    for name, group in _split(strays).items():
         if _keys(group) or any(item.stateful != "no" for visit in group for item in visit.not_judged):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
         else:  # these are no environment, and no part of another
@@ -102,15 +101,16 @@ def _names_of_rivals(entries: Sequence[_Entry]) -> dict[_Entry, str]:
         for key in sorted(entry.keys):
             by_key.setdefault(key, []).append(entry)
     names: dict[_Entry, str] = {}
-    # Of two names with as many parts, that among the rivals with most workloads in common counts.
+    # The name among the rivals with most workloads in common counts, as long as it tells them apart.
     for rivals, _ in Counter(tuple(rivals) for rivals in by_key.values() if len(rivals) > 1).most_common():
         common = GENERIC.union(set.intersection(*(set(entry.parts) for entry in rivals)))
         paths = [[part for part in entry.parts if part not in common] for entry in rivals]
         starts = Counter(tuple(path[: end + 1]) for path in paths for end in range(len(path)))
+        used = Counter(names.get(entry) for entry in rivals)
         for entry, path in zip(rivals, paths, strict=True):
             end = next((end for end in range(1, len(path)) if starts[tuple(path[:end])] == 1), len(path))
-            own = "/".join(path[:end]) or DEFAULT
-            names[entry] = max(names.get(entry, own), own, key=lambda name: (name != DEFAULT, name.count("/")))
+            if entry not in names or used[names[entry]] > 1:
+                names[entry] = "/".join(path[:end]) or DEFAULT
     return names
 
 

@@ -38,7 +38,7 @@ PINNED = r"\b(v?\d+\.\d+\.\d+|[0-9a-f]{40})\b"
 PLUGINS = ("generators", "transformers", "validators")
 WITH_FILES = ("patches", "patchesjson6902", "replacements", "configmapgenerator", "secretgenerator")
 FILE_KEYS = ("path", "paths", "files", "env", "envs", "targetfilepath")
-MAY_DEFINE = re.compile(rb"StatefulSet|Deployment|HelmRelease|replicas|instances|storage")
+MAY_DEFINE = re.compile(rb"StatefulSet|Deployment|HelmRelease|Application|replicas|instances|storage")
 MAX_FOLDERS = 5000
 
 

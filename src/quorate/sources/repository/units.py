@@ -12,6 +12,7 @@ from quorate.model.not_judged import NotJudged
 from quorate.sources.repository.tree import KUSTOMIZATIONS, Repository
 
 WORKLOADS = ("StatefulSet", "Deployment")
+RELEASES = ("HelmRelease", "Application", "ApplicationSet")
 PARENT_KINDS = frozenset(("Kustomization", "Application", "ApplicationSet"))
 """Objects of these kinds may stand for any folder of the repository."""
 
@@ -88,7 +89,7 @@ def is_workload(obj: Obj) -> bool:
 def key_of(obj: Obj, namespace: str = "") -> tuple[str, ...]:
     """Return what identifies a workload or a release in a cluster; () for other objects."""
     own = namespace or str(identity_namespace(obj))
-    return (obj["kind"], own, name_of(obj)) if obj["kind"] == "HelmRelease" or is_workload(obj) else ()
+    return (obj["kind"], own, name_of(obj)) if obj["kind"] in RELEASES or is_workload(obj) else ()
 
 
 def kinds_in(repository: Repository, unit: Unit) -> set[str]:
