@@ -136,8 +136,8 @@ def _changed_products(change: Edit, translations: Sequence[Translation]) -> Iter
 def _patches(change: Edit, translation: Translation, product: Product) -> tuple[list[Edit], list[str]]:
     """Try the entries for the changed fields in their order. Return (the patches, the notes), or ([], how to do it by hand)."""
     old = {ObjectRef.of(m.obj): m for m in (translation.resource, *translation.related)}
-    ways = _choices(change, product).values()
-    for choices in combinations(*ways):
+    candidates = _choices(change, product).values()
+    for choices in combinations(*candidates):
         with suppress(*UNTRANSLATABLE):
             new = dict(old)
             for entry, variables in choices:
@@ -149,7 +149,7 @@ def _patches(change: Edit, translation: Translation, product: Product) -> tuple[
                 changed = [(m, new[ref]) for ref, m in old.items() if m != new[ref]]
                 patches: list[Edit] = [replace(Patch.between(m.obj, after.obj), place=m.source) for m, after in changed]
                 return patches, [entry.note for entry, _ in choices if entry.note]
-    return [], [entry.note for way in ways for entry, _ in way if entry.note and not entry.set]
+    return [], [entry.note for own in candidates for entry, _ in own if entry.note and not entry.set]
 
 
 def _choices(change: Edit, product: Product) -> dict[str, list[Choice]]:
