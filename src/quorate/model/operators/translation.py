@@ -233,8 +233,10 @@ def _stateful_set(operator: Operator, entry: MadeSet, variables: Variables) -> O
     notes |= {NOT_APPLICABLE + id: why for id, why in operator.behaviour.not_applicable.items()}
     notes |= {k: v for k, v in annotations_of(variables["resource"]).items() if k.startswith("quorate.dev/")}
     obj = new_object("apps/v1", "StatefulSet", name)
-    for patch in ({"metadata": {"annotations": notes}, "spec": spec}, {"spec": render(entry.spec, variables) or {}}):
-        obj = apply_merge_patch(obj, patch)
+    obj = apply_merge_patch(obj, {"metadata": {"annotations": notes}, "spec": spec})
+    # The user's labels do not replace those by which the operator selects its pods.
+    for fields in (render(entry.spec, variables) or {}, {"template": {"metadata": {"labels": labels}}}):
+        obj = apply_merge_patch(obj, {"spec": fields})
     resource = by_kind("apps/v1", "StatefulSet")
     assert resource is not None
     try:

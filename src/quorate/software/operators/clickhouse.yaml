@@ -96,7 +96,14 @@ sets:
   software: '${prefix == "chk" ? "clickhouse-keeper" : size(group.keepers) > 0 ? "clickhouse-copies" : "clickhouse"}'
   spec:
     serviceName: '${prefix == "chk" ? "keeper-" + name : "chi-" + name + "-" + group.cluster.name + "-" + group.shard}'
-    template: {metadata: {labels: "${group.template.?metadata.?labels}"}}
+    template: {metadata: {labels: "${resource.metadata.?labels}"}}
+  overrides:
+  - for-each:
+      labels:
+      - ${group.template.?metadata.?labels}
+      - ${domain}/namespace: ${resource.metadata.?namespace}
+        ${domain}/ready: "yes"
+    spec: {template: {metadata: {labels: "${labels}"}}}
   pod:
     terminationGracePeriodSeconds: ${written_pod.?terminationGracePeriodSeconds}
     priorityClassName: ${written_pod.?priorityClassName}
@@ -130,7 +137,7 @@ sets:
       resources: ${group.server.?resources}
       # They stand for the files in config.d.
       env:
-      - {name: CLICKHOUSE_SHARD_ID, value: "${group.shard}"}
+      - {name: CLICKHOUSE_SHARD_ID, value: '${(name + "-" + group.cluster.name + "-" + group.shard).replace("-", "_").replace(".", "_")}'}
       - {for-each: {keeper: "${group.keepers}"}, name: "KEEPER_HOST_${keeper_index}", value: "${keeper.?host}"}
       readinessProbe: ${group.server.?readinessProbe.orValue(readiness)}
       ports: ${group.server.?ports}
@@ -145,6 +152,8 @@ sets:
     metadata: {name: "${claim.name}"}
     spec: ${claim.spec}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: save the data, add a template to spec.templates.volumeClaimTemplates, and name it as dataVolumeClaimTemplate
   - of: /spec/replicas
     if: ${size(spec.configuration.clusters) > 0}
     set: {"/spec/configuration/clusters/${group.cluster_index}/layout/replicasCount": "${value}"}
@@ -157,6 +166,8 @@ sets:
     set:
       /spec/defaults/templates/podTemplate: default
       /spec/templates/podTemplates: [{name: default, podDistribution: [{type: ShardAntiAffinity}]}]
+  - of: /spec/template/spec/affinity
+    note: give its hosts a podTemplate with the podDistribution ShardAntiAffinity
   - of: /spec/template/spec/topologySpreadConstraints
     if: ${group.template_index >= 0 && size(groups) == 1}
     set: {"/spec/templates/podTemplates/${group.template_index}/spec/topologySpreadConstraints": "${value}"}

@@ -29,7 +29,8 @@ sets:
   software: dragonfly
   spec:
     podManagementPolicy: OrderedReady
-    template: {metadata: {labels: "${spec.?podMetadata.?labels.or(spec.?labels)}"}}
+    template: {metadata: {labels: "${spec.?labels}"}}
+  overrides: [{spec: {template: {metadata: {labels: "${spec.?podMetadata.?labels}"}}}}]
   pod:
     priorityClassName: ${spec.?priorityClassName}
     nodeSelector: ${spec.?nodeSelector}
@@ -52,6 +53,8 @@ sets:
   claims:
   - {if: "${has_claim}", metadata: {name: df}, spec: "${snapshot.persistentVolumeClaimSpec}"}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: create a Dragonfly with spec.snapshot.persistentVolumeClaimSpec and spec.snapshot.cron
   - {of: /spec/replicas, set: {/spec/replicas: "${value}"}}
   - {of: /spec/template/spec/affinity, set: {/spec/affinity: "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {/spec/nodeSelector: "${value}"}}

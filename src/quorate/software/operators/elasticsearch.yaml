@@ -113,6 +113,8 @@ sets:
         spec: ${written_pod.transformMap(key, field, !(key in ["containers", "initContainers"]), field)}
   - spec: {template: {spec: {containers: ["${server}"]}}}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: add a node set with a volumeClaimTemplate named elasticsearch-data in place of this one; the operator moves the data
   - {of: /spec/replicas, set: {"/spec/nodeSets/${pool_index}/count": "${value}"}}
   - of: /spec/template/spec/affinity
     set: {"/spec/nodeSets/${pool_index}/podTemplate/spec/affinity": "${value}"}
@@ -140,6 +142,9 @@ objects:
   fixes:
   # A budget of one's own would no longer wait until the cluster is green.
   - {of: /spec, if: "${!has_default_budget}", set: {/spec/podDisruptionBudget/spec: "${value}"}}
+  - of: /spec
+    if: ${has_default_budget}
+    note: the operator allows that once the master, data and ingest roles each have more than one node
 
 assumed:
 - if: ${has_default_budget && size(single_roles) > 0}

@@ -36,6 +36,8 @@ sets:
   claims:
   - {if: "${has_claim}", metadata: {name: "${name}-core-data"}, spec: "${core.volumeClaimTemplates}"}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: set spec.coreTemplate.spec.volumeClaimTemplates
   - {of: /spec/replicas, set: {/spec/coreTemplate/spec/replicas: "${value}"}}
   - {of: /spec/template/spec/affinity, set: {/spec/coreTemplate/spec/affinity: "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {/spec/coreTemplate/spec/nodeSelector: "${value}"}}

@@ -58,7 +58,8 @@ sets:
       type: ${spec.updateStrategy.type}
       rollingUpdate: ${spec.updateStrategy.?rollingUpdate}
     persistentVolumeClaimRetentionPolicy: ${spec.storage.?pvcRetentionPolicy}
-    template: {metadata: {labels: "${spec.?podMetadata.?labels}"}}
+    template: {metadata: {labels: "${spec.?inheritMetadata.?labels}"}}
+  overrides: [{spec: {template: {metadata: {labels: "${spec.?podMetadata.?labels}"}}}}]
   pod:
     terminationGracePeriodSeconds: ${spec.?terminationGracePeriodSeconds}
     priorityClassName: ${spec.?priorityClassName}
@@ -97,6 +98,8 @@ sets:
       storageClassName: ${spec.storage.?storageClassName.or(template.?storageClassName)}
       resources: {requests: {storage: "${spec.storage.?size.or(template.?resources.?requests.?storage)}"}}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: create a MariaDB with spec.storage.size from a backup of this one
   - {of: /spec/replicas, set: {/spec/replicas: "${value}"}}
   - {of: /spec/template/spec/affinity/podAntiAffinity, set: {/spec/affinity/antiAffinityEnabled: true}}
   - {of: /spec/template/spec/affinity/podAntiAffinity, set: {/spec/affinity/podAntiAffinity: "${value}"}}

@@ -29,7 +29,8 @@ sets:
   software: '${pool.servers > 1 ? "minio" : "minio-single"}'
   spec:
     podManagementPolicy: ${spec.podManagementPolicy}
-    template: {metadata: {labels: "${pool.?labels}"}}
+    template: {metadata: {labels: "${spec.?poolsMetadata.?labels}"}}
+  overrides: [{spec: {template: {metadata: {labels: "${pool.?labels}"}}}}]
   pod:
     priorityClassName: ${spec.?priorityClassName}
     nodeSelector: ${pool.?nodeSelector}

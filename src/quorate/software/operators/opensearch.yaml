@@ -41,7 +41,10 @@ sets:
   software: elasticsearch
   spec:
     serviceName: ${name}-discovery
-    template: {metadata: {labels: "${pool.?labels}"}}
+    template:
+      metadata:
+        labels: {opensearch.role: '${pool.roles.filter(role, role in ["master", "cluster_manager"])[?0]}'}
+  overrides: [{spec: {template: {metadata: {labels: "${pool.?labels}"}}}}]
   pod:
     priorityClassName: ${pool.?priorityClassName}
     nodeSelector: ${pool.?nodeSelector}
@@ -77,6 +80,8 @@ sets:
       storageClassName: ${pool.persistence.?pvc.?storageClass}
       resources: {requests: {storage: "${pool.diskSize}"}}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: add a node pool with PVCs, and remove this one when its shards have moved
   - {of: /spec/replicas, set: {"/spec/nodePools/${pool_index}/replicas": "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/spec/nodePools/${pool_index}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/spec/nodePools/${pool_index}/nodeSelector": "${value}"}}

@@ -126,6 +126,8 @@ sets:
       storageClassName: ${storage.persistentVolumeClaim.?storageClassName}
       resources: ${storage.persistentVolumeClaim.?resources}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: create a cluster with volumeSpec.persistentVolumeClaim from a backup of this one
   - {of: /spec/replicas, set: {"/spec/${part.at}/size": "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/spec/${part.at}/affinity/antiAffinityTopologyKey": kubernetes.io/hostname}}
   - {of: /spec/template/spec/affinity, set: {"/spec/${part.at}/affinity/advanced": "${value}"}}

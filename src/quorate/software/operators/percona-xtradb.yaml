@@ -98,6 +98,8 @@ sets:
       storageClassName: ${storage.persistentVolumeClaim.?storageClassName}
       resources: ${storage.persistentVolumeClaim.?resources}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: create a cluster with volumeSpec.persistentVolumeClaim from a backup of this one
   - {of: /spec/replicas, set: {/spec/pxc/size: "${value}"}}
   - {of: /spec/template/spec/affinity, set: {/spec/pxc/affinity/antiAffinityTopologyKey: kubernetes.io/hostname}}
   - {of: /spec/template/spec/affinity, set: {/spec/pxc/affinity/advanced: "${value}"}}

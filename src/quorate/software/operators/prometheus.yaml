@@ -88,6 +88,8 @@ sets:
   overrides:
   - spec: {template: {spec: {containers: ["${spec.containers.filter(c, c.name == program)}"]}}}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: set spec.storage.volumeClaimTemplate. The operator creates the StatefulSet again, and what is in the emptyDir is lost
   - {of: /spec/replicas, set: {/spec/replicas: "${value}"}}
   - {of: /spec/template/spec/affinity, if: "${spec.shards <= 1}", set: {/spec/affinity: "${value}"}}
   # All shards get the same rule, so it cannot name one.

@@ -69,6 +69,8 @@ sets:
   overrides:
   - spec: ${override.transformMap(key, field, key != "volumeClaimTemplates" || has_claim, field)}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: create a cluster with spec.persistence.storage above 0, and move the clients to it
   - {of: /spec/replicas, set: {/spec/replicas: "${value}"}}
   - {of: /spec/template/spec/affinity, set: {/spec/affinity: "${value}"}}
   - {of: /spec/template/spec/terminationGracePeriodSeconds, set: {/spec/terminationGracePeriodSeconds: "${value}"}}

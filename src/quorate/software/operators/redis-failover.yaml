@@ -41,6 +41,12 @@ sets:
   software: '${is_redis ? null : dyn("redis-sentinels")}'
   spec:
     persistentVolumeClaimRetentionPolicy: {whenDeleted: '${spec.redis.storage.keepAfterDeletion ? "Retain" : "Delete"}', if: "${is_redis && has_claim}"}
+    template: {metadata: {labels: "${resource.metadata.?labels}"}}
+  overrides:
+  - spec:
+      template:
+        metadata:
+          labels: {app.kubernetes.io/managed-by: redis-operator, redisfailovers.databases.spotahome.com/name: "${name}"}
   pod:
     priorityClassName: ${fields.?priorityClassName}
     nodeSelector: ${fields.?nodeSelector}
@@ -70,6 +76,8 @@ sets:
   claims:
   - {if: "${is_redis && has_claim}", metadata: {name: "${volume}"}, spec: "${spec.redis.storage.persistentVolumeClaim.?spec}"}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: save the data, and create the resource again with spec.redis.storage.persistentVolumeClaim
   - {of: /spec/replicas, set: {"/spec/${role}/replicas": "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/spec/${role}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/spec/${role}/nodeSelector": "${value}"}}

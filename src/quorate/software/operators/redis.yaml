@@ -84,6 +84,8 @@ sets:
       storageClassName: ${claim.?storageClassName}
       resources: ${claim.?resources}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: save the data, and create the resource again with spec.storage.volumeClaimTemplate
   - {of: /spec/replicas, if: '${resource.kind == "RedisReplication"}', set: {/spec/clusterSize: "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/${part.at}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/${part.at}/nodeSelector": "${value}"}}

@@ -60,6 +60,8 @@ sets:
       storageClassName: ${claim.?storageClassName}
       resources: ${claim.?resources}
   fixes:
+  - of: /spec/volumeClaimTemplates
+    note: set storage.volumeClaimTemplate. The operator creates the StatefulSet again, and what is in the emptyDir is lost
   - {of: /spec/replicas, set: {"/${at}/replicaCount": "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/${at}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/${at}/nodeSelector": "${value}"}}
