@@ -150,5 +150,5 @@ def test_encrypted_values(key: str, is_judged: bool) -> None:
 
 def test_environments_are_named_among_those_that_are_most_alike() -> None:
     apps = tuple(application(name, path="db") for name in "abc")
-    files: Obj = {"roots/dev/apps.yaml": apps, "roots/qa/apps.yaml": apps, "bootstrap/apps.yaml": apps[0]}
+    files: Obj = {"roots/dev/apps.yaml": apps[1:], "roots/qa/apps.yaml": apps, "bootstrap/apps.yaml": apps[0]}
     assert set(read(files | {"db/db.yaml": stateful_set()})) == {"bootstrap", "dev", "qa"}
