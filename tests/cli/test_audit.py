@@ -182,9 +182,9 @@ def test_a_name_starts_no_line(audit: Audit) -> None:
 def test_what_a_folder_holds_beside_manifests_is_named(audit: Audit) -> None:
     write("k8s/a-values.yaml", "replicas: 3")
     write("k8s/budget.YAML", budget())
-    write("k8s/t.yaml", {"apiVersion": "template.openshift.io/v1", "kind": "Template", "metadata": {"name": "t"}})
-    code, out, err = audit("k8s")
-    assert code == 1 and "k8s/budget.YAML" in out and "k8s/t.yaml:1: the objects in this OpenShift" in err
+    write("k8s/t.yaml", "apiVersion: template.openshift.io/v1\nkind: Template\nmetadata: {name: t}\nobjects: []")
+    code, out, _ = audit("k8s")
+    assert code == 1 and "k8s/budget.YAML" in out and "Template/t at k8s/t.yaml:1" in out
 
 
 def test_ignore_rules_and_baselines_tell_environments_apart(audit: Audit) -> None:

@@ -1,5 +1,6 @@
 """Kustomizations, built by the real kustomize."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -67,15 +68,15 @@ def test_what_cannot_be_had_is_left_out_and_the_rest_is_built() -> None:
     write(
         {
             "kustomization.yaml": """
-                resources: [db.yaml, secret.yaml, "https://example.org/mq?ref=v1.0.0"]
+                resources: [db.yaml, secret.yaml, keys, "https://example.org/mq?ref=v1.0.0"]
                 patches: [{path: mq.yaml}, {path: more.yaml}]
-                generators: [ksops.yaml]
                 secretGenerator: [{name: a, envs: [a.env], literals: [a=b]}]
             """,
             "db.yaml": stateful_set(),
             "more.yaml": PATCH,
             "mq.yaml": PATCH.replace("db", "mq"),
-            "ksops.yaml": manifest("ksops", "keys", "viaduct.ai/v1"),
+            "keys/kustomization.yaml": "generators: [ksops.yaml]",
+            "keys/ksops.yaml": manifest("ksops", "keys", "viaduct.ai/v1"),
         }
     )
     (given,) = read()
@@ -147,6 +148,16 @@ def test_without_git_an_overlay_finds_its_base(monkeypatch: pytest.MonkeyPatch) 
     Path(".git").rmdir()
     monkeypatch.chdir("overlays/prod")
     assert replicas(read()) == {"": {"db": 5, "mq": 1}}
+
+
+def test_the_schema_of_a_custom_resource_says_how_a_patch_is_merged() -> None:
+    merged = {"type": "array", "x-kubernetes-patch-merge-key": "name", "x-kubernetes-patch-strategy": "merge"}
+    kind = {"x-kubernetes-group-version-kind": [{"group": "example.org", "version": "v1", "kind": "Pools"}]}
+    schema = {"definitions": {"Pools": {"properties": {"pools": merged | {"items": {"type": "object"}}}, **kind}}}
+    write({f"{name}.yaml": manifest("Pools", "a", "example.org/v1", pools=[{"name": name}]) for name in "ab"})
+    write({"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: b.yaml}]\nopenapi: {path: s.json}"})
+    write({"s.json": json.dumps(schema)})
+    assert len(read()[0].manifests[0].obj["pools"]) == 2
 
 
 def test_a_missing_program_is_named(monkeypatch: pytest.MonkeyPatch) -> None:

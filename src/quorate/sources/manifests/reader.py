@@ -1,7 +1,7 @@
 """Read manifests from files and charts, each with its file and line."""
 
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 
 from quorate.errors import UsageError
@@ -60,7 +60,12 @@ def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str 
         0,
         kind="manifests",
         source=source,
-        remarks=(*_remarks(documents), *replaced, *assumed, *(text for t in translations for text in t.remarks)),
+        remarks=(
+            *(warning for m in documents for warning in m.warnings),
+            *replaced,
+            *assumed,
+            *(text for t in translations for text in t.remarks),
+        ),
         not_judged=tuple(untranslated),
         translations=tuple(translations),
         documents=tuple(documents),
@@ -70,15 +75,6 @@ def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str 
         mistyped=mistyped,
         autoscaled=_scale_to_minimum(objects),
     )
-
-
-def _remarks(documents: Sequence[Manifest]) -> Iterator[str]:
-    if skipped := [m.skipped for m in documents if m.skipped]:
-        yield skipped[0] + (f" (and {len(skipped) - 1} more)" if len(skipped) > 1 else "")
-    yield from (warning for m in documents for warning in m.warnings)
-    for m in documents:
-        if m.obj.get("kind") == "Template" and m.obj["apiVersion"] in ("v1", "template.openshift.io/v1"):
-            yield f"{m.source}: the objects in this OpenShift Template are not read: audit the output of oc process"
 
 
 def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
@@ -132,5 +128,5 @@ def check_complete(manifests: Sequence[Manifest]) -> None:
 def check_auditable(given: Evidence) -> None:
     """Raise for broken documents, and for input without objects, such as the output of a program that has failed."""
     check_complete(given.documents)
-    if all(d.skipped for d in given.documents) and not given.not_judged:
+    if not (given.documents or given.not_judged):
         raise UsageError(f"no Kubernetes object in {'standard input' if given.source == '-' else given.source}")

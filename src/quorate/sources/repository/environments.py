@@ -44,7 +44,7 @@ class _Entry:
 
 
 def _keys(visits: Sequence[Visit]) -> frozenset[tuple[str, ...]]:
-    return frozenset(filter(None, (key_of(m.obj) for visit in visits for m in visit.manifests if not m.skipped)))
+    return frozenset(filter(None, (key_of(m.obj) for visit in visits for m in visit.manifests)))
 
 
 def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:

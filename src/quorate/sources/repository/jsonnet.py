@@ -1,7 +1,6 @@
 """Evaluate Jsonnet, in a copy of the files that it imports: an import could read any file of the machine."""
 
 import os
-import re
 from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
@@ -73,11 +72,15 @@ class Program:
                     found[path] = is_code or found.get(path, False)
         except RenderError as error:
             self._error = error
+        except TimeoutError:
+            self._error = RenderError("its imports cannot be told")
         self.reads = frozenset(found)
 
     def _imports(self, file: Path) -> Iterator[tuple[Path, bool]]:
         """Yield (file, whether it is code). Raises RenderError for an import that could lead out of the copy."""
-        for kind, block, _, name, doubled in re.findall(IMPORT, self._repository.text(file)):
+        import regex
+
+        for kind, block, _, name, doubled in regex.findall(IMPORT, self._repository.text(file), timeout=10):
             paths = [Path(os.path.normpath(folder / name)) for folder in (file.parent, *self._libraries)]
             depth = min(len(folder.parts) for folder in (file.parent, *self._libraries)) - len(
                 self._repository.root.parts

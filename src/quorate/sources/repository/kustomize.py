@@ -163,7 +163,7 @@ class Overlay:
         if field in ("crds", "configurations"):
             return [self._file(folder, name) for name in value]
         if field == "openapi":
-            return {}  # it may be a URL, and only says how lists of custom resources are merged
+            return self._with_files(folder, value, place, is_patch=False)
         if field == "patchesstrategicmerge":
             return [self._patch(folder, {"patch" if "\n" in text else "path": text}, place) for text in value]
         if field in WITH_FILES:
@@ -328,7 +328,8 @@ class Overlay:
         key   stands for all else that `run` depends on
         """
         if self._error is not None:
-            raise self._error
+            is_known = any("StatefulSet" in self._repository.kinds(file) for file in self._resources)
+            raise RenderError(self._error.reason, self._error.next_step, "yes" if is_known else "maybe")
         left_out, included = list(self._left_out), dict[Path, list[Manifest]]()
         for file, (name, place, make) in self._included.items():
             try:

@@ -60,7 +60,7 @@ def _read(repository: Repository, file: Path) -> Rendered:
     if not _is_meant(text) or not name.lower().endswith((*SUFFIXES, *TEMPLATES)):
         return []
     if name.endswith(TEMPLATES):
-        return [NotJudged(name, name, "it is a template", unread.render_elsewhere(), unread.stateful_in(text))]
+        return [unread.template(name, name, text)]
     reason = "its suffix is not in lower case, so kubectl skips it"
     return [NotJudged(name, name, reason, Fix("Rename the file"), unread.stateful_in(text))]
 
@@ -75,16 +75,12 @@ def _objects(repository: Repository, file: Path, text: str) -> Rendered:
             return []
         line, problem = re.findall(r"(?s)^(:\d+)?: (.*)", str(error).removeprefix(name))[0]
         if unread.TEMPLATE.search(text):
-            return [
-                NotJudged(name, name + line, "it is a template", unread.render_elsewhere(), unread.stateful_in(text))
-            ]
+            return [unread.template(name, name + line, text)]
         stateful: Stateful = "yes" if unread.stateful_in(text) == "yes" else "maybe"  # kubectl would fail, too
         return [NotJudged(name, name + line, problem, Fix("Repair the manifest"), stateful)]
     objects = [document for document in documents if not document.skipped]
-    is_wrapper = all(manifest.obj["kind"] == "Template" for manifest in objects)
-    if is_wrapper and unread.STATEFUL_SET.search(text):
-        inside = "an OpenShift Template" if objects else "a document that is no Kubernetes object"
-        return [NotJudged(name, name, f"it has a StatefulSet inside {inside}", unread.render_elsewhere(), "yes")]
+    if not objects and "StatefulSet" in repository.kinds(file) and "containers" in text:  # as in a task of Ansible
+        return [unread.template(name, name, text, "with a StatefulSet inside")]
     return objects
 
 

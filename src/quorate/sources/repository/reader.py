@@ -10,7 +10,7 @@ from quorate.model.manifests import Chart, Manifest, RenderOptions
 from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.reader import evidence_of, read_manifests
 
-DECLARING = (".fluxcd.io/", "argoproj.io/", "helm.cattle.io/", "fluxcd.controlplane.io/")
+DECLARING = ("template.openshift.io/", ".fluxcd.io/", "argoproj.io/", "helm.cattle.io/", "fluxcd.controlplane.io/")
 """Of the API groups whose objects stand for others. A file without them is read without the walk, which is slow to load."""
 
 

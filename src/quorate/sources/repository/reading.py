@@ -107,12 +107,11 @@ def _unknown(manifest: Manifest, may_have_variables: bool) -> NotJudged | None:
     if isinstance(obj.get("sops"), dict):
         stateful = "yes" if is_workload(obj) else unread.stateful_in(json.dumps({"kind": obj["kind"]}))
         return NotJudged(full_name(manifest), manifest.source, "it is encrypted with SOPS", unread.decrypt(), stateful)
+    if obj["kind"] == "Template" and "objects" in obj:
+        return unread.template(full_name(manifest), manifest.source, json.dumps(obj), "of OpenShift")
     is_judged = may_have_variables and not manifest.chart and (is_workload(obj) or obj["kind"] == "PodDisruptionBudget")
     if is_judged and (variable := re.search(VARIABLE, text := json.dumps(obj))):
-        reason = f"it is a template: nothing in the repository sets {variable[1]}"
-        return NotJudged(
-            full_name(manifest), manifest.source, reason, unread.render_elsewhere(), unread.stateful_in(text)
-        )
+        return unread.template(full_name(manifest), manifest.source, text, f"with {variable[1]}, which nothing sets")
     return None
 
 

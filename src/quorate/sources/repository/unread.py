@@ -11,12 +11,11 @@ from quorate.sources.repository.tree import KIND
 from quorate.sources.repository.units import PARENT_KINDS
 
 SOPS = lazy_regex(r"ENC\[AES256_GCM,")
-TEMPLATE = lazy_regex(r"\{\{|\{%|<%|^\s*\$\{|^%\{", re.MULTILINE)
+TEMPLATE = lazy_regex(r"\{\{|\{%|<%|^ *\$\{|^%\{", re.MULTILINE)
 HARMLESS_NAME = lazy_regex(r"secret|credential|password|token|crds?\b|dashboard|\.env\b|talos", re.IGNORECASE)
 """Of a file whose content is unknown."""
 DATA = {"Secret", "ConfigMap", "PersistentVolumeClaim", "PersistentVolume", "StorageClass", "CustomResourceDefinition"}
 STORAGE = lazy_regex(r"\b(claimName|instances|storage|volumeClaimTemplates?)\b")
-STATEFUL_SET = lazy_regex(r"""kind["']? *[:=] *["']?StatefulSet\b(?s:.*)\b(containers|volumeClaimTemplates)\b""")
 
 OTHER_TOOLS = (
     (".tf", r'^resource +"kubernetes_stateful_set', "Terraform", "yes"),
@@ -53,6 +52,10 @@ def stateful_by_name(name: str) -> Stateful:
 def absent(name: str, place: str, reason: str, next_step: Fix | None) -> NotJudged:
     """Return a file or URL whose content is unknown."""
     return RenderError(reason, next_step, stateful_by_name(name)).not_judged(name, place)
+
+
+def template(name: str, place: str, text: str, detail: str = "") -> NotJudged:
+    return NotJudged(name, place, f"it is a template {detail}".strip(), render_elsewhere(), stateful_in(text))
 
 
 def opaque(name: str, text: str) -> NotJudged | None:

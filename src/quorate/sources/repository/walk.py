@@ -170,8 +170,8 @@ class Walk:
             rendered = results[visit]
             names = tuple(v.unit.name for v in visit.lineage if v.unit.origin == "rendered")
             visit.not_judged += [item for item in rendered if isinstance(item, NotJudged)]
-            visit.manifests = [replace(m, applications=names) for m in rendered if isinstance(m, Manifest)]
-            objects = [manifest for manifest in visit.manifests if not manifest.skipped]
+            objects = [replace(m, applications=names) for m in rendered if isinstance(m, Manifest) and not m.skipped]
+            visit.manifests = objects
             visit.is_selected = visit.is_selected or self._selection.has_input(visit.unit, objects, visit.not_judged)
             visit.selected = [m for m in objects if self._selection.has_object(m) or visit.is_selected]
             self._selected.update(map(id, visit.selected))
