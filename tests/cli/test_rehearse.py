@@ -133,7 +133,7 @@ def test_the_cluster_s_size(rehearse) -> None:
     [
         ([], None, "nothing to rehearse: give YAML files or folders"),
         (["missing.yaml"], None, "missing.yaml: no such file or folder"),
-        (["tests/forks"], None, "nothing to rehearse"),
+        (["tests/forks"], None, "no Kubernetes object in tests/forks"),
         (["-"], "a: b: c\n", "<stdin>:1: mapping values are not allowed in this context"),
         (["-"], "kind: {{ .Values.kind }}\n", "(a Helm template? helm template CHART | quorate rehearse -)"),
         (["-"], "- 1\n", "<stdin>:1: expected a Kubernetes object, found a list"),

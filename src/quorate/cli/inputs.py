@@ -16,6 +16,7 @@ from quorate.cli.options import KubeOptions, cluster_options, dump_option, prome
 from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable
 from quorate.errors import UsageError
 from quorate.model.command import Command, KubeconfigOptions
+from quorate.report.output import warn
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
@@ -104,7 +105,12 @@ class RehearsalInput(ManifestOptions):
 
     def read(self) -> Evidence:
         """Read one environment. Raises ManifestError, ClusterError, UsageError."""
-        return _the_only(self.read_environments())
+        given = _the_only(self.read_environments())
+        read = {manifest.source for manifest in given.documents}
+        warn(
+            *(f"left out {n.name}: {n.reason}" for n in given.not_judged if n.stateful != "no" and n.place not in read)
+        )
+        return given
 
     def read_environments(self, on_progress: Callable[[str], None] = lambda _: None) -> list[Evidence]:
         """Raises ManifestError, ClusterError, UsageError."""
@@ -231,7 +237,9 @@ def _the_only(environments: list[Evidence]) -> Evidence:
     """Return the environment for a command that takes one. Raises UsageError if there are several."""
     names = [given.environment or "default" for given in environments]
     listed = ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
-    refuse_if(len(environments) > 1, f"this takes one environment: select it with --only ({listed})")
+    if len(environments) > 1:
+        name = next(param.opts[0] for param in click.get_current_context().command.params if param.name == "patterns")
+        raise UsageError(f"this takes one environment: select it with {name} ({listed})")
     return environments[0]
 
 
@@ -252,7 +260,7 @@ def suggesting_this_command() -> Iterator[None]:
         raise UsageError(str(error).replace("quorate rehearse ", f"{_this_command()} ")) from None
 
 
-def _manifest_options(*more_names_of_set: str) -> Decorator:
+def _manifest_options(*more_names_of_set: str, only: str = "--only") -> Decorator:
     return combined(
         argument(
             "paths",
@@ -269,10 +277,7 @@ def _manifest_options(*more_names_of_set: str) -> Decorator:
         ),
         option("--release", metavar="NAME", help="With --chart: the release's name; by default the chart's."),
         repeatable(
-            "--only",
-            "patterns",
-            metavar="PATTERN",
-            help="Only the applications of this name, path or environment (glob).",
+            only, "patterns", metavar="PATTERN", help="Only the applications of this name, path or environment (glob)."
         ),
         flag("--offline", help="Pull nothing: take charts from the cache and from --charts-dir."),
         repeatable(
@@ -285,12 +290,16 @@ def _manifest_options(*more_names_of_set: str) -> Decorator:
     )
 
 
-rehearsal_input = combined(
-    _manifest_options(),
-    flag("--from-cluster", help="Take what runs in a namespace of kubectl's current cluster."),
-    cluster_options("With --from-cluster or --chart: the namespace; by default the context's."),
-    gathered("given", RehearsalInput),
-)
+def rehearsal_input(only: str = "--only") -> Decorator:
+    """As `given`. `only` is the name of the option that selects applications, for a command that has its own --only."""
+    return combined(
+        _manifest_options(only=only),
+        flag("--from-cluster", help="Take what runs in a namespace of kubectl's current cluster."),
+        cluster_options("With --from-cluster or --chart: the namespace; by default the context's."),
+        gathered("given", RehearsalInput),
+    )
+
+
 source_options = combined(
     _manifest_options("--set"),
     cluster_options("This namespace of the cluster or the dump. For manifests: that of the objects that name none."),

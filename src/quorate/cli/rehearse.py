@@ -140,7 +140,7 @@ judging_options = combined(
 
 
 @command(EPILOG)
-@rehearsal_input
+@rehearsal_input()
 @repeatable(
     "--drill",
     metavar="NAME",

@@ -96,7 +96,7 @@ def _number(name: str, text: str) -> int:
 
 
 @command(EPILOG)
-@rehearsal_input
+@rehearsal_input()
 @repeatable(
     "--drill",
     metavar="NAME",

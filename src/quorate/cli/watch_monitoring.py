@@ -132,7 +132,7 @@ def _drill_names(_: Typed) -> list[str]:
 
 
 @command(TEST)
-@rehearsal_input
+@rehearsal_input(only="--application")
 @repeatable(
     "--rules", metavar="PATH", help="Rule file, PrometheusRules or a folder (repeatable); by default Quorate's."
 )

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from tests.sources.repository.folders import budget, needs, read, replicas, stateful_set, write
 
+from quorate.cli.main import main
 from quorate.errors import UsageError
 from quorate.model.manifests import RenderOptions
 from quorate.sources.repository.reader import read_changed
@@ -70,3 +71,12 @@ def test_an_environment_keeps_its_name_if_it_is_the_only_one_that_is_rendered() 
     write({f"cache/{name}/kustomization.yaml": "resources: [../base]" for name in ("blue", "green")})
     found = read_changed(["cache/blue/kustomization.yaml"], "", RenderOptions(), print)
     assert replicas(found) == {"blue": {"cache": 1}}
+
+
+@pytest.mark.parametrize(("command", "option"), [("inventory", "--only"), ("watch test", "--application")])
+def test_a_command_for_one_environment_says_how_to_select_it(
+    command: str, option: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(SystemExit, match="2"):
+        main([*command.split(), "."])
+    assert capsys.readouterr().err == f"quorate: this takes one environment: select it with {option} (dev, prod)\n"
