@@ -55,7 +55,9 @@ def test_sources_with_values_of_this_repository() -> None:
 def test_kustomize_options_and_source_files() -> None:
     options = {"namePrefix": "a-", "images": ["postgres=example.org:5000/postgres:17"], "commonLabels": {"team": "x"}}
     files = {
-        "app.yaml": application("shop", path="db", kustomize=options, targetRevision="v2"),
+        "app.yaml": application(
+            "shop", path="db", kustomize=options, targetRevision="v2", plugin={"name": "kustomize-helm"}
+        ),
         "db/kustomization.yaml": {"resources": ["db.yaml"]},
         "db/db.yaml": stateful_set(),
         "db/.argocd-source.yaml": {"kustomize": {"namePrefix": "b-", "replicas": [{"name": "db", "count": "3"}]}},
@@ -67,6 +69,7 @@ def test_kustomize_options_and_source_files() -> None:
     assert spec["template"]["spec"]["containers"][0]["image"] == "example.org:5000/postgres:17"
     assert spec["selector"]["matchLabels"]["team"] == "x"
     assert "not at the revision v2" in given.remarks[0]
+    assert "the plugin kustomize-helm only runs kustomize" in given.remarks[1]
 
 
 @pytest.mark.parametrize(
@@ -121,6 +124,10 @@ def test_overlays_of_applications_are_environments() -> None:
     ("own", "reason"),
     [
         ({"plugin": {"name": "cue"}}, "the plugin cue renders it"),
+        (
+            {"directory": {"jsonnet": {"tlas": [{"name": "a", "value": "importstr 'a'", "code": True}]}}},
+            "imports a file",
+        ),
         ({"path": "../outside"}, "leads out of the repository"),
         ({"helm": {"valueFiles": ["../../../outside/values.yaml"]}}, "leads out of the repository"),
         ({"helm": {"valueFiles": ["absent.yaml"]}}, "charts/db/absent.yaml does not exist"),

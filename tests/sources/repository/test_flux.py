@@ -201,3 +201,24 @@ def test_a_resource_set_is_named() -> None:
     spec = {"resources": [kustomization("<< inputs.name >>", "apps")]}
     given = read({"set.yaml": resource("fluxcd.controlplane.io/v1", "ResourceSet", "apps", spec=spec)}, "set.yaml")[""]
     assert list(reasons(given)) == ["ResourceSet/flux-system/apps"]
+
+
+def test_patches_of_older_versions() -> None:
+    operation = {"op": "replace", "path": "/spec/replicas", "value": 3}
+    older = {
+        "patchesStrategicMerge": [stateful_set("a", 2)],
+        "patchesJson6902": [{"target": {"name": "b"}, "patch": [operation]}],
+    }
+    files = cluster("one", kustomization("apps", "apps", **older)) | {
+        "apps/all.yaml": (stateful_set("a"), stateful_set("b"))
+    }
+    assert replicas(read(files)["one"]) == {"/a": 2, "/b": 3}
+
+
+def test_an_implied_cluster_beside_another_environment() -> None:
+    remote = {"destination": {"name": "edge"}, "source": {"repoURL": URL, "path": "apps"}}
+    files = {
+        "argo/app.yaml": resource("argoproj.io/v1alpha1", "Application", "db", spec=remote),
+        "apps/db.yaml": stateful_set(),
+    }
+    assert set(read(files | {"start/apps.yaml": kustomization("apps", "apps")})) == {"edge", "in-cluster"}

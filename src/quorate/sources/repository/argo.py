@@ -30,11 +30,10 @@ from quorate.sources.repository.references import (
     data_of,
     folder_in,
     parsed,
-    unit_name,
     values_place,
 )
 from quorate.sources.repository.roots import outermost
-from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Repository
+from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Repository, full_name
 from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
 from quorate.sources.repository.unknown_values import NEXT_STEP, decisive_unknown, without_unknown
 
@@ -55,19 +54,19 @@ def application_set(manifest: Manifest, context: Context) -> Declared:
         try:
             applications = list(generated.applications(generator))
         except RenderError as error:
-            yield error.not_judged(unit_name(manifest.obj), manifest.source)
+            yield error.not_judged(full_name(manifest.obj), manifest.source)
             continue
         for obj in applications:
             try:
                 yield from application(replace(manifest, obj=obj), context, ("spec", "template", "spec"))
             except RenderError as error:
-                yield error.not_judged(unit_name(obj), manifest.source)
+                yield error.not_judged(full_name(obj), manifest.source)
 
 
 def application(manifest: Manifest, context: Context, at: tuple[str, ...] = ("spec",)) -> Iterator[Unit]:
     """Declare what an Application applies to its destination. `at` leads to its spec in the document."""
-    spec, name = spec_of(manifest.obj), unit_name(manifest.obj)
-    sources = spec.get("sources") or [spec.get("source") or _hydrated(spec)]
+    spec, name = spec_of(manifest.obj), full_name(manifest.obj)
+    sources = spec.get("sources") or [spec.get("source") or field_at(spec, "sourceHydrator", "drySource")]
     namespace = field_at(spec, "destination").get("namespace") or ""
     parts, failed, assumed = [], [], []
     for number, source in enumerate(sources):
@@ -78,6 +77,8 @@ def application(manifest: Manifest, context: Context, at: tuple[str, ...] = ("sp
             assumed.append(f"the files are judged as they are here, not at the revision {source['targetRevision']}")
         if field_at(source, "helm").get("fileParameters"):
             assumed.append("rendered without helm.fileParameters")
+        if plugin := field_at(source, "plugin").get("name"):
+            assumed.append(f"assumed that the plugin {plugin} only runs kustomize")
         try:
             parts.append(_Source(manifest, context.repository, source, own, namespace).part())
         except RenderError as error:
@@ -94,12 +95,6 @@ def application(manifest: Manifest, context: Context, at: tuple[str, ...] = ("sp
     reads = frozenset(file for _, files in parts for file in files)
     environment = _environment(field_at(spec, "destination"), context)
     yield Unit(name, manifest.source, lambda: without_unknown(rendered(), manifest.source, assumed), reads, environment)
-
-
-def _hydrated(spec: Obj) -> Obj:
-    if source := field_at(spec, "sourceHydrator", "drySource"):
-        return source
-    raise RenderError("it has no source", Fix("If it is a patch, audit the overlay that applies it"))
 
 
 def _in_namespace(found: Manifest | NotJudged, namespace: str) -> Manifest | NotJudged:
@@ -149,14 +144,16 @@ class _Source:
         return source._of_folder(root, folder)
 
     def _of_folder(self, root: Path, folder: Path) -> Part:
-        if self.spec.get("plugin"):
+        has_kustomization, has_chart = kustomization_in(folder) is not None, (folder / CHART).is_file()
+        if plugin := self.spec.get("plugin"):
+            if has_kustomization and not has_chart and plugin.keys() == {"name"} and "kustomize" in plugin["name"]:
+                return self._kustomize(folder)  # most are there for --enable-helm
             manifests = Command(("argocd", "app", "manifests", "--", name_of(self.manifest.obj)))
             step = Fix("Let Argo CD render it", (manifests | quorate("audit").followed_by("-"),))
-            raise RenderError(f"the plugin {self.spec['plugin'].get('name') or 'of Argo CD'} renders it", step)
-        has_kustomization = kustomization_in(folder) is not None
+            raise RenderError(f"the plugin {plugin.get('name') or 'of Argo CD'} renders it", step)
         if any(field_at(self.spec, "directory").values()):
             return self._directory(root, folder)
-        if (folder / CHART).is_file() and (self.spec.get("helm") or not has_kustomization):
+        if has_chart and (self.spec.get("helm") or not has_kustomization):
             return self._helm(root, folder)
         return self._kustomize(folder) if has_kustomization else self._directory(root, folder)
 
@@ -223,13 +220,9 @@ class _Source:
             name = re.sub(r"^secrets[\w+-]*://(.*\?)?", "", written)  # helm-secrets: the keys of the file are readable
             ref, _, path = name.partition("/")
             if "://" in name:
-                raise RenderError(
-                    f"its values come from a URL of the scheme {name.partition(':')[0]}", Fix("Audit the cluster")
-                )
+                raise RenderError("its values come from a URL", Fix("Copy the file into the repository"))
             if ref in refs:
-                start = checkout_of(
-                    self.repository, self.manifest, refs[ref], path.partition("/")[0].partition("*")[0] or path
-                )
+                start = checkout_of(self.repository, self.manifest, refs[ref], re.split("[/*]", path)[0])
             elif root and folder:
                 start, path = (root, path) if name.startswith("/") else (folder, name)
             else:
@@ -263,18 +256,15 @@ class _Source:
 
     def _directory(self, root: Path, folder: Path) -> Part:
         options = field_at(self.spec, "directory")
-        files = []
-        for file in self.repository.below(folder, hidden=True):
-            name = file.relative_to(folder).as_posix()
-            is_chosen = _matches(name, options.get("include") or "*") and not _matches(
-                name, options.get("exclude") or ""
-            )
-            if is_chosen and name.endswith((*SUFFIXES, ".jsonnet")) and (options.get("recurse") or "/" not in name):
-                files += (
-                    []
-                    if name.startswith(".argocd-source") or "+argocd:skip-file-rendering" in self.repository.text(file)
-                    else [file]
-                )
+        include, exclude = options.get("include") or "*", options.get("exclude") or ""
+        names = {f: f.relative_to(folder).as_posix() for f in self.repository.below(folder, hidden=True)}
+        files = [
+            file
+            for file, name in names.items()
+            if name.endswith((*SUFFIXES, ".jsonnet")) and (options.get("recurse") or "/" not in name)
+            if _matches(name, include) and not _matches(name, exclude)
+            if not self.repository.mentions([file], ["+argocd:skip-file-rendering"])
+        ]
         settings = field_at(options, "jsonnet")
         libraries = [self.repository.resolve(root, name) for name in settings.get("libs") or ()]
         programs = [Program(self.repository, file, libraries) for file in files if file.suffix == ".jsonnet"]
@@ -282,6 +272,8 @@ class _Source:
         for option, key in (("ext", "extVars"), ("tla", "tlas")):
             for variable in settings.get(key) or ():
                 form = "code" if variable.get("code") else "str"
+                if form == "code" and "import" in str(variable.get("value")):  # it could read any file of the machine
+                    raise RenderError("a variable of Jsonnet imports a file", Fix("Import it in the Jsonnet file"))
                 arguments += [f"--{option}-{form}={variable['name']}={self._expanded(variable.get('value', ''))}"]
 
         def rendered() -> Rendered:

@@ -12,6 +12,7 @@ from quorate.kube.api_resources import resource_of
 from quorate.kube.selectors import matches
 from quorate.model.evidence import is_namespaced
 from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
+from quorate.sources.repository.tree import mapping_at
 from quorate.sources.repository.units import is_workload, key_of
 from quorate.sources.repository.walk import Visit
 
@@ -56,8 +57,10 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
             environments.setdefault(visit.environment, []).append(visit)
         else:
             entries.setdefault(visit.lineage[0], _Entry()).visits.append(visit)
-    if environments:  # beside other destinations of Argo CD, that in which it runs has a name, too
-        managing = {v.lineage[0] for v in visits if v.unit.name.startswith("Application/")}
+    if environments:  # beside others, the cluster in which Argo CD runs has a name too, as has the only one of Flux
+        has_flux = any(v.unit.name.startswith("Kustomization/") for group in environments.values() for v in group)
+        parents = ("Application/",) if has_flux else ("Application/", "Kustomization/")
+        managing = {v.lineage[0] for v in visits if v.unit.name.startswith(parents)}
         for name, group in _split([entries.pop(root) for root in list(entries) if root in managing]).items():
             if any(v.parent and (v.manifests or v.not_judged) for v in group):
                 environments.setdefault(name or "in-cluster", []).extend(group)
@@ -142,27 +145,21 @@ def with_context(selected: Sequence[Manifest], everything: Sequence[Manifest]) -
 
 def _belongs_to(obj: Obj, other: Obj) -> bool:
     is_related = obj["apiVersion"] == other["apiVersion"] and obj["kind"] != other["kind"]
-    return is_related and name_of(other) in _at(obj, "metadata", "labels").values()
+    return is_related and name_of(other) in mapping_at(obj, "metadata", "labels").values()
 
 
 def _selecting(selectors: Sequence[Manifest], workloads: Sequence[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
     """The labels of an operator's pods are not known yet, so its resource goes with what names it."""
     for manifest in selectors:
-        selector = _at(manifest.obj, "spec", "selector")
+        selector = mapping_at(manifest.obj, "spec", "selector")
         selector = {"matchLabels": selector} if manifest.obj["kind"] == "Service" else selector
-        for workload in workloads if _at(selector, "matchLabels") or selector.get("matchExpressions") else ():
+        for workload in workloads if mapping_at(selector, "matchLabels") or selector.get("matchExpressions") else ():
             namespaces = [m.obj["metadata"].get("namespace") for m in (manifest, workload)]
             if all(namespaces) and namespaces[0] != namespaces[1]:
                 continue
-            labels = _at(workload.obj, "spec", "template", "metadata", "labels")
+            labels = mapping_at(workload.obj, "spec", "template", "metadata", "labels")
             try:
                 if name_of(workload.obj) in str(selector) if is_custom(workload.obj) else matches(selector, labels):
                     yield manifest, workload
             except (ValueError, TypeError, KeyError, AttributeError):  # the API server reports what is wrong
                 continue
-
-
-def _at(obj: Obj, *keys: str) -> Obj:
-    for key in keys:
-        obj = value if isinstance(value := obj.get(key), dict) else {}
-    return obj

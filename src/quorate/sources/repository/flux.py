@@ -8,7 +8,6 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.objects import annotations_of, field_at, name_of, namespace_of, spec_of
@@ -19,31 +18,22 @@ from quorate.sources.manifests.programs import RenderError, run
 from quorate.sources.repository import helm_releases
 from quorate.sources.repository.flux_sources import BOOTSTRAP, cluster_of, folder_of
 from quorate.sources.repository.kustomize import INCOMPLETE, Overlay
-from quorate.sources.repository.references import (
-    as_yaml,
-    checkout_of,
-    components_of,
-    data_of,
-    folder_in,
-    look_up,
-    unit_name,
-)
+from quorate.sources.repository.references import as_yaml, checkout_of, components_of, data_of, folder_in, look_up
 from quorate.sources.repository.roots import outermost
-from quorate.sources.repository.tree import Repository, path_of
+from quorate.sources.repository.tree import Repository, full_name, mapping_at, path_of
 from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
 from quorate.sources.repository.unknown_values import placeholder, without_unknown
 
 KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io", "Kustomization")
-OPERATOR = "fluxcd.controlplane.io"
+RESOURCE_SET = ("fluxcd.controlplane.io", "ResourceSet")
+INSTANCE = (("spec",), ("spec", "values", "instance"), ("instance",))
+"""Where flux-operator is configured: in a FluxInstance, in a HelmRelease of its chart, in a file of values."""
 VARIABLE = r"\$\{([A-Za-z_]\w*)(:?[-=])?"
 """A variable's name, and whether it has a default."""
 MASKED = r"\*\*SOPS\*\*|KipTT1BTKio="
 GENERIC_FOLDERS = ("clusters", "cluster", "kubernetes", "k8s", "flux", "flux-system", "gitops", "config", "setup")
 """They are no part of the name of a cluster."""
-BUILD_FIELDS = (
-    *("targetNamespace", "namePrefix", "nameSuffix", "commonMetadata", "images"),
-    *("patches", "patchesStrategicMerge", "patchesJson6902"),
-)
+BUILD_FIELDS = ("targetNamespace", "namePrefix", "nameSuffix", "commonMetadata", "images", "patches")
 
 
 def find(repository: Repository) -> Declared:
@@ -58,29 +48,23 @@ def find(repository: Repository) -> Declared:
 
 def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:
     """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator makes."""
-    instances = [(m.source, _at(m.obj, "spec")) for m in repository.objects(OPERATOR, "FluxInstance")]
-    for file in repository.files:  # the values of the chart flux-instance, in a HelmRelease or beside it
-        if file.suffix == ".yaml" and repository.mentions([file], ["  sync:"]):
-            with suppress(RenderError):
-                values = _at(repository.mapping(file), "spec", "values") or repository.mapping(file)
-                instances.append((f"{repository.shown(file)}:1", _at(values, "instance")))
     roots = []
-    for place, instance in instances:
-        if path := _at(instance, "sync").get("path"):
-            spec = {"path": path, "sourceRef": {"kind": "GitRepository", "name": BOOTSTRAP}}
-            roots.append(Manifest(place, _object(BOOTSTRAP, spec)))
+    for file in (
+        f for f in repository.files if f.suffix == ".yaml" and repository.mentions([f], ["  sync:", '"sync"'])
+    ):
+        documents = [m.obj for m in repository.manifests(file)]
+        with suppress(RenderError):
+            for document in documents or [repository.mapping(file)]:
+                path = next(filter(None, (mapping_at(document, *keys, "sync").get("path") for keys in INSTANCE)), "")
+                spec = {"path": path, "sourceRef": {"kind": "GitRepository", "name": BOOTSTRAP}}
+                is_flux = "fluxcd" in str(document.get("apiVersion", "fluxcd"))
+                roots += [Manifest(f"{repository.shown(file)}:1", _object(BOOTSTRAP, spec))] if path and is_flux else []
     for root in (*roots, *(m for m in repository.objects(*KUSTOMIZATION) if name_of(m.obj) == BOOTSTRAP)):
         with suppress(RenderError):
-            path = str(_at(root.obj, "spec").get("path") or "")
+            path = str(mapping_at(root.obj, "spec").get("path") or "")
             folder = folder_in(repository, checkout_of(repository, root, "", path), path)
-            if "sourceRef" in _at(root.obj, "spec") and any(map(folder.is_relative_to, repository.scope)):
+            if "sourceRef" in mapping_at(root.obj, "spec") and any(map(folder.is_relative_to, repository.scope)):
                 yield folder, root
-
-
-def _at(value: Any, *keys: str) -> Obj:
-    for key in keys:
-        value = value.get(key) if isinstance(value, dict) else None
-    return value if isinstance(value, dict) else {}
 
 
 def _object(name: str, spec: Obj) -> Obj:
@@ -96,7 +80,7 @@ def _cluster(repository: Repository, folder: Path, root: Manifest) -> Unit:
         with suppress(RenderError):  # flux build will say what is wrong
             if repository.file_of(root) in overlay.reads and repository.mentions(overlay.reads, ["postBuild"]):
                 built = (m for m in overlay.build() if isinstance(m, Manifest))
-                return [m for m in built if unit_name(m.obj) == unit_name(root.obj)] or [root]
+                return [m for m in built if full_name(m.obj) == full_name(root.obj)] or [root]
         return [root]
 
     name, reads = repository.shown(folder), frozenset([repository.file_of(root)])
@@ -128,6 +112,10 @@ def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
     components = components_of(repository, folder, spec)
     overlay = Overlay(repository, folder, components)
     built = {field: spec[field] for field in BUILD_FIELDS if spec.get(field)} | {"components": components}
+    older = [{"patch": patch} for patch in spec.get("patchesStrategicMerge") or ()] + (
+        spec.get("patchesJson6902") or []
+    )
+    built["patches"] = [*built.get("patches", ()), *(entry | {"patch": as_yaml(entry["patch"])} for entry in older)]
     variables, assumed = _variables(manifest, context, overlay, json.dumps(built))
     if variables:
         built["postBuild"] = {"substitute": variables}
@@ -136,7 +124,7 @@ def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
         objects = map(_marked_if_encrypted, overlay.build(partial(_build, built), json.dumps(built)))
         return without_unknown(objects, manifest.source, assumed)
 
-    yield Unit(unit_name(manifest.obj), manifest.source, render, overlay.reads, cluster_of(manifest.obj))
+    yield Unit(full_name(manifest.obj), manifest.source, render, overlay.reads, cluster_of(manifest.obj))
 
 
 def _build(spec: Obj, folder: Path) -> str:
@@ -197,8 +185,8 @@ def resource_set(manifest: Manifest, _: Context) -> Declared:
     if re.search("HelmRelease|Kustomization|StatefulSet|[sS]torage", str(spec_of(manifest.obj))):
         step = Fix("Audit the output of flux-operator build resourceset")
         yield NotJudged(
-            unit_name(manifest.obj), manifest.source, "the templates of a ResourceSet are not rendered", step
+            full_name(manifest.obj), manifest.source, "the templates of a ResourceSet are not rendered", step
         )
 
 
-TOOL = Tool(find, {KUSTOMIZATION: kustomization, (OPERATOR, "ResourceSet"): resource_set, **helm_releases.DECLARES})
+TOOL = Tool(find, {KUSTOMIZATION: kustomization, RESOURCE_SET: resource_set, **helm_releases.DECLARES})

@@ -16,8 +16,8 @@ from quorate.sources.manifests.rendering import render
 from quorate.sources.repository.flux_sources import cluster_of, folder_of, source_of
 from quorate.sources.repository.kustomize import is_incomplete
 from quorate.sources.repository.local_charts import chart_files
-from quorate.sources.repository.references import as_yaml, data_of, look_up, parsed, unit_name, values_place
-from quorate.sources.repository.tree import Repository, path_of
+from quorate.sources.repository.references import as_yaml, data_of, look_up, parsed, values_place
+from quorate.sources.repository.tree import Repository, full_name, path_of
 from quorate.sources.repository.units import Context, Declare, Rendered, Unit
 from quorate.sources.repository.unknown_values import (
     NEXT_STEP,
@@ -47,7 +47,7 @@ def helm_release(manifest: Manifest, context: Context) -> Iterator[Unit]:
         values_at=_values_at(manifest, repository),
     )
     chart, unknown, assumed = _with_values(chart, obj, context)
-    name = unit_name(obj)
+    name = full_name(obj)
 
     def rendered() -> Rendered:
         if not unknown:
@@ -186,7 +186,7 @@ def k3s_chart(manifest: Manifest, context: Context) -> Iterator[Unit]:
         place=manifest.source,
         values_at=values_place(layers[-1].source, "spec", "valuesContent"),
     )
-    yield Unit(unit_name(obj), manifest.source, lambda: without_unknown(render(chart), manifest.source))
+    yield Unit(full_name(obj), manifest.source, lambda: without_unknown(render(chart), manifest.source))
 
 
 DECLARES: dict[tuple[str, str], Declare] = {HELM_RELEASE: helm_release, ("helm.cattle.io", "HelmChart"): k3s_chart}

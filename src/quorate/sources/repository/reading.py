@@ -20,9 +20,9 @@ from quorate.sources.repository.environments import DEFAULT, sort_into_environme
 from quorate.sources.repository.kustomize import Overlay, kustomization_in
 from quorate.sources.repository.selection import Selection
 from quorate.sources.repository.tools import TOOLS
-from quorate.sources.repository.tree import Repository, root_of
+from quorate.sources.repository.tree import Repository, full_name, root_of
 from quorate.sources.repository.units import Unit, is_workload
-from quorate.sources.repository.walk import Visit, Walk, full_name
+from quorate.sources.repository.walk import Visit, Walk
 
 VARIABLE = (
     r'"(?:replicas|instances|storage|size|storageClassName|cpu|memory|name|namespace)": "[^"]*?(\$\{\w+\}|\$[A-Z_]{2,})'
@@ -106,12 +106,12 @@ def _unknown(manifest: Manifest, may_have_variables: bool) -> NotJudged | None:
     obj = manifest.obj
     if isinstance(obj.get("sops"), dict):
         stateful = "yes" if is_workload(obj) else unread.stateful_in(json.dumps({"kind": obj["kind"]}))
-        return NotJudged(full_name(manifest), manifest.source, "it is encrypted with SOPS", unread.decrypt(), stateful)
+        return NotJudged(full_name(obj), manifest.source, "it is encrypted with SOPS", unread.decrypt(), stateful)
     if obj["kind"] == "Template" and "objects" in obj:
-        return unread.template(full_name(manifest), manifest.source, json.dumps(obj), "of OpenShift")
+        return unread.template(full_name(obj), manifest.source, json.dumps(obj), "of OpenShift")
     is_judged = may_have_variables and not manifest.chart and (is_workload(obj) or obj["kind"] == "PodDisruptionBudget")
     if is_judged and (variable := re.search(VARIABLE, text := json.dumps(obj))):
-        return unread.template(full_name(manifest), manifest.source, text, f"with {variable[1]}, which nothing sets")
+        return unread.template(full_name(obj), manifest.source, text, f"with {variable[1]}, which nothing sets")
     return None
 
 

@@ -20,11 +20,6 @@ ENCRYPTED = ("ENC[", "**SOPS**")
 """How a value begins that SOPS has encrypted, in a file and in the output of flux build."""
 
 
-def unit_name(obj: Obj) -> str:
-    """Return "KIND/NAMESPACE/NAME", or "KIND/NAME"."""
-    return "/".join(filter(None, (obj["kind"], namespace_of(obj), name_of(obj))))
-
-
 def look_up(context: Context, group: str, kind: str, namespace: str, name: str) -> Manifest | None:
     """Return an object of the environment; else that of the whole repository, unless several differ.
 

@@ -244,6 +244,18 @@ def mappings_in(value: object) -> list[Obj]:
     return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
 
+def mapping_at(value: object, *keys: str) -> Obj:
+    """Return the mapping at a path; {} if something else is there or on the way."""
+    for key in keys:
+        value = value.get(key) if isinstance(value, dict) else None
+    return value if isinstance(value, dict) else {}
+
+
+def full_name(obj: Obj) -> str:
+    """Return "KIND/NAMESPACE/NAME", or "KIND/NAME" if the object names no namespace."""
+    return "/".join(str(part) for part in (obj["kind"], obj["metadata"].get("namespace"), name_of(obj)) if part)
+
+
 def root_of(paths: Sequence[Path]) -> Path:
     """Return the root of the Git repository that has these paths.
 

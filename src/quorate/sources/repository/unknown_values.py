@@ -17,7 +17,7 @@ from quorate.model.custom_resources import looks_stateful
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, is_custom
 from quorate.model.not_judged import NotJudged
-from quorate.sources.repository.references import unit_name
+from quorate.sources.repository.tree import full_name
 from quorate.sources.repository.units import Rendered
 
 PREFIX = "unknown--"
@@ -99,9 +99,9 @@ def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ())
         if isinstance(item, NotJudged) or item.skipped:
             yield item
         elif is_stateful(item.obj):
-            reasons = (f"{unit_name(part)}: {reason}" for part, reason in unknown if _belongs_to(part, item.obj))
+            reasons = (f"{full_name(part)}: {reason}" for part, reason in unknown if _belongs_to(part, item.obj))
             if reason := decisive_unknown(spec_of(item.obj)) or next(reasons, ""):
-                yield NotJudged(unit_name(item.obj), place if item.chart else item.source, reason, NEXT_STEP, "yes")
+                yield NotJudged(full_name(item.obj), place if item.chart else item.source, reason, NEXT_STEP, "yes")
             else:
                 yield replace(item, warnings=(*item.warnings, *(f"{place}: {text}" for text in assumed)))
                 assumed = ()
@@ -110,7 +110,7 @@ def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ())
         ):
             yield item
         else:
-            yield NotJudged(unit_name(item.obj), item.source, reason, NEXT_STEP, "maybe" if item.obj in parts else "no")
+            yield NotJudged(full_name(item.obj), item.source, reason, NEXT_STEP, "maybe" if item.obj in parts else "no")
 
 
 def _belongs_to(part: Obj, workload: Obj) -> bool:

@@ -12,7 +12,7 @@ from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.programs import RenderError, side_by_side
 from quorate.sources.repository.selection import Selection
-from quorate.sources.repository.tree import Repository, group_and_kind
+from quorate.sources.repository.tree import Repository, full_name, group_and_kind
 from quorate.sources.repository.units import Declared, Tool, Unit, kinds_in
 from quorate.system.parallel import cores
 
@@ -204,7 +204,7 @@ class Walk:
         except _NotYetError:
             return False
         except (RenderError, ManifestError, *MALFORMED) as error:
-            declared = [_failure(error, full_name(manifest), manifest.source)]
+            declared = [_failure(error, full_name(manifest.obj), manifest.source)]
         for found in declared:
             self._add(found, declaration.visit, declaration.found)
         return True
@@ -235,9 +235,3 @@ def _failure(error: Exception, name: str, place: str) -> NotJudged:
         return error.not_judged(name, place)
     reason = f"a field is missing or has a wrong type ({error!r})" if isinstance(error, MALFORMED) else str(error)
     return NotJudged(name, place, reason, Fix("Repair the YAML"))
-
-
-def full_name(manifest: Manifest) -> str:
-    """Return "KIND/NAMESPACE/NAME", or "KIND/NAME" if the object names no namespace."""
-    obj = manifest.obj
-    return "/".join(str(part) for part in (obj["kind"], obj["metadata"].get("namespace"), name_of(obj)) if part)
