@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import lru_cache
 from string import ascii_lowercase
 from typing import Any
 
@@ -21,9 +22,11 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import prepare
 from quorate.kube import Obj, quantity
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import annotations_of, name_of, with_spec, without
+from quorate.kube.names import HOSTNAME
+from quorate.kube.objects import annotations_of, field_at, name_of, with_spec, without
 from quorate.kube.pod import totals
 from quorate.kube.regexes import lazy_regex
+from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.manifests import Manifest
 from quorate.model.workload import RESOURCES, namespace_of, pod_labels
@@ -86,18 +89,23 @@ class Describer:
         self._server = BareServer()
         self._valid: dict[bytes, bool] = {}
         self._models: dict[bytes, tuple[list[Application], str]] = {}
+        self._descriptions: dict[bytes, Description | None] = {}
 
     def describe(self, objects: Sequence[Obj], mentioned: str = "") -> Description | None:
         """Return None if the objects must be simulated as they are. Names that the text `mentioned` has are kept."""
         with suppress(RehearsalError, *MALFORMED_ERRORS):
-            if all(map(self._is_valid, objects)):
-                applications, model = self._model(objects)
-                patterns = [p for a in applications for w in a.workloads for p in patterns_of(w.recognised.software)]
-                words = {*re.findall(r"[a-z]+", " ".join(patterns).lower()), *(a.software.id for a in applications)}
-                names = [n for n in _names(objects) if n not in words and not _mentions(mentioned, n)]
-                description = _with_canonical_names(_reduced(objects, patterns, names), names)
-                if description.restored(self._model(description.objects)[1]) == model:
-                    return description
+            if not all(map(self._is_valid, objects)):
+                return None
+            applications, model = self._model(objects)
+            patterns = [p for a in applications for w in a.workloads for p in patterns_of(w.recognised.software)]
+            # A name such as "primary" may tell a role.
+            words = {*_words(" ".join(patterns)), *(a.software.id for a in applications)}
+            names = [n for n in _names(objects) if n not in words and not _mentions(mentioned, n)]
+            if (key := orjson.dumps((objects, names))) not in self._descriptions:
+                description = _with_canonical_names(_reduced(objects, patterns), names)
+                is_alike = description.restored(self._model(description.objects)[1]) == model
+                self._descriptions[key] = description if is_alike else None
+            return self._descriptions[key]
         return None
 
     def applications(self, objects: Sequence[Obj]) -> list[Application]:
@@ -139,11 +147,13 @@ def _facts(application: Application) -> Iterator[object]:
 # What no drill notices.
 
 
-def _reduced(objects: Sequence[Obj], patterns: Sequence[str], names: Sequence[str]) -> list[Obj]:
+def _reduced(objects: Sequence[Obj], patterns: Sequence[str]) -> list[Obj]:
+    hosts = [name_of(o) for o in objects if o["kind"] in (*RESOURCES, "Service")]
+
     def blank(key: str, text: str) -> str:
         """Return "x" for a value that tells nothing about the software or its members, such as a password."""
-        matches = (_groups(p, f"{key}={text}\n{text}") == _groups(p, f"{key}=x\nx") for p in patterns)
-        return "x" if not any(name in text for name in names) and all(matches) else text
+        agree = (_groups(p, f"{key}={text}\n{text}") == _groups(p, f"{key}=x\nx") for p in patterns)
+        return "x" if not any(_mentions(text, host) for host in hosts) and all(agree) else text
 
     selected = " ".join(repr(v) for o in objects for v in _selectors(o))
     # The size of a claim decides which of the given volumes it gets.
@@ -242,8 +252,20 @@ def _with_plain_requests(objects: list[Obj]) -> list[Obj]:
     )
     if load > 1 and [w["kind"] for w in workloads] != ["StatefulSet"]:
         return objects
-    cpu = quantity.from_milli(quantity.milli(CPU) // int(pods[0] / load)) if load > 1 else ""
+    is_tight = load > 1 and not _has_nodes_of_its_own(workloads[0])
+    cpu = quantity.from_milli(quantity.milli(CPU) // int(pods[0] / load)) if is_tight else ""
     return [_asking_for(cpu, o) if o["kind"] in RESOURCES else o for o in objects]
+
+
+def _has_nodes_of_its_own(obj: Obj) -> bool:
+    """Whether required anti-affinity allows only one of its pods on a node."""
+    rules = field_at(obj, "spec", "template", "spec", "affinity", "podAntiAffinity")
+    return any(
+        term.keys() == {"topologyKey", "labelSelector"}
+        and term["topologyKey"] == HOSTNAME
+        and matches(term["labelSelector"], pod_labels(obj))
+        for term in rules.get("requiredDuringSchedulingIgnoredDuringExecution") or ()
+    )
 
 
 def _asking_for(cpu: str, obj: Obj) -> Obj:
@@ -305,8 +327,13 @@ def _with_canonical_names(objects: list[Obj], wanted: Sequence[str]) -> Descript
     )
 
 
+@lru_cache(maxsize=64)
+def _words(text: str) -> frozenset[str]:
+    return frozenset(re.findall(r"[a-z]+", text.lower()))
+
+
 def _word(name: str) -> str:
-    return rf"(?<![A-Za-z0-9]){name}(?![A-Za-z0-9])"
+    return rf"(?<![A-Za-z0-9]){re.escape(name)}(?![A-Za-z0-9])"
 
 
 def _mentions(text: str, name: str) -> bool:

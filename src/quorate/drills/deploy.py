@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from quorate.drills.errors import RehearsalError
 from quorate.drills.members import zone_of
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
-from quorate.drills.runner import not_ready_reason
+from quorate.drills.runner import not_ready_reason, skip_idle_seconds
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, by_kind
@@ -236,6 +236,9 @@ def _wait_until_serving(world: World, applications: list[SimulatedApplication], 
                 _cordon(client, nodes[last : last + 1], True)
             _cordon(client, nodes[following : following + 1] or nodes, None)
             last = following
+        elif not (has_several and is_waiting):
+            skip_idle_seconds(world, deadline)
+            continue
         # Before the next pods are created, those that wait have a node.
         world.run_for(SECOND // 10 if has_several and is_waiting else SECOND)
     _cordon(client, nodes, None)

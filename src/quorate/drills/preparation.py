@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from quorate.drills.cluster import (
     DEFAULT_CLUSTER,
@@ -27,6 +28,7 @@ from quorate.model.operators.translation import Translation, in_place_of_resourc
 from quorate.model.references import DRIVER, in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import is_rehearsed, shared_claim
+from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.world import World, WorldConfig, create_world
 
 SPARE = 2
@@ -74,7 +76,7 @@ class WorldFactory:
             observed=self.observed,
             leader_election=self.monitored,
         )
-        world = create_world(self.seed, config)
+        world = _empty_world(self.seed, config).load()
         self._configure(world, capacity)
         shares = any(m.obj["kind"] == "Deployment" and is_rehearsed(m.obj) and shared_claim(m.obj) for m in given)
         if shares or self.monitored:
@@ -111,6 +113,12 @@ class WorldFactory:
         for name, is_default in (("standard", "false"), ("topology-aware", "true")):
             meta = {"annotations": {DEFAULT_CLASS: is_default}}
             client.patch("storageclasses.storage.k8s.io", "", name, {"metadata": meta})
+
+
+@lru_cache(maxsize=4)
+def _empty_world(seed: int, config: WorldConfig) -> Checkpoint[World]:
+    """To copy a world takes a third of the time to create it."""
+    return Checkpoint(create_world(seed, config))
 
 
 def attach_volumes(world: World) -> None:

@@ -387,12 +387,17 @@ class DrillRunner:
         """
         deadline: Instant = self.world.now + parse_duration(within)
         while not condition():
-            now, due = self.world.now, self.world.loop.next_due()
-            if now >= deadline:
+            if self.world.now >= deadline:
                 return False
-            until = deadline if due is None else min(due, deadline)
-            self.world.run_for(max(1, -((now - until) // SECOND)) * SECOND)
+            skip_idle_seconds(self.world, deadline)
         return True
+
+
+def skip_idle_seconds(world: World, deadline: Instant) -> None:
+    """Run for whole seconds, at least one, until something has happened or the deadline is reached."""
+    due = world.loop.next_due()
+    until = deadline if due is None else min(due, deadline)
+    world.run_for(max(1, -((world.now - until) // SECOND)) * SECOND)
 
 
 def _started(pod: Obj) -> list[str]:

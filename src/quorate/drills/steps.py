@@ -395,8 +395,11 @@ def evict_until_gone(
 
     on_answer   gets each pod with the reason why its eviction is refused; "" if it is not
     """
+    asked_at = None
     while pods := left():
-        for pod in (pod for pod in pods if not is_terminating(pod)):
+        # While nothing has changed, the answers are decided.
+        has_changed, asked_at = world.revision != asked_at, world.revision
+        for pod in (pod for pod in pods if has_changed and not is_terminating(pod)):
             try:
                 client.evict(pod["metadata"]["namespace"], name_of(pod))
                 on_answer(pod, "")

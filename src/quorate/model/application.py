@@ -287,7 +287,7 @@ class Application:
 
     # -- what its software can do
 
-    @property
+    @cached_property
     def start(self) -> Duration:
         """How long a member's process opens its data and joins the others before it takes part."""
         stated = self.workloads[0].stated_duration(START)

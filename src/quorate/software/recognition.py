@@ -1,13 +1,26 @@
 """Find out which software a StatefulSet runs, and read its settings from the manifests."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from math import prod
 
 from quorate.kube.config import listed
 from quorate.software.configuration import Configuration, accompanies, has_pattern, names_server
-from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Time, Wait, catalogue, settings_in
+from quorate.software.entry import (
+    Catalogue,
+    ManualStep,
+    Setting,
+    Sign,
+    Software,
+    Tells,
+    Time,
+    Wait,
+    catalogue,
+    per_catalogue,
+    settings_in,
+)
 
 UNKNOWN = "unknown"
 """The entry for software that is not recognised: only what Kubernetes can tell counts."""
@@ -111,18 +124,28 @@ def recognise(configuration: Configuration) -> Recognised:
     The image of the server counts. Texts and ports alone count only if no image is known: else they may be those of a cache or
     database that accompanies an application. Ports are a guess, which counts only if there is no other sign.
     """
-    entries = catalogue().values()
-    known = {name for software in entries for sign in software.recognise for name in sign.images}
     images = [image for i, image in enumerate(configuration.images) if i == 0 or not accompanies(image)]
-    servers = [image for image in images if any(names_server(image, name) for name in known)]
+    servers = [image for image in images if image and _signs()(image)]
     if servers and servers[0] != configuration.images[0]:
         return as_software(catalogue()[UNKNOWN], configuration, "")
     server = servers[0] if servers else ""
-    signs = [(software, sign) for software in entries for sign in software.recognise]
-    for software, sign in sorted(signs, key=lambda s: not (s[1].images or s[1].text)):
+    for software, sign in _signs()(server):
         if by := _matches(sign, server, configuration):
             return as_software(software, configuration, by)
     return as_software(catalogue()[UNKNOWN], configuration, "")
+
+
+@per_catalogue
+def _signs(entries: Catalogue) -> Callable[[str], list[tuple[Software, Sign]]]:
+    """Return a function that gives the signs that name an image, and for "" those that name none; ports alone last."""
+    signs = [(software, sign) for software in entries.values() for sign in software.recognise]
+    signs.sort(key=lambda s: not (s[1].images or s[1].text))
+
+    @lru_cache(maxsize=1024)
+    def of_image(image: str) -> list[tuple[Software, Sign]]:
+        return [s for s in signs if (any(names_server(image, n) for n in s[1].images) if image else not s[1].images)]
+
+    return of_image
 
 
 def as_software(software: Software, configuration: Configuration, by: str) -> Recognised:
@@ -133,10 +156,6 @@ def as_software(software: Software, configuration: Configuration, by: str) -> Re
 
 def _matches(sign: Sign, server: str, configuration: Configuration) -> str:
     """Return by what the sign recognises the software; "" if it does not."""
-    if sign.images and not any(names_server(server, name) for name in sign.images):
-        return ""
-    if server and not sign.images:
-        return ""
     if not set(sign.ports) <= configuration.ports:
         return ""
     found = configuration.find(sign.text, own=not server) if sign.text else None
