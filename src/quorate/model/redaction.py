@@ -209,7 +209,7 @@ def sanitize_data(value: Any, name: str = "") -> Any:
     if isinstance(value, Mapping):
         variable = value.get("name")  # as in the env of a container
         return {
-            sanitize_data(key): sanitize_data(
+            _sanitized_key(key): sanitize_data(
                 item, variable if key == "value" and isinstance(variable, str) else str(key)
             )
             for key, item in value.items()
@@ -222,6 +222,9 @@ def sanitize_data(value: Any, name: str = "") -> Any:
         )  # ["--password", "a"]
         return [sanitize_data(item, flag) for item, flag in zip(value, flags, strict=False)]
     return value
+
+
+_sanitized_key = lru_cache(maxsize=1024, typed=True)(sanitize_data)
 
 
 def is_secret(name: str, value: str) -> bool:

@@ -4,12 +4,11 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.preparation import PreparedManifests
 from quorate.drills.timeline import Timeline
-from quorate.drills.trial import NO_RECORDING, DrillResult, Mapper, Recording, Trial, drill_tasks, run_drill
+from quorate.drills.trial import NO_RECORDING, DrillResult, Mapper, Recording, Trial, drill_tasks
 from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
 from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
@@ -17,6 +16,7 @@ from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import Judged, NotJudged, exit_code, merge_environments
 from quorate.model.operators.translation import Translation
 from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
+from quorate.rehearse.cached_drills import deploy_once, run_drills
 from quorate.rehearse.cautions import cautions, operator_cautions, warning_text
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
 from quorate.rehearse.operator_fixes import for_resources
@@ -156,18 +156,19 @@ def rehearse_prepared(
     """Run the drills; with `prove`, also with the fixes. Raises RehearsalError if the manifests cannot be deployed."""
     manifests = prepared.manifests
     make_world = replace(prepared.factory, seed=seed, observed=recording.trace or recording.scrape is not None)
+    trial = Trial(make_world, judgement)
     on_progress("deploying the workload")
     try:
-        deployed = deploy(make_world(manifests), manifests, judgement)
+        deployed = deploy_once(trial, manifests)
     except NothingToRehearseError:
         raise NothingToRehearseError(nothing_to_rehearse(prepared.latest, prepared.skipped)) from None
     tasks = drill_tasks(deployed, drills, recording)
     results: list[DrillResult] = []
     on_progress(f"0 of {len(tasks)} drills done")
-    for result in mapper(run_drill, tasks):
+    for result in run_drills(tasks, mapper):
         results.append(result)
         on_progress(f"{len(results)} of {len(tasks)} drills done")
-    outcomes, trial = tuple(r.outcome for r in results), Trial(make_world, judgement)
+    outcomes = tuple(r.outcome for r in results)
     found = (*cautions(manifests, deployed.workloads), *operator_cautions(prepared.translations))
     fixes = evaluate_fixes(trial, deployed, manifests, drills, outcomes, mapper, on_progress) if prove else None
     return Report(

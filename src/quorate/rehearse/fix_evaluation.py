@@ -9,7 +9,7 @@ from typing import Any
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import drill_named
-from quorate.drills.trial import Mapper, Trial, drill_task, run_drill
+from quorate.drills.trial import Mapper, Trial, drill_task
 from quorate.drills.verdict import Case, Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.kube import Obj
 from quorate.kube.objects import spec_of
@@ -18,6 +18,7 @@ from quorate.model.fix import ChartValues, Create, Edit, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
 from quorate.model.workload import is_rehearsed, named_claims, namespace_of, pod_labels, title_of
+from quorate.rehearse.cached_drills import deploy_all, run_drills
 from quorate.rehearse.fixes import Manifests, Proposal, can_change, combine, with_edits, with_fixes
 
 # Which StatefulSets a fix for one of them can affect: those that a selector, a governing Service or a claim connects with it.
@@ -192,7 +193,7 @@ def _starts_that_fail(
     tasks = [
         drill_task(deployed, a.title, start) for a in deployed.workloads if unpublished & {w.title for w in a.workloads}
     ]
-    return [result.outcome for result in mapper(run_drill, tasks) if result.outcome.recovery is None]
+    return [result.outcome for result in run_drills(tasks, mapper) if result.outcome.recovery is None]
 
 
 def _failing_groups(groups: Sequence[frozenset[str]], outcomes: Sequence[Outcome]) -> int:
@@ -290,7 +291,7 @@ class FixEvaluator:
     def _deploy(self, variants: Sequence[FixIds]) -> None:
         new = [ids for ids in dict.fromkeys(variants) if ids not in self._worlds]
         manifests = [tuple(filter(self._is_deployed, self._with_fixes(ids))) for ids in new]
-        self._worlds.update(zip(new, self.mapper(self.trial, manifests), strict=True))
+        self._worlds.update(zip(new, deploy_all(self.trial, manifests, self.mapper), strict=True))
 
     def _is_deployed(self, manifest: Manifest) -> bool:
         return not self.sets or not is_rehearsed(manifest.obj) or title_of(manifest.obj) in self.sets
@@ -307,7 +308,7 @@ class FixEvaluator:
             for case, key in keys[ids].items()
             if key not in self._tried
         }
-        results = self.mapper(run_drill, list(tasks.values()))
+        results = run_drills(list(tasks.values()), self.mapper)
         self._tried.update((key, result.outcome) for key, result in zip(tasks, results, strict=True))
         is_deployable = {ids: self._worlds.get(ids, self.deployed) is not None for ids in keys}
         return [{case: self._tried[key] for case, key in keys[ids].items() if is_deployable[ids]} for ids in variants]

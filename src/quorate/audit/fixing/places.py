@@ -17,6 +17,7 @@ from quorate.model.finding import Finding
 from quorate.model.fix import Edit, ObjectRef, item_name
 from quorate.model.manifests import Manifest, ValuesPlace
 from quorate.sources.manifests.files import read_bytes
+from quorate.system.cache import content_key, load_as, store_value
 
 Texts = Callable[[str], str]
 """Returns the text of a file."""
@@ -136,5 +137,10 @@ def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
             finding = replace(finding, fix=replace(finding.fix, steps=tuple(steps)))
     if at is None or not texts(at.file):
         return finding
-    _, line = max((line_of(texts(at.file), at.line, (*at.path, *p)) for p in paths or [()]), key=lambda pair: pair[0])
+    # To parse each file again would take a fifth of an audit whose proofs are in the cache.
+    if (line := load_as(int, key := content_key(line_of, texts(at.file), at.line, at.path, paths))) is None:
+        _, line = max(
+            (line_of(texts(at.file), at.line, (*at.path, *p)) for p in paths or [()]), key=lambda pair: pair[0]
+        )
+        store_value(key, line)
     return replace(finding, place=f"{at.file}:{line}")

@@ -476,7 +476,7 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
 
 
 def _start_at_once(trial: Trial) -> Simulated:
-    early = trial.measure(_started_early, int, trial.objects)
+    early = trial.measure(_started_early, int, [o for o in trial.objects if o["kind"] != "PodDisruptionBudget"])
     if early < 2:
         return refuted("the members start one after the other", "first-start")
     return Simulated(f"{early} members start before any is ready", "first-start")

@@ -20,6 +20,7 @@ from quorate.model.command import Command, Syntax
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.engine import rehearse_prepared
+from quorate.system.cache import cache_disabled
 from quorate.system.files import try_lock
 
 # Which rehearsals a sweep plays: seeds x combinations of parameters.
@@ -197,7 +198,10 @@ class CaseTask:
 def play(task: CaseTask) -> CaseResult:
     """Deploy the manifests once, and run every drill in a copy of that world."""
     try:
-        report = rehearse_prepared(task.prepared, task.drills, seed=task.seed, judgement=task.judgement, prove=False)
+        with cache_disabled():  # thousands of seeds would displace all else, and a sweep has its journal
+            report = rehearse_prepared(
+                task.prepared, task.drills, seed=task.seed, judgement=task.judgement, prove=False
+            )
     except RehearsalError as error:
         return CaseResult(error=str(error), deployed=False)
     except Exception as error:  # one rehearsal must not end the others
