@@ -1,6 +1,7 @@
 """Runs the given benchmarks, by default all: python -m bench [NAME ...]."""
 
 import importlib
+import os
 import platform
 import sys
 from pathlib import Path
@@ -10,7 +11,7 @@ from quorate.system.memory import collect_seldom
 
 def machine() -> str:
     """Describe the machine: processor, cores, Python version."""
-    cores = len(__import__("os").sched_getaffinity(0))
+    cores = len(os.sched_getaffinity(0))
     model = next(
         (
             line.partition(":")[2].strip()
@@ -24,6 +25,7 @@ def machine() -> str:
 
 def main() -> None:
     collect_seldom()  # as the command line does
+    os.environ["QUORATE_CACHE_DIR"] = os.devnull  # it cannot be written, so a repetition measures the same work
     names = sys.argv[1:] or sorted(f.stem for f in Path(__file__).parent.glob("[!_]*.py"))
     print(f"# {machine()}")
     for name in names:

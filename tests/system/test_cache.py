@@ -5,12 +5,13 @@ import shutil
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from quorate.system import cache
-from quorate.system.cache import cache_disabled, cache_folder, cache_key, load, store
+from quorate.system.cache import cache_disabled, cache_folder, cache_key, content_key, load, load_as, store, store_value
 
 KEY = cache_key("a", versioned=False)
 
@@ -101,3 +102,19 @@ def test_the_version_changes_with_a_data_file_and_not_with_the_place(tmp_path):
         return subprocess.check_output([sys.executable, "-c", script], text=True)
 
     assert version(tmp_path / "a", "1") == version(tmp_path / "b", "1") != version(tmp_path / "c", "2")
+
+
+def test_the_key_of_values_follows_their_content_and_not_their_identity():
+    shared = {"a": [1]}
+    assert content_key([shared, shared], {"x", "y"}) == content_key([{"a": [1]}, {"a": [1]}], {"y", "x"})
+    different = [partial(load, "a"), partial(load, "b"), partial(store, "a"), Path("a"), Path("b"), b"a"]
+    assert len({*map(content_key, different)} - {None}) == len(different)
+
+
+def test_what_has_hidden_state_has_no_key():
+    assert content_key(lambda: KEY) is None
+
+
+def test_a_value_of_another_type_is_ignored():
+    store_value(KEY, {"a": 1})
+    assert (load_as(dict[str, int], KEY), load_as(list[int], KEY)) == ({"a": 1}, None)

@@ -29,7 +29,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.manifests import Manifest
-from quorate.model.workload import RESOURCES, namespace_of, pod_labels
+from quorate.model.workload import MADE_FROM, RESOURCES, namespace_of, pod_labels
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 from quorate.software.configuration import contents_of
 from quorate.software.entry import patterns_of
@@ -58,7 +58,7 @@ NAMING_LABELS = ("app.kubernetes.io/instance", "release", "app")
 MAPS = frozenset({"labels", "matchLabels", "selector", "data", "stringData"})
 RENAMED = MAPS | {
     *("name", "namespace", "namespaces", "serviceName", "serviceAccountName", "claimName", "secretName"),
-    *("port", "targetPort", "value", "values", "command", "args"),
+    *("port", "targetPort", "value", "values", "command", "args", MADE_FROM),
 }
 """Fields that give a name, refer to one, or are free text."""
 UNRELATED = frozenset({"image", "mountPath", "subPath", "path"})
@@ -309,12 +309,7 @@ def _with_canonical_names(objects: list[Obj], wanted: Sequence[str]) -> Descript
         elif isinstance(value, list):
             return [walk(item, field) for item in value]
         elif isinstance(value, dict):
-            # The kubelet reads the commands of hooks, and any key can stand in a map.
-            is_opaque = field in ("lifecycle", "annotations", "nodeSelector")
-            return {
-                k: walk(v, field if is_opaque or (field in MAPS and isinstance(v, str)) else k)
-                for k, v in value.items()
-            }
+            return {key: walk(item, _field(field, key, item)) for key, item in value.items()}
         return value
 
     if CANONICAL.search(orjson.dumps(objects).decode()):
@@ -325,6 +320,14 @@ def _with_canonical_names(objects: list[Obj], wanted: Sequence[str]) -> Descript
         if kept
         else Description(tuple(renamed), names)
     )
+
+
+def _field(parent: str, key: str, value: Any) -> str:
+    """Return the field that a value counts as. The key of a map tells nothing, and the kubelet reads the command of a hook."""
+    is_entry = (
+        isinstance(value, str) and key != MADE_FROM and (parent in MAPS or parent in ("annotations", "nodeSelector"))
+    )
+    return parent if is_entry or parent == "lifecycle" else key
 
 
 @lru_cache(maxsize=64)
