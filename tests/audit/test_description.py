@@ -132,7 +132,7 @@ def test_a_name_stays_that_an_unknown_field_mentions() -> None:
 
 def test_a_name_that_tells_a_role_is_not_replaced() -> None:
     def mongo(obj: Obj, _: Obj, container: Obj) -> None:
-        container.update(image="mongo:8", args=["--replSet", "rs0"])
+        container.update(image="mongo:8", args=["--replSet", "rs0"], env=[])
         obj["spec"]["serviceName"] = "members"
 
     def replica_set(second: str) -> list[Obj]:

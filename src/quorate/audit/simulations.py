@@ -290,7 +290,7 @@ class CachingSimulator(WorldSimulator):
         workload: str,
     ) -> T:
         key = content_key(type(simulator), experiment, objects, workload, self._catalogue)
-        known = (key and self._results.get(key)) or load_as(tuple[kind | None, str], key)
+        known: Any = (key and self._results.get(key)) or load_as(tuple[kind | None, str], key)
         if not known:
             try:
                 known = simulator.measure(experiment, kind, objects, workload), ""
