@@ -69,7 +69,7 @@ def test_the_keys_of_the_component_come_first() -> None:
     assert usual_values("affinity", {"a": 1}, chart, {"replica"})[:3] == [
         {"replica": {"podAntiAffinityPreset": "hard"}},
         {"replica": {"affinity": {"a": 1}}},
-        {"replica": {"affinity": "a: 1\n"}},
+        {"affinity": {"a": 1}},
     ]
 
 

@@ -91,6 +91,12 @@ BUDGETS = {
         "{{- with .Values.evictions }}\nBUDGET{{ toYaml . | indent 2 }}\n{{- end }}",
         "evictions: {maxUnavailable: 1}",
     ),
+    "computed keys, and a named template that answers": (
+        "{wanted: false, limits: {}}",
+        '{{- define "on" -}}{{ if .Values.wanted }}true{{ end }}{{- end }}\n{{- if eq (include "on" .) "true" }}\n'
+        "BUDGET  {{- range $key, $value := .Values.limits }}\n  {{ $key }}: {{ $value }}\n  {{- end }}\n{{- end }}",
+        "{wanted: true, limits: {maxUnavailable: 1}}",
+    ),
     "a variable, a mode and a negation": (
         "ha: {mode: none, skip: true}",
         '{{- $ha := .Values.ha }}\n{{- if and (eq $ha.mode "quorum") (not $ha.skip) }}\nBUDGET  maxUnavailable: 1\n{{- end }}',

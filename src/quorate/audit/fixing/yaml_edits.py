@@ -2,10 +2,13 @@
 
 import json
 import re
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
+from functools import lru_cache
+from operator import itemgetter
 from typing import Any, Literal
 
 import yaml
@@ -115,12 +118,20 @@ Key = str | int
 
 def _document_at(text: str, line: int) -> tuple[Node, str, int] | None:
     """Return the document that has this line or follows it: (its root, its text, the line on which that begins)."""
-    first, done = 1, 0
+    parts = _documents(text)
+    position = bisect_left(parts, line, key=itemgetter(0))
+    return (parse(parts[position][1]), *parts[position][1:]) if position < len(parts) else None
+
+
+@lru_cache(maxsize=8)
+def _documents(text: str) -> list[tuple[int, str, int]]:
+    """Return (last line, text, first line) of those that are not empty. A file may have hundreds, each with a finding."""
+    parts, first, done = [], 1, 0
     for start, end, _ in document_spans(text):
         first, done, part = first + text.count("\n", done, start), start, text[start:end]
-        if first + part.rstrip().count("\n") >= line and re.search(r"(?m)^\s*[^\s#]", part):
-            return parse(part), part, first
-    return None
+        if re.search(r"(?m)^[ \t]*[^\s#]", part):
+            parts.append((first + part.rstrip().count("\n"), part, first))
+    return parts
 
 
 def _child(node: Node, key: Key) -> tuple[Node, Node] | None:

@@ -18,7 +18,6 @@ from quorate.sources.chart_values.templates import ANY, Conditions, Logic, Outpu
 Keys = tuple[str, ...]
 Settings = dict[Keys, Any]
 """Values by their paths. None removes a value."""
-SWITCH = lazy_regex(r"(?i)enable|create|^use")
 AMOUNT = lazy_regex(r"\d+%?")
 CHOSEN_BY_CHART = frozenset({"selector", "labelSelector", "metadata"})
 
@@ -189,7 +188,8 @@ class TemplateValues:
 
     def _fitting(self, path: Keys, name: str) -> list[Output]:
         """Return what is written under this key of the field `name`, first where most of the keys above it agree."""
-        found = (o for o in self.outputs if o.keys[-1:] == path[-1:] and (not name or name in o.keys))
+        outputs = (_with_key(o, path[-1]) if o.keys[-2:] == (*path[-2:-1], ANY) and path else o for o in self.outputs)
+        found = (o for o in outputs if o.keys[-1:] == path[-1:] and (not name or name in o.keys))
         agreeing = [(sum(1 for _ in takewhile(bool, map(str.__eq__, o.keys[::-1], path[::-1]))), o) for o in found]
         best = max((number for number, _ in agreeing), default=0)
         return [output for number, output in agreeing if number == best]
@@ -240,6 +240,8 @@ class TemplateValues:
 
     def _making(self, value: Value, is_true: bool, settings: Settings) -> Settings | None:
         """Return the further values that make an expression true or false. What is not understood needs none."""
+        if is_true and (answers := [o.conditions for o in value if o.term == "true" and o.conditions and not o.keys]):
+            return self._either([self._solve(_Way({}, conditions)) for conditions in answers], needs_all=False)
         terms = [None if o.keys else o.term for o in value]
         return self._either([self._making_term(term, is_true, settings) for term in terms], needs_all=not is_true)
 
@@ -258,12 +260,23 @@ class TemplateValues:
         if keys in settings:
             return None
         if is_true:
-            return {keys: True} if current is False or (current is None and SWITCH.search(keys[-1])) else None
+            return {keys: True} if current is False or (current is None and self._is_switch(keys)) else None
         # What else the user has set, such as an affinity or an existing PVC, is never given up.
         return {keys: False} if current is True else {keys: None} if AMOUNT.fullmatch(str(current)) else None
 
+    def _is_switch(self, keys: Keys) -> bool:
+        """Whether the template only asks if there is such a value."""
+        has_parts = any(path[: len(keys)] == keys != path for path in self.mentioned)
+        return not has_parts and not any(o.term == Path(("Values", *keys)) for o in self.outputs)
+
     def _making_equal(self, arguments: Sequence[Value], is_equal: bool, settings: Settings) -> Settings | None:
-        texts = [a[0].term for a in arguments if len(a) == 1 and isinstance(a[0].term, str)]
+        texts = [a[0].term for a in arguments if len(a) == 1 and isinstance(a[0].term, str) and not a[0].conditions]
+        if (
+            texts == ["true"]
+            and is_equal
+            and (answer := [o for a in arguments for o in a if o.term == "true" and o.conditions])
+        ):
+            return self._making(answer, True, settings)
         paths = [keys for argument in arguments for o in argument if (keys := self.keys_of(o.term))]
         if not texts or len(paths) != 1:
             return {}
@@ -283,6 +296,13 @@ class TemplateValues:
     def _with(self, settings: Settings, keys: Keys) -> Any:
         own = (nested(path, value) for path, value in settings.items() if path[0] == keys[0])
         return value_at(merged(({keys[0]: self.values.get(keys[0])}, *own)), keys)
+
+
+def _with_key(output: Output, key: str) -> Output:
+    """Take a computed key, as in `{{ $key }}: {{ $value }}`, for this one."""
+    term = output.term
+    term = Path((*term.keys[:-1], key)) if isinstance(term, Path) and term.keys[-1:] == (ANY,) else term
+    return Output(term, (*output.keys[:-1], key), output.conditions)
 
 
 def _starts_with(conditions: Conditions, outer: Conditions) -> bool:
@@ -358,8 +378,6 @@ def _filled(shape: Any, value: Any) -> Any:
         return {key: inner for key, inner in filled.items() if inner is not _MISSING}
     if isinstance(shape, list):
         return [_filled(inner, value) for inner in shape]
-    if shape == "$yaml":
-        return go_yaml.dump(value)
     if not isinstance(shape, str) or not shape.startswith("$"):
         return shape
     for key in shape.split(".")[1:]:

@@ -19,7 +19,7 @@ MAX_STEPS = 1_000_000
 STRING = r'"(?:\\.|[^"\\])*"|`[^`]*`'
 ACTION = lazy_regex(rf'\{{\{{-?\s*(?:/\*.*?\*/\s*|((?:{STRING}|[^"`])*?))-?\}}\}}', re.DOTALL)
 TOKEN = lazy_regex(rf'{STRING}|\)[\w.]*|:=|[(|=]|[^\s()|,:="`]+')
-KEY = lazy_regex(r"^( *(?:- +)?)([\w./-]+):(?: +|$)")
+KEY = lazy_regex(r"^( *(?:- +)?)([\w./-]*):(?: +|$)")
 FLOW_KEY = lazy_regex(r"[{,] *([\w./-]+): *([\w.-]*)")
 PASSING = lazy_regex(
     r"(must)?(to|from)(yaml|json|string)\w*|n?indent|s?quote|int(64)?|default|coalesce|required|(must)?merge\w*|(must)?deepcopy"
@@ -198,6 +198,8 @@ class _Frame:
         self.outputs += _under(tuple(keys), value, self.conditions)
 
     def _text(self, text: str) -> None:
+        if text.strip() == "true":  # how a named template answers a question
+            self._write((), [Output("true")])
         for number, line in enumerate(text.split("\n")):
             if number:
                 self.column, self.flow_key = 0, ()
@@ -205,7 +207,7 @@ class _Frame:
             self.column = None if start is None or line.strip(" -") else start + len(line)
             if start is not None and (key := KEY.match(line)):
                 column, rest = start + len(key[1]), line[key.end() :].partition(" #")[0].strip()
-                self.above = [*(a for a in self.above if a[0] < column), (column, key[2], not rest)]
+                self.above = [*(a for a in self.above if a[0] < column), (column, key[2] or ANY, not rest)]
                 self._write((a[1] for a in self.above), [Output(rest.strip("\"'"))])
             for name, literal in FLOW_KEY.findall(line):
                 self.flow_key = (name,)
