@@ -29,6 +29,7 @@ from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef, item_name, merge_three, value_at
 from quorate.model.manifests import ValuesPlace
 from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.repository.kustomize import built_from
 from quorate.sources.repository.tree import CHART, FOREIGN, KUSTOMIZATIONS
 from quorate.sources.repository.unknown_values import PREFIX as UNKNOWN
 from quorate.sources.repository.unread import SOPS
@@ -259,10 +260,10 @@ def _changes(finding: Finding, given: Evidence, texts: Texts) -> Iterator[_Chang
 
 def _written(built: Obj, at: ValuesPlace, texts: Texts) -> Obj:
     """Return the object as its file has it."""
-    found = (m.obj for m in manifests_in(texts(at.file), "", strict=False) if m.source == f":{at.line}")
-    if not (own := [obj for obj in found if obj.get("kind") == built["kind"]]):
+    documents = manifests_in(texts(at.file), "", strict=False)
+    if (found := built_from(built, [m for m in documents if m.source == f":{at.line}" and not m.skipped])) is None:
         raise EditError(f"{at.file} only declares what renders {item_name(built)}: the report shows what to change")
-    return max(own, key=lambda obj: (obj == built, item_name(obj) in item_name(built)))
+    return found.obj
 
 
 def _before_build(tree: Any, built: Obj, written: Obj) -> Any:

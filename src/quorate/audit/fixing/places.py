@@ -16,6 +16,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Edit, ObjectRef, item_name
 from quorate.model.manifests import Manifest, ValuesPlace
+from quorate.model.operators.fixes import pointer_keys
 from quorate.sources.manifests.files import read_bytes
 from quorate.system.cache import content_key, load_as, store_value
 
@@ -63,7 +64,7 @@ def patch_with(
         if isinstance(patch, dict) and any(_sets(patch, path) for path in paths):
             return at, []
         for number, operation in reversed(list(enumerate(patch))) if isinstance(patch, list) else ():
-            keys = _pointer_keys(operation)
+            keys = pointer_keys(str(part_of(operation, "path")))
             if keys and "value" in operation and any(_leads_to(keys, path, manifest.obj) for path in paths):
                 return replace(at, path=(*at.path, number, "value")), keys
     return None
@@ -81,12 +82,6 @@ def _patches_at(place: str, manifest: Manifest, texts: Texts) -> Iterator[Values
         named = {"kind": patch.get("kind"), "name": item_name(patch)} if isinstance(patch, dict) else {}
         if patch and may_target(entry.get("target") or named, manifest.obj):
             yield ValuesPlace(place, 1, path)
-
-
-def _pointer_keys(operation: Any) -> list[str]:
-    """Return the keys of the path of an operation of a JSON patch."""
-    pointer = str(operation.get("path")) if isinstance(operation, dict) else ""
-    return [key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:]]
 
 
 def _sets(tree: Any, path: Sequence[Key]) -> bool:

@@ -89,18 +89,18 @@ def _written_field(field: str, product: Product) -> str:
 
 def dotted(pointer: str) -> str:
     """Return "spec.nodeSets[0].count" for "/spec/nodeSets/0/count"."""
-    return "".join(f"[{key}]" if key.isdecimal() else f".{key}" for key in _keys(pointer)).removeprefix(".")
+    return "".join(f"[{key}]" if key.isdecimal() else f".{key}" for key in pointer_keys(pointer)).removeprefix(".")
 
 
 def with_fields(manifest: Manifest, fields: Mapping[str, Any], variables: Variables) -> Manifest:
     """Return the manifest with the values of templates at JSON pointers; None removes a field. Raises TemplateError."""
     obj = manifest.obj
     for pointer, template in fields.items():
-        obj = _with_value(obj, _keys(render(pointer, variables)), render(template, variables))
+        obj = _with_value(obj, pointer_keys(render(pointer, variables)), render(template, variables))
     return replace(manifest, obj=obj)
 
 
-def _keys(pointer: str) -> list[str]:
+def pointer_keys(pointer: str) -> list[str]:
     return [key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:]]
 
 
@@ -156,7 +156,7 @@ def _choices(change: Edit, product: Product) -> dict[str, list[Choice]]:
     """Return the ways to change each field that differs."""
     found: dict[str, list[Choice]] = {}
     for entry in product.entry.fixes:
-        old, new = (value_at(obj, _keys(entry.of)) for obj in (change.old, change.new))
+        old, new = (value_at(obj, pointer_keys(entry.of)) for obj in (change.old, change.new))
         if old != new and (entry.of == BUDGET) == isinstance(change, Create):
             with suppress(TemplateError):
                 for variables in entry.instances({**product.variables, "value": new}):

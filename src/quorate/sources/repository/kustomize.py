@@ -410,21 +410,21 @@ class Overlay:
                     meta.pop("annotations", None)
                 name = origin.get("path") or origin.get("configuredIn") or KUSTOMIZATIONS[0]
                 file = Path(os.path.normpath(self._folder / str(name)))
-                written = _written(manifest.obj, self._repository.manifests(file) if file in self._files else ())
+                written = built_from(manifest.obj, self._repository.manifests(file) if file in self._files else ())
                 yield manifest.obj, self._relative(file), int(written.source.rpartition(":")[2]) if written else 1
 
     def _located(self, obj: Obj, name: str, line: int, included: dict[Path, list[Manifest]]) -> Manifest:
         file = self._repository.root / name
         patches = tuple(dict.fromkeys(place for place, target in self._patches if may_target(target, obj)))
         if file in included:
-            written = _written(obj, included[file]) or Manifest("", obj)
+            written = built_from(obj, included[file]) or Manifest("", obj)
             return replace(written, obj=obj, source=written.source or self._included[file][1], patches=patches)
         if file not in self._files:
             file = kustomization_in(file.parent) or file.parent
         return Manifest(f"{self._repository.shown(file)}:{line}", obj, patches=patches)
 
 
-def _written(obj: Obj, candidates: Sequence[Manifest]) -> Manifest | None:
+def built_from(obj: Obj, candidates: Sequence[Manifest]) -> Manifest | None:
     """Return the document from which an object was built. Its name may have got a prefix, a suffix or a variable's value."""
 
     def likeness(manifest: Manifest) -> tuple[bool, int, bool]:
