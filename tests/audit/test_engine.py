@@ -7,6 +7,7 @@ from functools import partial
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
+from quorate.audit.api import run_audit
 from quorate.audit.engine import AuditResult, audit
 from quorate.audit.simulations import WorldSimulator
 from quorate.checks.registry import check_named
@@ -79,12 +80,21 @@ def test_what_an_operator_runs_is_no_error_as_the_operator_is_not_simulated() ->
     assert [f.severity for f in audited_with(Simulated("harm"), [obj]).findings] == ["warning"]
 
 
+def test_an_environment_whose_audit_fails_is_named_and_the_others_are_judged() -> None:
+    good = replace(manifests([etcd("db")]), environment="prod")
+    bad = replace(good, environment="test", translations=None)
+    result = run_audit([bad, good], [CHECK], jobs=1)
+    assert [f.environments for f in result.findings] == [("prod",)] and result.exit_code("error") == 2
+    assert [entry.name for entry in result.not_judged] == ["test"]
+
+
 def test_a_check_that_fails_could_not_tell() -> None:
     def detect(scope: Scope) -> Iterator[Finding]:
         yield from (w.obj["no such field"] for w in scope.workloads)
 
     result = audit(manifests([etcd("db")]), [replace(CHECK, function=detect)], WorldSimulator)
     assert result.status(CHECK.id) == "could not tell" and result.exit_code("error") == 2
+    assert [entry.name for entry in result.not_judged] == ["StatefulSet/default/db"] and not result.judged
 
 
 def test_a_fix_names_no_namespace_if_the_manifest_names_none() -> None:

@@ -12,7 +12,10 @@ from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.registry import load
+from quorate.errors import QuorateError
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix
+from quorate.model.not_judged import REPORT_IT, NotJudged, unexpected, with_acceptances
 from quorate.system.workers import workers
 
 __all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
@@ -54,9 +57,20 @@ def audit_each(
     with workers(jobs) as mapper:
         for number, given in enumerate(environments, 1):
             step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
-            result = audit(given, checks, CachingSimulator, mapper, tell)
-            result = result if configuration is None else configured(result, given, configuration)
-            shown = {f.key for f in with_baseline(result, baseline or {}, None).findings}
-            findings = with_values(result.findings, given, shown, tell)
-            results.append(replace(result, findings=tuple(with_lines(findings, given))))
+            try:
+                result = audit(given, checks, CachingSimulator, mapper, tell)
+                result = result if configuration is None else configured(result, given, configuration)
+                shown = {f.key for f in with_baseline(result, baseline or {}, None).findings}
+                findings = with_values(result.findings, given, shown, tell)
+                results.append(replace(result, findings=tuple(with_lines(findings, given))))
+            except Exception as error:
+                if isinstance(error, QuorateError) or not given.environment:
+                    raise
+                results.append(_failed(given, error, configuration or Configuration()))
     return results
+
+
+def _failed(given: Evidence, error: Exception, configuration: Configuration) -> AuditResult:
+    """One environment must not cost the results of the others."""
+    entry = NotJudged(given.environment, "", unexpected(error), Fix(REPORT_IT), "yes", given.environments)
+    return AuditResult(given.kind, given.source, (), not_judged=with_acceptances([entry], configuration.acceptances))

@@ -430,7 +430,7 @@ def _sizes(spec: Obj) -> dict[str, object]:
 # The findings whose details are shown.
 
 MAX_FIXES = 12
-"""With more findings than these, text shows the details of one for each check, and of so many errors."""
+"""With more findings than these, text shows the details of one for each check, and of the first errors."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -461,7 +461,7 @@ def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[Find
     """Return (row, how many further findings of its check it stands for)."""
     if report.verbose or len(rows) <= MAX_FIXES:
         return [(row, 0) for row in rows]
-    errors = [row for row in rows[:MAX_FIXES] if row.finding.severity == "error"]
+    errors = [row for row in rows[: MAX_FIXES // 2] if row.finding.severity == "error"]
     first = {row.finding.check: row for row in reversed(rows)}
     shown = sorted({row.number: row for row in (*errors, *first.values())}.values(), key=lambda row: row.number)
     more = Counter(row.finding.check for row in rows) - Counter(row.finding.check for row in shown)

@@ -90,7 +90,7 @@ Not counted
 def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
     report = Report(result(*(finding(f"db-{i}", f"team-{i % 100}", check=(CHECK, OTHER)[i % 2]) for i in range(300))))
     wide, narrow = (terminal_text(report, width) for width in (None, 80))
-    assert len(wide.splitlines()) < 480 and wide.count("144 more findings of this check") == 2
+    assert len(wide.splitlines()) < 420 and wide.count("147 more findings of this check") == 2
     assert max(map(len, narrow.splitlines())) <= 80 and "team-99    statefulset/db-299" in narrow
     few = replace(report.result, findings=report.result.findings[:20])
     assert terminal_text(Report(few, verbose=True), 80).count("maxUnavailable") == 20
