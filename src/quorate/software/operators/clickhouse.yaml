@@ -190,6 +190,7 @@ backups: []
 
 mistakes:
 - if: ${groups.exists(g, size(g.mounts) == 0)}
+  severity: error
   field: spec.defaults.templates.dataVolumeClaimTemplate
   message: no volume is mounted at ${directory}, so a pod loses its data when its container restarts
   fix: add a template to spec.templates.volumeClaimTemplates, and name it as dataVolumeClaimTemplate

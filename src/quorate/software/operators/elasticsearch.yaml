@@ -169,6 +169,7 @@ mistakes:
   if: >-
     ${pool.roles.exists(r, r.startsWith("data") || r == "master")
     && pool.set.podTemplate.spec.volumes.exists(v, v.name == "elasticsearch-data" && has(v.emptyDir))}
+  severity: error
   field: spec.nodeSets[${pool_index}].podTemplate.spec.volumes
   message: the data of ${pool.set.name} is in an emptyDir, so a pod that is deleted loses it
   fix: add a node set with a volumeClaimTemplate named elasticsearch-data in place of this one

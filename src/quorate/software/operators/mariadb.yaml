@@ -136,6 +136,7 @@ backups:
 
 mistakes:
 - if: ${spec.storage.ephemeral}
+  severity: error
   field: spec.storage.ephemeral
   message: the databases are in an emptyDir, so they are lost when the pod is deleted
   fix: create a MariaDB with spec.storage.size from a backup of this one

@@ -113,6 +113,7 @@ objects:
 mistakes:
 - for-each: {pool: "${spec.nodePools}"}
   if: ${has(pool.persistence.emptyDir) && pool.roles.exists(r, r.startsWith("data") || r in ["master", "cluster_manager"])}
+  severity: error
   field: spec.nodePools[${pool_index}].persistence
   message: the data of ${pool.component} is in an emptyDir, so a pod that is deleted loses it
   fix: add a node pool with PVCs in place of this one

@@ -165,6 +165,7 @@ mistakes:
   fix: write the anti-affinity in affinity.advanced
 - for-each: {replset: "${replsets}"}
   if: ${has(replset.fields.volumeSpec.emptyDir) && !has(replset.fields.volumeSpec.persistentVolumeClaim)}
+  severity: error
   field: spec.${replset.at.replace("/", ".")}.volumeSpec
   message: the data of ${replset.name} is in an emptyDir, so it is lost when all its pods are deleted
   fix: create a cluster with volumeSpec.persistentVolumeClaim from a backup of this one

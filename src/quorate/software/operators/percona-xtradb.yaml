@@ -130,6 +130,7 @@ mistakes:
   message: the operator does not know the key ${key}, and silently uses kubernetes.io/hostname
   fix: write the anti-affinity in spec.pxc.affinity.advanced
 - if: ${has(storage.emptyDir) && !has(storage.persistentVolumeClaim)}
+  severity: error
   field: spec.pxc.volumeSpec
   message: the databases are in an emptyDir, so they are lost when all pods are deleted
   fix: create a cluster with volumeSpec.persistentVolumeClaim from a backup of this one

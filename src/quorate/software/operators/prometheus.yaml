@@ -16,6 +16,8 @@ defaults:
     image: quay.io/prometheus/prometheus
     portName: web
     listenLocal: false
+    remoteWrite: []
+    thanos: {}
     podManagementPolicy: Parallel
     terminationGracePeriodSeconds: 600
     containers: [{name: ""}]
@@ -113,7 +115,7 @@ sets:
 
 mistakes:
 # With remote write or a Thanos sidecar, the data is meant to be kept elsewhere.
-- if: ${is_sharded && !has_claim && spec.replicas > 0 && size(spec.?remoteWrite.orValue([])) == 0 && !spec.?thanos.?objectStorageConfig.hasValue()}
+- if: ${is_sharded && !has_claim && spec.replicas > 0 && size(spec.remoteWrite) == 0 && !has(spec.thanos.objectStorageConfig)}
   field: spec.storage
   message: it has no PVC, so each pod loses its metrics when it is deleted
   why: without storage.volumeClaimTemplate the operator uses an emptyDir; each update and each drain deletes the pod

@@ -91,6 +91,7 @@ backups: []
 
 mistakes:
 - if: ${!has_claim}
+  severity: error
   field: spec.persistence.storage
   message: with a size of 0 the data is in an emptyDir, so a pod that is deleted loses its queues and messages
   fix: create a cluster with a size above 0, and move the clients to it

@@ -203,6 +203,7 @@ variables:
     size: ${spec["redis" + kind].?replicas.orValue(spec.clusterSize)}
 mistakes:
 - if: ${has(spec.storage.volumeClaimTemplate) && !spec.persistenceEnabled}
+  severity: error
   field: spec.persistenceEnabled
   message: spec.storage.volumeClaimTemplate is ignored without persistenceEnabled, so the data is in no volume
   fix: create a cluster with persistenceEnabled, and move the data to it
