@@ -210,10 +210,10 @@ class Source(ManifestOptions):
         from quorate.sources.repository.reader import read_changed
         from quorate.sources.repository.tree import root_of
 
-        root, options = root_of(Path(file).resolve() for file in files), self.render_options
-        is_whole = root in (Path(path).resolve() for path in self.paths) and not self.patterns
+        root, options = root_of([Path(file).resolve() for file in files]), self.render_options
+        is_everything = root in (Path(path).resolve() for path in self.paths) and not self.patterns
         # Without Git the extent of the repository is a guess, which may be a home folder.
-        if is_whole or not ((root / ".git").exists() or self.patterns or self.kustomize):
+        if is_everything or not ((root / ".git").exists() or self.patterns or self.kustomize):
             return []
         found = read_changed(files, self.namespace or "", options, lambda _: None, str(root))
         return [replace(given, version=options.kubernetes_version) for given in found]

@@ -54,9 +54,9 @@ def test_a_changed_budget_brings_the_workloads_that_it_selects() -> None:
 
 def test_what_is_not_selected_is_not_rendered(monkeypatch: pytest.MonkeyPatch) -> None:
     write({"cache/kustomization.yaml": "resources: [a.yaml]", "cache/a.yaml": stateful_set("cache")})
-    told: list[str] = []
-    read_changed(["dev/db.yaml"], "", RenderOptions(), told.append)
-    assert any(text.endswith(": dev") for text in told) and not any(text.endswith(": cache") for text in told)
+    progress: list[str] = []
+    read_changed(["dev/db.yaml"], "", RenderOptions(), progress.append)
+    assert any(text.endswith(": dev") for text in progress) and not any(text.endswith(": cache") for text in progress)
 
 
 @needs("helm")

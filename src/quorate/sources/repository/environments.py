@@ -64,9 +64,9 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
         for name, group in _split([entries.pop(root) for root in list(entries) if root in managing]).items():
             if any(v.parent and (v.manifests or v.not_judged) for v in group):
                 environments.setdefault(name or "in-cluster", []).extend(group)
-    strays = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
+    unreferenced = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
     environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])
-    for name, group in _split(strays).items():
+    for name, group in _split(unreferenced).items():
         if _keys(group) or any(item.stateful != "no" for visit in group for item in visit.not_judged):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
         else:  # these are no environment, and no part of another
@@ -76,7 +76,7 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
 
 
 def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
-    names = _names_of_rivals(entries)
+    names = _names_of_variants(entries)
     known = set(names.values())
     groups: dict[str, list[_Entry]] = {}
     taken: dict[str, set[tuple[str, ...]]] = {}
@@ -97,20 +97,20 @@ def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
     return {name: [v for entry in (*shared, *group) for v in entry.visits] for name, group in sorted(groups.items())}
 
 
-def _names_of_rivals(entries: Sequence[_Entry]) -> dict[_Entry, str]:
+def _names_of_variants(entries: Sequence[_Entry]) -> dict[_Entry, str]:
     """Name those that define the same workload by where their paths part: db/overlays/dev is "dev" beside db/overlays/prod."""
     by_key: dict[tuple[str, ...], list[_Entry]] = {}
     for entry in entries:
         for key in sorted(entry.keys):
             by_key.setdefault(key, []).append(entry)
     names: dict[_Entry, str] = {}
-    # The name among the rivals with most workloads in common counts, as long as it tells them apart.
-    for rivals, _ in Counter(tuple(rivals) for rivals in by_key.values() if len(rivals) > 1).most_common():
-        common = GENERIC.union(set.intersection(*(set(entry.parts) for entry in rivals)))
-        paths = [[part for part in entry.parts if part not in common] for entry in rivals]
+    # The name among the variants with most workloads in common counts, as long as it tells them apart.
+    for variants, _ in Counter(tuple(variants) for variants in by_key.values() if len(variants) > 1).most_common():
+        common = GENERIC.union(set.intersection(*(set(entry.parts) for entry in variants)))
+        paths = [[part for part in entry.parts if part not in common] for entry in variants]
         starts = Counter(tuple(path[: end + 1]) for path in paths for end in range(len(path)))
-        used = Counter(names.get(entry) for entry in rivals)
-        for entry, path in zip(rivals, paths, strict=True):
+        used = Counter(names.get(entry) for entry in variants)
+        for entry, path in zip(variants, paths, strict=True):
             end = next((end for end in range(1, len(path)) if starts[tuple(path[:end])] == 1), len(path))
             if entry not in names or used[names[entry]] > 1:
                 names[entry] = "/".join(path[:end]) or DEFAULT

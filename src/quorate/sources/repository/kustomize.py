@@ -269,11 +269,9 @@ class Overlay:
                 nested = {key: self._field(folder, "replacements", obj[key], place) for key in keys}
                 yield self._with_files(folder, obj | nested, place, is_patch=False)
                 continue
-            is_secret = re.search("(?i)sops|secret|vault", obj["kind"] + obj["apiVersion"])
-            reason = f"the plugin {obj['kind']} is a program, and is not run"
-            self._left_out.append(
-                NotJudged(f"{obj['kind']}/{name_of(obj)}", place, reason, unread.render_elsewhere(), "no" if is_secret else "maybe")
-            )  # fmt: skip
+            stateful: Stateful = "no" if re.search("(?i)sops|secret", obj["kind"] + obj["apiVersion"]) else "maybe"
+            own, reason = f"{obj['kind']}/{name_of(obj)}", f"the plugin {obj['kind']} is a program, and is not run"
+            self._left_out.append(NotJudged(own, place, reason, unread.render_elsewhere(), stateful))
 
     def _charts(self, folder: Path, fields: Obj, place: str) -> list[str]:
         """Return the files that will have the objects of `helmCharts`."""

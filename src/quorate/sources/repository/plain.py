@@ -16,7 +16,7 @@ from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Fil
 from quorate.sources.repository.units import Rendered, Unit
 
 TEMPLATES = (".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".gotmpl", ".template", ".erb", ".envsubst", ".in")
-READ = (*SUFFIXES, *TEMPLATES, *(suffix for suffixes, *_ in unread.OTHER_TOOLS for suffix in suffixes.split()))
+READ = (*SUFFIXES, *TEMPLATES, *(suffix for other in unread.OTHER_TOOLS for suffix in other["suffixes"]))
 
 
 def folders(repository: Repository) -> Iterator[Unit]:

@@ -84,17 +84,17 @@ class Reading:
         return replace(unit, render=lambda: built)
 
     def _evidence(self, name: str, visits: Sequence[Visit], selection: Selection) -> Evidence:
-        is_whole = selection.is_all or selection.matches(name or DEFAULT)
-        not_judged = [item for v in visits if is_whole or v.is_selected or v.selected for item in v.not_judged]
+        is_everything = selection.is_all or selection.matches(name or DEFAULT)
+        not_judged = [item for v in visits if is_everything or v.is_selected or v.selected for item in v.not_judged]
         documents = [manifest for visit in visits for manifest in visit.manifests]
-        selected = documents if is_whole else [manifest for visit in visits for manifest in visit.selected]
+        selected = documents if is_everything else [manifest for visit in visits for manifest in visit.selected]
         asked_for = set(map(id, selected))
-        if not is_whole:
+        if not is_everything:
             documents = with_context(selected, documents) if selected else []
-        as_written = {id(m) for v in visits if v.environment is None and v.unit.name != NAMED for m in v.manifests}
+        unsubstituted = {id(m) for v in visits if v.environment is None and v.unit.name != NAMED for m in v.manifests}
         readable = []
         for manifest in documents:
-            found = _unknown(manifest, id(manifest) in as_written)
+            found = _unknown(manifest, id(manifest) in unsubstituted)
             not_judged += [found] if found and (found.stateful != "no" or id(manifest) in asked_for) else []
             readable += [] if found else [manifest]
         given = evidence_of(readable, self._source, self._repository.namespace)

@@ -1,7 +1,9 @@
 """Why a file cannot be read as manifests, and whether it may hide a stateful workload."""
 
 import re
+from pathlib import Path
 
+from quorate.kube.go_yaml import load
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Fix
@@ -17,15 +19,7 @@ HARMLESS_NAME = lazy_regex(r"secret|credential|password|token|crds?\b|dashboard|
 DATA = {"Secret", "ConfigMap", "PersistentVolumeClaim", "PersistentVolume", "StorageClass", "CustomResourceDefinition"}
 STORAGE = lazy_regex(r"\b(claimName|instances|storage|volumeClaimTemplates?)\b")
 
-OTHER_TOOLS = (
-    (".tf", r'^resource +"kubernetes_stateful_set', "Terraform", "yes"),
-    (".tf", r'^resource +"(helm_release|kubernetes_manifest|kubectl_manifest)"', "Terraform", "maybe"),
-    (".cue", r'"StatefulSet"|#StatefulSet', "CUE", "yes"),
-    (".k", r"\bStatefulSet\b", "KCL", "yes"),
-    (".ts .js .py .go .java", r"(?s)\A(?=.*?(cdk8s|@pulumi/|pulumi.kubernetes)).*StatefulSet\(", "cdk8s or Pulumi", "yes"),
-    (".yaml .yml", r"\A(?=(?s:.*?)#@[ a-z])(?s:.*)^kind: StatefulSet", "ytt", "yes"),
-)  # fmt: skip
-"""(suffixes, what such a file has, the tool, whether it is a stateful workload)"""
+OTHER_TOOLS = load(Path(__file__).with_suffix(".yaml").read_bytes())
 
 
 def render_elsewhere() -> Fix:
@@ -78,8 +72,8 @@ def decrypt() -> Fix:
 
 def of_another_tool(name: str, text: str) -> NotJudged | None:
     """Return a file from which a tool that we do not run makes a workload; else None."""
-    for suffixes, pattern, tool, stateful in OTHER_TOOLS:
-        if name.endswith(tuple(suffixes.split())) and re.search(pattern, text, re.MULTILINE):
-            reason = f"it is written for {tool}, which is not run"
-            return NotJudged(name, name, reason, render_elsewhere(), "yes" if stateful == "yes" else "maybe")
+    for other in OTHER_TOOLS:
+        if name.endswith(tuple(other["suffixes"])) and re.search(other["pattern"], text, re.MULTILINE):
+            reason = f"it is written for {other['tool']}, which is not run"
+            return NotJudged(name, name, reason, render_elsewhere(), other["stateful"])
     return None
